@@ -8,6 +8,10 @@
 #
 # tests/setup/run tests this file. It sets SYNDIC_SYSTEM_ROOT, a directory that is searched for libraries instead of /.
 
+# This comes first, because the rest needs a newer bash than macOS has. In zsh, $0 names this file.
+# shellcheck source=scripts/require-linux.sh
+. "$(dirname "${BASH_SOURCE[0]:-$0}")/require-linux.sh" || return 1
+
 syndic_root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
 # Build products live outside the checkout, so that a fresh clone reuses them.

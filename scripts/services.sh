@@ -12,6 +12,9 @@
 # scripts that source this file after scripts/environment.sh. Settings in DIR/extra.properties override Kafka's.
 # With DIR/require-tls.crt and DIR/require-tls.key, PostgreSQL accepts only TLS connections.
 
+# shellcheck source=scripts/require-linux.sh
+. "$(dirname "${BASH_SOURCE[0]}")/require-linux.sh"
+
 syndic_services_cache=${XDG_CACHE_HOME:-$HOME/.cache}/syndic/tools
 syndic_kafka_version=4.4.0
 syndic_seaweedfs_version=4.18
