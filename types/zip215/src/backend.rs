@@ -62,7 +62,8 @@ impl Backend {
     pub(crate) const fn batch_min(self) -> usize {
         match self {
             Self::Ifma => 8,
-            Self::Avx512 | Self::Avx2 => 32,
+            Self::Avx512 => 16,
+            Self::Avx2 => 32,
             Self::Dalek => usize::MAX,
         }
     }

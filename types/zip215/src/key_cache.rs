@@ -2,7 +2,7 @@
 
 use std::sync::{Mutex, MutexGuard};
 
-/// At most 5 MB for each backend that is in use.
+/// At most 7 MiB for each backend that is in use.
 const SLOTS: usize = 1 << 14;
 
 type Slot<P> = Option<([u8; 32], P)>;

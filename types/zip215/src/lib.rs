@@ -38,6 +38,8 @@ pub struct Signed<'a> {
 
 /// `k`, from the bytes as they were received, canonical or not.
 fn challenge(r: &[u8; 32], key: &[u8; 32], message: &[u8]) -> Scalar {
+    #[cfg(test)]
+    tests::count(|work| work.decoded += 1);
     Scalar::from_bytes_mod_order_wide(
         &Sha512::new().chain_update(r).chain_update(key).chain_update(message).finalize().into(),
     )
@@ -45,6 +47,8 @@ fn challenge(r: &[u8; 32], key: &[u8; 32], message: &[u8]) -> Scalar {
 
 /// The factor of each signature's equation.
 fn factors(batch: &[Signed<'_>], mut transcript: blake3::Hasher) -> Vec<u128> {
+    #[cfg(test)]
+    tests::count(|work| work.batched += batch.len());
     // BLAKE3 is several times faster on one long input than on many short ones.
     let mut bytes = Vec::with_capacity(136 * batch.len());
     for Signed { key, message, signature } in batch {

@@ -1,14 +1,17 @@
 //! Compares every backend, real and emulated, with ed25519-consensus, also on batches below its threshold.
 
+mod factors;
 mod faults;
 
 use crate::self_test::{self, Example, pair};
+use crate::verifier::Verifier;
 use crate::{Backend, Signed, vector};
 use blake3::Hasher;
 use curve25519_dalek::Scalar;
 use curve25519_dalek::constants::EIGHT_TORSION;
 use curve25519_dalek::edwards::CompressedEdwardsY;
 use serde_json::Value;
+use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::io::Write;
 
@@ -19,6 +22,22 @@ const EMULATED: [(Backend, Accepts); 3] = [
     (Backend::Avx512, vector::emulated_avx512::batch::accepts),
     (Backend::Avx2, vector::emulated_avx2::batch::accepts),
 ];
+
+/// The number of signatures that this thread has taken through each step, on any backend.
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Work {
+    pub(crate) decoded: usize,
+    pub(crate) batched: usize,
+    pub(crate) single: usize,
+}
+
+thread_local!(static WORK: Cell<Work> = Cell::default());
+
+pub(crate) fn count(step: impl FnOnce(&mut Work)) {
+    let mut work = WORK.get();
+    step(&mut work);
+    WORK.set(work);
+}
 
 pub(crate) struct Random(blake3::OutputReader);
 
@@ -48,10 +67,24 @@ fn honest(count: usize) -> Vec<Example> {
     (0..count).map(|seed| Example::sign(pair(seed * 2 / 3), pair(seed + count), &vec![7; seed % 200])).collect()
 }
 
-fn expect(batch: &[Signed<'_>], verdict: bool) {
+/// A verifier for each backend that this processor supports.
+fn verifiers() -> impl Iterator<Item = (Backend, Verifier)> {
+    Backend::ALL.iter().filter(|backend| backend.is_supported()).map(|&backend| {
+        let verifier = Verifier::new(Backend::accepts);
+        verifier.select(backend);
+        (backend, verifier)
+    })
+}
+
+/// Leaves out the emulation, which is slow, for tests of code that does not depend on the lanes.
+fn expect_on_processor(batch: &[Signed<'_>], verdict: bool) {
     for backend in Backend::ALL.iter().filter(|backend| backend.is_supported()) {
         assert_eq!(backend.accepts(batch, Hasher::new()), verdict, "{backend}: {batch:?}");
     }
+}
+
+fn expect(batch: &[Signed<'_>], verdict: bool) {
+    expect_on_processor(batch, verdict);
     for (backend, accepts) in EMULATED {
         assert_eq!(accepts(batch, Hasher::new()), verdict, "emulated {backend}: {batch:?}");
     }
@@ -62,9 +95,12 @@ fn compare(examples: &[Example]) -> usize {
     let (others, mut random, mut valid) = (honest(10), Random::new("positions"), Vec::new());
     for example in examples {
         let mut batch: Vec<_> = others[..random.below(10)].iter().map(Example::signed).collect();
-        batch.insert(random.below(batch.len() + 1), example.signed());
+        let position = random.below(batch.len() + 1);
+        batch.insert(position, example.signed());
         let verdict = is_valid(example);
         expect(&batch, verdict);
+        assert_eq!(crate::verify(example.signed()), verdict, "{example:?}");
+        assert_eq!(crate::find_invalid(&batch, &Hasher::new()), Vec::from_iter((!verdict).then_some(position)));
         valid.extend(verdict.then(|| example.signed()));
     }
     expect(&valid, true);
@@ -150,10 +186,48 @@ fn s_must_be_below_the_group_order() {
 }
 
 #[test]
-fn errors_that_would_cancel_under_equal_factors_are_refused() {
-    let (nonce, r) = pair(1);
-    let examples = [Scalar::ONE, -Scalar::ONE].map(|error| Example::sign(pair(2), (nonce + error, r), b""));
-    expect(&examples.each_ref().map(Example::signed), false);
+fn no_multiple_of_the_group_order_may_be_added_to_s() {
+    let integer = num_bigint::BigUint::from_bytes_le;
+    let order = integer((-Scalar::ONE).as_bytes()) + 1u8;
+    // Fifteen multiples fit into 256 bits. Each satisfies the equation, so only the range check refuses it.
+    let mut examples = honest(15);
+    for (multiple, example) in (1u8..).zip(&mut examples) {
+        let s = integer(&example.signature[32..]) + &order * multiple;
+        example.signature[32..].copy_from_slice(&s.to_bytes_le());
+    }
+    assert_eq!(compare(&examples), 0);
+}
+
+#[test]
+fn a_key_is_not_mistaken_for_one_that_differs_in_one_bit() {
+    let (secret, key) = pair(5000);
+    let genuine = Example::sign((secret, key), pair(1), b"");
+    for bit in (0..32).map(|byte| 8 * byte + byte % 8) {
+        let mut similar = key;
+        similar[bit / 8] ^= 1 << (bit % 8);
+        // This satisfies the equation if the cache, or the merging of equal keys, supplies the genuine key's point.
+        let forged = Example::sign((secret, similar), pair(2), b"");
+        expect_on_processor(&[genuine.signed(); 2], true);
+        expect_on_processor(&[forged.signed()], false);
+        expect_on_processor(&[genuine.signed(), forged.signed()], false);
+        expect_on_processor(&[forged.signed(), genuine.signed()], false);
+    }
+    // Only the sign bit tells a key from its negative.
+    let mut negative = key;
+    negative[31] ^= 0x80;
+    expect_on_processor(&[genuine.signed(), Example::sign((-secret, negative), pair(2), b"").signed()], true);
+}
+
+#[test]
+fn a_forgery_is_refused_at_either_end_of_a_batch() {
+    let examples = honest(257);
+    for size in (1..=41).chain([63, 64, 65, 129, 257]) {
+        for position in [0, size - 1] {
+            let mut batch: Vec<_> = examples[..size].iter().map(Example::signed).collect();
+            batch[position].message = b"forged";
+            expect_on_processor(&batch, false);
+        }
+    }
 }
 
 #[test]

@@ -5,9 +5,6 @@ use blake3::Hasher;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
-/// A search may verify this multiple of its batch in halves, and checks the rest singly. One invalid signature needs three.
-const BISECTION_BUDGET: usize = 4;
-
 static VERIFIER: Verifier = Verifier::new(Backend::accepts);
 
 /// Whether all signatures are valid. `transcript` is a fresh hasher with a context of its own.
@@ -104,30 +101,21 @@ impl Verifier {
         is_valid
     }
 
+    /// One batch equation and, if it fails, one check of each signature. Bisection would save a little on a lone forgery,
+    /// but the sender chooses how many there are, and each level that fails costs more than the first equation.
     pub(crate) fn find_invalid(&self, batch: &[Signed<'_>], transcript: &Hasher) -> Vec<usize> {
-        self.bisect(batch, transcript, &mut (BISECTION_BUDGET * batch.len())).unwrap_or_else(|wrong| {
-            self.disable(wrong);
-            find_singly(batch)
-        })
-    }
-
-    /// Only dalek names a signature as invalid. The error is a backend that refused a part in which none was found.
-    fn bisect(&self, batch: &[Signed<'_>], transcript: &Hasher, budget: &mut usize) -> Result<Vec<usize>, Backend> {
-        if !(2..=*budget).contains(&batch.len()) {
-            return Ok(find_singly(batch));
-        }
-        *budget -= batch.len();
         let backend = self.backend_for(batch);
-        if self.verdict(backend, batch, transcript) {
-            return Ok(Vec::new());
+        if backend == Backend::Dalek {
+            return dalek::find_invalid(batch, transcript.clone());
         }
-        let (left, right) = batch.split_at(batch.len() / 2);
-        let mut invalid = self.bisect(left, transcript, budget)?;
-        invalid.extend(self.bisect(right, transcript, budget)?.iter().map(|index| left.len() + index));
-        if invalid.is_empty() { Err(backend) } else { Ok(invalid) }
+        if self.verdict(backend, batch, transcript) {
+            return Vec::new();
+        }
+        // Only dalek names a signature as invalid.
+        let invalid = dalek::find_singly(batch);
+        if invalid.is_empty() {
+            self.disable(backend);
+        }
+        invalid
     }
-}
-
-fn find_singly(batch: &[Signed<'_>]) -> Vec<usize> {
-    (0..).zip(batch).filter(|(_, signed)| !dalek::verify(**signed)).map(|(index, _)| index).collect()
 }

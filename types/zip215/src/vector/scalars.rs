@@ -73,3 +73,20 @@ impl Sum {
         Scalar::from_bytes_mod_order_wide(&bytes)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::self_test::{Example, pair};
+
+    /// A shortened factor changes no verdict that a test could find, but it makes forgery cheaper.
+    #[test]
+    fn every_bit_of_a_factor_weighs_its_signature() {
+        let example = Example::sign(pair(1), pair(2), b"");
+        for bit in 0..128 {
+            let Terms { commitments, .. } = Terms::of(&[example.signed(); 2], &[1 << bit, !(1 << bit)]).unwrap();
+            let weights = commitments.iter().map(|(_, weight)| *weight);
+            assert!(weights.eq([1u128 << bit, !(1 << bit)].map(|factor| words(Scalar::from(factor).as_bytes()))));
+        }
+    }
+}
