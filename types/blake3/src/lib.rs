@@ -32,6 +32,18 @@ pub const fn interleaved(index: usize) -> usize {
     (block / LANES * 16 + word) * LANES + block % LANES
 }
 
+/// Moves each word to its place by [`interleaved`], in loops that the compiler vectorizes.
+#[multiversion::multiversion(targets("x86_64+avx512f+avx512vl"))]
+fn interleave(plain: &[[u8; 4]; EXTENDED_WORDS], words: &mut [[u8; 4]; EXTENDED_WORDS]) {
+    for group in 0..EXTENDED_WORDS / (16 * LANES) {
+        for word in 0..16 {
+            for lane in 0..LANES {
+                words[(group * 16 + word) * LANES + lane] = plain[(group * LANES + lane) * 16 + word];
+            }
+        }
+    }
+}
+
 /// The plain hash, or key derivation under one context.
 #[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
@@ -165,11 +177,23 @@ impl Mode {
 
     /// The first words of the extended output for a message, in the order in which the lanes produce them: see [`interleaved`].
     pub fn extend(&self, message: &[u8], words: &mut [[u8; 4]; EXTENDED_WORDS]) {
-        if message.len() > CHUNK_LEN {
-            let mut plain = [[0; 4]; EXTENDED_WORDS];
-            self.hasher().update(message).finalize_xof().fill(plain.as_flattened_mut());
-            return (0..EXTENDED_WORDS).for_each(|index| words[interleaved(index)] = plain[index]);
+        let platform = Platform::detect();
+        // With AVX-512 the library has 16 lanes, and is faster although its output must be reordered.
+        if message.len() <= CHUNK_LEN && platform.simd_degree() <= LANES {
+            return self.extend_in_lanes(message, words);
         }
+        let mut plain = [[0; 4]; EXTENDED_WORDS];
+        if message.len() > CHUNK_LEN {
+            self.hasher().update(message).finalize_xof().fill(plain.as_flattened_mut());
+        } else {
+            let LastBlock { chaining, block, length, flags } = self.last_block(message);
+            platform.xof_many(&chaining, &block, length, 0, flags, plain.as_flattened_mut());
+        }
+        interleave(&plain, words);
+    }
+
+    /// For a message of one chunk.
+    fn extend_in_lanes(&self, message: &[u8], words: &mut [[u8; 4]; EXTENDED_WORDS]) {
         let LastBlock { chaining, block, length, flags } = self.last_block(message);
         let mut inputs = Inputs {
             chaining: chaining.map(|word| [word; LANES]),
@@ -214,6 +238,12 @@ mod tests {
             for message in &ascending {
                 let [mut found, mut expected] = [[[0; 4]; EXTENDED_WORDS]; 2];
                 mode.extend(message, &mut found);
+                if message.len() <= CHUNK_LEN {
+                    // On a processor with AVX-512, `extend` does not reach the lanes.
+                    let mut in_lanes = [[0; 4]; EXTENDED_WORDS];
+                    mode.extend_in_lanes(message, &mut in_lanes);
+                    assert_eq!(in_lanes, found, "{} bytes", message.len());
+                }
                 library.clone().update(message).finalize_xof().fill(expected.as_flattened_mut());
                 assert!(
                     (0..EXTENDED_WORDS).map(|index| found[interleaved(index)]).eq(expected),
