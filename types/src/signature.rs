@@ -186,7 +186,7 @@ fn verify_bulk_by(
     are_valid(&batch, hash::hasher(Context::BulkVerification)).then_some(()).ok_or(BadSignature)
 }
 
-/// Verifies many signatures in bulk, and finds the invalid ones by bisection.
+/// Verifies many signatures in bulk and, if that fails, each one singly to find the invalid ones.
 ///
 /// # Errors
 /// The indexes of the invalid signatures, in ascending order; never empty.
