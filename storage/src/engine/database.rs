@@ -8,6 +8,8 @@
 mod generations;
 mod lean;
 mod opening;
+#[cfg(test)]
+mod tests;
 
 pub(crate) use crate::engine::directory::{check_unlocked, create_directory, files, is_new, is_write_ahead_log};
 use crate::engine::error::{CURE_RESYNC, StorageError, one_line};
@@ -114,8 +116,9 @@ impl KeyRange {
         Self { from: Some(prefix.to_vec()), to: successor(prefix), is_read_once: false }
     }
 
-    /// A scan with these options also finds keys of deleted ranges. Before 8.6 a scan that heeds them can go wrong after a
-    /// read error (facebook/rocksdb#11782), so in a table that deletes ranges each key is confirmed by a point lookup.
+    /// A scan with these options also finds keys of deleted ranges. In RocksDB 7, a scan that heeds them ends without an
+    /// error where it cannot read the next file of a level (facebook/rocksdb#11782), even in a table without such ranges. In a
+    /// table that deletes ranges, each key is therefore confirmed by a point lookup.
     pub(crate) fn read_options(&self) -> ReadOptions {
         let mut options = ReadOptions::default();
         options.set_ignore_range_deletions(true);
