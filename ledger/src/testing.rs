@@ -17,6 +17,7 @@
 mod combined;
 mod failing;
 pub(crate) mod families;
+mod filtering;
 mod governance;
 mod nodes;
 mod reservations;
@@ -32,7 +33,7 @@ pub(crate) use shared::{money, option};
 pub(crate) use steps::{after, at, payment_of_step, time};
 
 use crate::execute;
-use crate::{Effects, StateRead, Unreadable, audit, genesis_state};
+use crate::{Effects, KeyGroup, StateRead, Unreadable, audit, genesis_state};
 use governance::{accusation, candidate, change_of};
 use std::collections::BTreeMap;
 use syndic_types::account::{AccountId, AccountNumber, FreezeGrade, KeySet};
@@ -308,7 +309,7 @@ impl World {
         if self.fails_too {
             self.check_failures(&batch);
         }
-        execute(&*self, &self.block, self.protocol, &[&batch]).unwrap()
+        filtering::execute_with_both_filters(&*self, self.values.keys(), &self.block, self.protocol, &[&batch])
     }
 
     fn commit(&mut self, effects: &Effects) {

@@ -11,9 +11,9 @@ pub use crate::families::declared::PaymentKind;
 use crate::families::declared::{Purpose, Referenced};
 use crate::families::payment::Order;
 use crate::families::payment_return::Original;
-use crate::families::{agreement, card, contract, direct, hold};
+use crate::families::{agreement, card, contract, direct, hold, interbank};
 use crate::ids::{PaymentId, TransactionId};
-use crate::instruction::Instruction;
+use crate::instruction::{FamilyInstruction, Instruction};
 use crate::numbers::{Amount, Timestamp};
 use crate::receipt::{Change, Place, Posting};
 use crate::state::{StateKey, StateValue};
@@ -210,6 +210,34 @@ pub struct Payment {
     /// Whether an earlier payment of its instruction has the same originator, beneficiary and asset. Its return must then
     /// name its part.
     pub is_repeat: bool,
+    /// Whether the originator is a settlement account that pays for customers in its bank's own books: in a direct credit or
+    /// a bundle. Reversals are not marked.
+    pub is_from_customer: bool,
+    /// Whether the beneficiary is a settlement account that receives it for such customers: in a deposit or a bundle.
+    /// Reversals are not marked.
+    pub is_to_customer: bool,
+}
+
+/// The sides of an instruction's payments on which a settlement account stands for its bank's customers.
+#[derive(Clone, Copy)]
+struct CustomerSides {
+    payer: bool,
+    payee: bool,
+}
+
+impl CustomerSides {
+    fn of(instructions: &[Instruction], index: usize) -> Self {
+        use FamilyInstruction::{Direct, Interbank};
+        let own = instructions.get(index).map(Instruction::family);
+        let next = instructions.get(index.saturating_add(1)).map(Instruction::family);
+        let is_bundle = matches!(own, Some(Interbank(interbank::Instruction::Accept { .. })));
+        let is_credit =
+            matches!(own, Some(Direct(direct::Instruction::Credit { subject: direct::Subject::Payment, .. })));
+        // A deposit follows the transfer that pays it.
+        let is_deposit = matches!(next, Some(Direct(direct::Instruction::Deposit { .. })))
+            || matches!(own, Some(Direct(direct::Instruction::Claim { .. })));
+        Self { payer: is_bundle || is_credit, payee: is_bundle || is_deposit }
+    }
 }
 
 impl Payment {
@@ -224,14 +252,22 @@ impl Payment {
         let place = |leg: &Leg| postings.get(leg.postings.1).map_or(u8::MAX, |credit| credit.instruction);
         for own in legs.chunk_by(|one, next| place(one) == place(next)) {
             let id = PaymentId { transaction, instruction: own.first().map_or(u8::MAX, place) };
-            if let Some(purpose) = instructions.get(usize::from(id.instruction)).and_then(Instruction::purpose) {
-                payments.extend(Self::of_instruction(id, own, purpose, state));
+            let index = usize::from(id.instruction);
+            if let Some(purpose) = instructions.get(index).and_then(Instruction::purpose) {
+                let sides = CustomerSides::of(instructions, index);
+                payments.extend(Self::of_instruction(id, own, purpose, sides, state));
             }
         }
         payments
     }
 
-    fn of_instruction(instruction: PaymentId, legs: &[Leg], purpose: Purpose<'_>, state: Reader<'_>) -> Vec<Self> {
+    fn of_instruction(
+        instruction: PaymentId,
+        legs: &[Leg],
+        purpose: Purpose<'_>,
+        sides: CustomerSides,
+        state: Reader<'_>,
+    ) -> Vec<Self> {
         let declared = purpose.kind;
         let references = References::of_purpose(purpose, state);
         let is_between_accounts = |leg: &Leg| leg.from.is_some() && leg.to.is_some();
@@ -257,6 +293,8 @@ impl Payment {
                 legs: legs.to_vec(),
                 references: references.clone(),
                 is_repeat: !seen.insert((originator, last.to, last.asset)),
+                is_from_customer: sides.payer,
+                is_to_customer: sides.payee,
             })
         };
         (0..u16::MAX).zip(legs.chunk_by(continues)).filter_map(payment).collect()

@@ -111,6 +111,9 @@ pub struct ProtocolConfig {
     pub direct_payments: bool,
     /// Whether the part of a bundle that does not settle stops counting against a restricted key's daily limit.
     pub unpaid_bundles_restore_limits: bool,
+    /// Whether a payment that a settlement account carries for a bank's customer meets no `paid` condition, and pays no request
+    /// that is addressed to the bank. Fees then count it as the customer's too.
+    pub customer_payments_are_not_the_banks: bool,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -162,6 +165,7 @@ const V1: ProtocolConfig = ProtocolConfig {
     recoveries_are_recorded: false,
     direct_payments: false,
     unpaid_bundles_restore_limits: false,
+    customer_payments_are_not_the_banks: false,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -210,7 +214,6 @@ const V4: ProtocolConfig = ProtocolConfig {
     ..V3
 };
 
-/// Not released: every new or corrected rule belongs here.
 const V5: ProtocolConfig = ProtocolConfig {
     version: 5,
     replaced_keys_cannot_delegate: true,
@@ -228,11 +231,14 @@ const V5: ProtocolConfig = ProtocolConfig {
     ..V4
 };
 
-const NEWEST: ProtocolConfig = V5;
+/// Not released: every new or corrected rule belongs here.
+const V6: ProtocolConfig = ProtocolConfig { version: 6, customer_payments_are_not_the_banks: true, ..V5 };
+
+const NEWEST: ProtocolConfig = V6;
 
 impl ProtocolConfig {
     /// Every known version, in ascending order.
-    pub const ALL: &'static [Self] = &[V1, V2, V3, V4, V5];
+    pub const ALL: &'static [Self] = &[V1, V2, V3, V4, V5, V6];
 
     /// The rules of a version; the newest for one that is unknown, before which a node stops.
     pub fn for_version(version: u32) -> &'static Self {

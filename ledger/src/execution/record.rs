@@ -21,6 +21,8 @@ impl Execution<'_, '_> {
         if !self.config.every_payment_counts_as_paid || !firsts.any(may_have_id) {
             return Ok(());
         }
+        // A restarted node's filter can differ from a running node's, so this shortcut must not change the result. It does
+        // not, because the originator of every payment is an account that the postings debit.
         let may_be_expected = |posting: &Posting| matches!((posting.place, posting.change), (Place::Account(payer), Change::Debit(_)) if self.overlay.may_have(KeyGroup::Expected(payer)));
         if !postings.iter().any(may_be_expected) {
             return Ok(());
@@ -31,7 +33,11 @@ impl Execution<'_, '_> {
         if is_unreadable {
             return Err(Stop::Unreadable);
         }
-        for payment in payments.iter().filter(|payment| !payment.kind.is_reversal()) {
+        let ignores_customers = self.config.customer_payments_are_not_the_banks;
+        let is_ignored = |payment: &Payment| {
+            payment.kind.is_reversal() || (ignores_customers && (payment.is_from_customer || payment.is_to_customer))
+        };
+        for payment in payments.iter().filter(|payment| !is_ignored(payment)) {
             // Statements show the order id as the reference of a payment that has no end-to-end id.
             let References { end_to_end_id, order, .. } = &payment.references;
             let id = end_to_end_id.as_deref().or(order.as_ref().map(|order| order.id.as_str()));

@@ -32,8 +32,43 @@ impl KeyGroup {
         }
     }
 
-    /// The prefixes of the encoded keys that have a group, one for each variant.
+    /// The prefixes of the encoded keys that have a group, one for each variant. A starting node finds the groups by them.
     pub fn prefixes() -> [KeyPrefix; 4] {
         [KeyPrefix::Order, KeyPrefix::Payout.then(&2u8), KeyPrefix::Agreement.then(&1u8), KeyPrefix::Idempotency]
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::testing::account;
+    use syndic_types::codec;
+    use syndic_types::families::idempotency;
+    use syndic_types::hash::Digest;
+
+    /// A key of a group, and the next variant. A new variant does not compile until it is in this chain.
+    fn example(group: KeyGroup) -> (StateKey, Option<KeyGroup>) {
+        match group {
+            KeyGroup::Orders(payer) => (StateKey::Order(payer, Digest::ZERO), Some(KeyGroup::Claims(payer))),
+            KeyGroup::Claims(payer) => {
+                (StateKey::Payout(payout::Key::Claim(payer, Digest::ZERO)), Some(KeyGroup::Expected(payer)))
+            }
+            KeyGroup::Expected(payer) => {
+                (StateKey::Agreement(agreement::Key::Expected(payer, Digest::ZERO)), Some(KeyGroup::IdempotencyKeys))
+            }
+            KeyGroup::IdempotencyKeys => (StateKey::Idempotency(idempotency::Key(Digest::ZERO)), None),
+        }
+    }
+
+    #[test]
+    fn a_starting_node_finds_every_group_by_its_prefix() {
+        let groups = std::iter::successors(Some(KeyGroup::Orders(account("A"))), |group| example(*group).1);
+        let groups: Vec<KeyGroup> = groups.collect();
+        assert_eq!(groups.len(), KeyGroup::prefixes().len());
+        for (group, prefix) in groups.into_iter().zip(KeyGroup::prefixes()) {
+            let (key, _) = example(group);
+            assert_eq!(KeyGroup::of(&key), Some(group));
+            assert!(codec::encode(&key).starts_with(prefix.as_bytes()), "{group:?}");
+        }
     }
 }

@@ -11,6 +11,8 @@ mod authority;
 mod combined;
 mod consortium;
 mod endings;
+#[path = "../../src/testing/filtering.rs"]
+mod filtering;
 mod gifts;
 mod hold;
 mod metamorphic;
@@ -25,6 +27,7 @@ mod world;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use set_aside::{any_auction, any_gift, any_offer, any_request, any_usable_terms, any_voucher};
+use syndic_ledger::{Effects, KeyGroup, StateRead, Unreadable, execute};
 use syndic_types::account::{FreezeGrade, KeySet};
 use syndic_types::asset::{AssetKind, Power, Powers};
 use syndic_types::codec::List;

@@ -12,7 +12,7 @@ use crate::vouchers::{Became, Shown};
 pub(crate) use orders::Order;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
-use syndic_ledger::{BlockContext, Effects, StateRead, Unreadable, audit, dry_run, execute, genesis_state};
+use syndic_ledger::{BlockContext, Effects, StateRead, Unreadable, audit, dry_run, genesis_state};
 use syndic_types::account::{AccountId, AccountNumber, KeySet, WeightedKey};
 use syndic_types::asset::{AssetCode, AssetKind, Power, Powers};
 use syndic_types::batch::{Batch, BatchContent, CheckedBatch};
@@ -330,7 +330,8 @@ impl World {
             batches: List::try_from(batches.iter().map(|batch| batch.digest).collect::<Vec<_>>()).unwrap(),
             ..self.block.clone()
         };
-        execute(&self.store, &self.block, self.model.protocol, &batches.iter().collect::<Vec<_>>()).unwrap()
+        let (keys, batches) = (self.store.values.keys(), Vec::from_iter(&batches));
+        crate::filtering::execute_with_both_filters(&self.store, keys, &self.block, self.model.protocol, &batches)
     }
 
     fn batch(&mut self, transactions: &[Transaction]) -> CheckedBatch {

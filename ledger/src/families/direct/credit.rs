@@ -126,7 +126,9 @@ impl Execution<'_, '_> {
         match terms.request {
             Some(request) => {
                 let asked = self.request(request)?.request;
-                if (asked.to, asked.asset) != (payee, currency) {
+                // A request that names its payer can only be addressed to the bank itself, not to one of its customers.
+                let is_for_bank = self.config.customer_payments_are_not_the_banks && asked.from.is_some();
+                if (asked.to, asked.asset) != (payee, currency) || is_for_bank {
                     return Err(Fault::Line("AG01"));
                 }
                 self.request_pay(request, payer, amount)?;

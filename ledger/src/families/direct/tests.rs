@@ -70,6 +70,54 @@ fn a_credit_pays_a_checkout_once_and_only_as_it_asks() {
     );
 }
 
+/// Plays a program under protocols 5 and 6, each with its own ending.
+fn before_and_from_protocol_6(program: &str, endings: [&str; 2]) {
+    for (protocol, ending) in [5, 6].into_iter().zip(endings) {
+        Script { protocol, ..COMBINED }.play(BANK).play(&format!("{program} {ending}"));
+    }
+}
+
+#[test]
+fn a_deposit_for_a_customer_meets_no_condition_of_the_bank() {
+    let terms = "sign E of A,E when paid:r:E>A:10CZK pays A>C:30CZK | sign A";
+    for end in ["direct accept", "direct reject AC04"] {
+        before_and_from_protocol_6(
+            &format!(
+                "{terms} | remit E A 10 CZK r; direct deposit E A | {end} | wait 50000 | nodes | show CZK of C =>"
+            ),
+            ["130", "100"],
+        );
+    }
+    before_and_from_protocol_6(
+        &format!(
+            "{terms} | remit E A 10 CZK r; pay E A 1 CZK; direct deposit E A | wait 50000 | nodes | show CZK of C =>"
+        ),
+        ["130", "130"],
+    );
+}
+
+#[test]
+fn a_customer_s_credit_or_bundle_meets_no_condition_of_the_bank() {
+    before_and_from_protocol_6(
+        "sign A of A,E when paid:17:A>E:5CZK pays E>C:30CZK | sign E | ask E 5CZK of anybody times 1 until 50000
+         bundle YZ BK 1 empty; direct credit A E 5 request | wait 50000 | nodes | show CZK of C =>",
+        ["130", "100"],
+    );
+    before_and_from_protocol_6(
+        "join E; sealing BK | sign A of A,E when paid:YZ-BK-0-1:A>E:5CZK pays E>C:30CZK | sign E
+         bundle YZ BK 1 send 5 | bundle YZ BK 1 accept | wait 50000 | nodes | show CZK of C =>",
+        ["130", "100"],
+    );
+}
+
+#[test]
+fn a_customer_s_credit_does_not_pay_a_request_to_the_bank() {
+    before_and_from_protocol_6(
+        "ask E 5CZK of A times 1 until 50000 | bundle YZ BK 1 empty; direct credit A E 5 request",
+        ["| show CZK of E => 55", "~ AG01 | answer A 5 | show CZK of E => 55"],
+    );
+}
+
 #[test]
 fn every_return_of_a_credit_is_delivered_with_the_next_number() {
     bank().play(

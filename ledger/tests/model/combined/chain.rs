@@ -3,9 +3,7 @@
 use super::kinds::Tally;
 use super::*;
 use crate::world::Store;
-use syndic_ledger::{
-    HistoryAudit, Partition, Redemptions, Reservation, StateAudit, audit, execute, genesis_state, reservation,
-};
+use syndic_ledger::{HistoryAudit, Partition, Redemptions, Reservation, StateAudit, audit, genesis_state, reservation};
 use syndic_types::asset::{Power, Powers};
 use syndic_types::batch::{Batch, BatchContent, CheckedBatch};
 use syndic_types::block::Block;
@@ -117,7 +115,13 @@ impl<'a> Chain<'a> {
         let batch = Batch { content: batch, signature: Signature::Ed25519([0; 64]) };
         self.block = Block { height, timestamp: now, batches: list([digest]), ..self.block.clone() };
         let checked = CheckedBatch { digest, ids: vec![id], batch, bytes: 0 };
-        let effects = execute(&self.store, &self.block, 3, &[&checked]).unwrap();
+        let effects = crate::filtering::execute_with_both_filters(
+            &self.store,
+            self.store.values.keys(),
+            &self.block,
+            3,
+            &[&checked],
+        );
         self.store.commit(&effects);
 
         let receipt = &effects.receipts[0];

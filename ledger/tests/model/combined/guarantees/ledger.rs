@@ -177,7 +177,8 @@ impl Ledger {
         signers
     }
 
-    fn run_block(&self, all: &[Any], signers: &[PublicKey]) -> (Block, Effects) {
+    /// A block that is only tried runs once; one that `is_kept` runs with both filters of key groups.
+    fn run_block(&self, all: &[Any], signers: &[PublicKey], is_kept: bool) -> (Block, Effects) {
         let (content, height) = (self.transaction(all, signers), self.block.height.next().unwrap());
         let (id, now) = (content.id(), Timestamp::new(self.now));
         let batch = BatchContent {
@@ -193,7 +194,11 @@ impl Ledger {
         let batch = Batch { content: batch, signature: Signature::Ed25519([0; 64]) };
         let block = Block { height, timestamp: now, batches: list([digest]), ..self.block.clone() };
         let checked = CheckedBatch { digest, ids: vec![id], batch, bytes: 0 };
-        let effects = execute(self, &block, self.protocol, &[&checked]).unwrap();
+        let effects = if is_kept {
+            crate::filtering::execute_with_both_filters(self, self.values.keys(), &block, self.protocol, &[&checked])
+        } else {
+            execute(self, &block, self.protocol, &[&checked]).unwrap()
+        };
         if refusal_of(&effects.receipts[0]) == Some("invariant_violated") {
             let outcome = format!("{:?}", effects.receipts[0].outcome);
             self.report(Guarantee::SoundBooks, &outcome, &format!("{all:?}"));
@@ -207,7 +212,7 @@ impl Ledger {
     }
 
     pub(super) fn refusal_signed(&self, all: &[Any], signers: &[PublicKey]) -> Option<&'static str> {
-        refusal_of(&self.run_block(all, signers).1.receipts[0])
+        refusal_of(&self.run_block(all, signers, false).1.receipts[0])
     }
 
     pub(super) fn accepts(&self, any: Any) -> bool {
@@ -220,7 +225,7 @@ impl Ledger {
     }
 
     pub(super) fn send_signed(&mut self, all: Vec<Any>, signers: Vec<PublicKey>) -> Sent {
-        let (block, mut effects) = self.run_block(&all, &signers);
+        let (block, mut effects) = self.run_block(&all, &signers, true);
         let receipt = effects.receipts.remove(0);
         for (key, value) in effects.changes {
             match value {
