@@ -305,12 +305,14 @@ syndic_install_browser() {
 }
 
 # Cargo judges by file times whether a crate is up to date, and would take what another checkout has built into the same
-# target directory for this one's. So after a change of checkout the project's own crates are built again.
+# target directory for this one's. So after a change of checkout, what differs between the two is built again: all of the
+# project's own crates if the two cannot be compared.
 syndic_claim_target_directory() {
-  local owner=$CARGO_TARGET_DIR/syndic-checkout root
+  local owner=$CARGO_TARGET_DIR/syndic-checkout root previous
   root=$(cd "$syndic_root" && pwd -P)
-  [ "$(cat "$owner" 2> /dev/null)" != "$root" ] || return 0
-  rm -rf "$CARGO_TARGET_DIR"/{debug,release}/.fingerprint/syndic-*
+  previous=$(cat "$owner" 2> /dev/null) || true
+  [ "$previous" != "$root" ] || return 0
+  "$root/scripts/adopt-builds" "$previous" 2> /dev/null || rm -rf "$CARGO_TARGET_DIR"/{debug,release}/.fingerprint/syndic-*
   mkdir -p "$CARGO_TARGET_DIR" && printf '%s\n' "$root" > "$owner"
 }
 

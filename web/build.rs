@@ -15,10 +15,14 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         }
     }
     files.sort();
+    // The library embeds copies, so that its build holds no path of this checkout and another checkout can reuse it.
+    let out = PathBuf::from(std::env::var("OUT_DIR")?);
+    std::fs::create_dir_all(out.join("dist/pages"))?;
     let (mut list, mut modules) = (String::new(), String::new());
     for file in files {
         let (name, extension) = file.rsplit_once('.').unwrap_or((&file, ""));
-        let source = format!("concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/dist/{file}\")");
+        std::fs::write(out.join("dist").join(&file), std::fs::read(Path::new("dist").join(&file))?)?;
+        let source = format!("concat!(env!(\"OUT_DIR\"), \"/dist/{file}\")");
         if extension == "wasm" {
             writeln!(modules, "(\"/{file}\", include_bytes!({source})),")?;
             continue;
@@ -35,7 +39,6 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         };
         writeln!(list, "Asset {{ path: \"/{path}\", content_type: {content_type:?}, text: include_str!({source}) }},")?;
     }
-    let out = PathBuf::from(std::env::var("OUT_DIR")?);
     std::fs::write(out.join("modules.rs"), format!("&[{modules}]"))?;
     Ok(std::fs::write(out.join("assets.rs"), format!("&[{list}]"))?)
 }

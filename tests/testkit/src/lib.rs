@@ -20,9 +20,15 @@ pub fn has_data(file: &str) -> bool {
 }
 
 fn data_path(file: &str) -> PathBuf {
-    let beside = || concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/data").into();
+    let beside = || checkout().join("../shared/data");
     let path = std::env::var_os("SYNDIC_DATA").filter(|value| !value.is_empty()).map_or_else(beside, PathBuf::from);
     path.join(file)
+}
+
+/// The checkout that the test runs in. It is not compiled in, so that another checkout can reuse what depends on this crate.
+fn checkout() -> PathBuf {
+    let here = std::env::current_dir().expect("a test has a working directory");
+    here.ancestors().find(|folder| folder.join("tests/testkit").is_dir()).unwrap_or(&here).to_owned()
 }
 
 /// Whether the test has the machine to itself, as in `scripts/soak`, which sets `SYNDIC_QUIET_MACHINE`. Only then does a
