@@ -8,7 +8,7 @@ import shutil
 from collections.abc import Sequence
 from functools import partial
 
-from gate import events, strict_answers
+from gate import bank_store, events, strict_answers
 from gate.api import Api
 from gate.clock import DAY_MILLISECONDS, HOUR_MILLISECONDS
 from gate.expect import DEADLINE_SECONDS, Json, expect, expect_no_faults, require
@@ -31,6 +31,7 @@ class RecordedNetwork(StoredNetwork):
         # An hour at least, so that the clock never goes back after `submit_transaction_files`.
         self.start_time = self.expected["made"] + max(int(context.days_ahead * DAY_MILLISECONDS), HOUR_MILLISECONDS)
         self.has_open_objects = self.start_time < self.expected["lasting_until"]
+        self.has_bank_store = self.has_open_objects and "bank_store" in self.expected
 
     def check(self) -> str:
         nodes = self.network.nodes
@@ -44,6 +45,8 @@ class RecordedNetwork(StoredNetwork):
             self.network.eventually(self.expect_reservations_follow_the_clock)
             if self.has_open_objects:
                 self.expect_scheduled_payments()
+            if self.has_bank_store:
+                compared += bank_store.expect_records(nodes[-1].api, self.expected)
             height = self.transact()
             self.network.expect_agreement(height)
             self.network.expect_sound_audit(self.binaries)
@@ -179,11 +182,14 @@ class RecordedNetwork(StoredNetwork):
         require(is_complete, f"scripts/testnet status does not show four running nodes:\n{table}")
 
     def restore_backup(self, height: int) -> None:
-        """Replaces the last node's chain with the old backup. The node keeps its vote journal and catches up."""
+        """Replaces the last node's chain and bank store with the old backup. It keeps its vote journal."""
         node = self.network.nodes[-1]
-        for part in ("chain", "batches"):
+        for part in ("chain", "batches", *(["bank-store"] if self.has_bank_store else [])):
             shutil.rmtree(node.directory / "data" / part)
         self.binaries.run("syndic-node", "restore", "backup", "--config", str(node.config))
         node.verify(self.binaries)
         with self.network.running(self.binaries):
             self.network.expect_agreement(height)
+            if self.has_bank_store:
+                bank_store.expect_records(node.api, self.expected)
+                bank_store.continue_work(node.api, self.workdir / "keys", self.expected["accounts"]["shop"])

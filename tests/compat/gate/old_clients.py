@@ -27,6 +27,11 @@ READS_OF_PROTOCOL_4 = """
     approval list --owner {firm}; approval show {firm} executed; scheduled list {employer}; exceptions {firm};
     account consents {robbed}; distribution claims {dealer}; staff list AB; institution standby list; interbank status
 """
+READS_OF_PROTOCOL_5 = """
+    card list {cafe}; card show {used_card}; request outcome {paid_checkout}; request outcome {room_checkout};
+    shop list AB; directory list; billing {billing_date}; approval show AB over-limit; history {cafe} --limit 100;
+    restricted-key list {cafe}; exceptions {guest}
+"""
 
 
 def check(context: Context) -> str:
@@ -47,6 +52,8 @@ def check(context: Context) -> str:
         for action in (action for group in ACTION_GROUPS for action in actions.get(group, [])):
             run_action(session.binaries, action, session.words(action["command"]))
         for command in READS_OF_PROTOCOL_4.split(";") if scenario.has_protocol_4 else []:
+            session.text(command)
+        for command in READS_OF_PROTOCOL_5.split(";") if scenario.has_protocol_5 else []:
             session.text(command)
         transactions = read_everything(session)
     return f"protocol {protocol}: {transactions} transactions made and read, {bookings} bookings delivered and mirrored"

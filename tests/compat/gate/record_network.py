@@ -1,11 +1,12 @@
 """Plays the scenario with a release's binaries, and records its network, answers and events."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from datetime import datetime
+from functools import partial
 from pathlib import Path
 
-from gate import archive, bridge, dead_letters, events, table_keys
+from gate import archive, bank_store, bridge, dead_letters, events, table_keys
 from gate.api import Api
 from gate.archive import RECORDED_BASE_PORT
 from gate.binaries import Binaries
@@ -17,6 +18,7 @@ from gate.scenario import Scenario
 from gate.scenario.actions import ACTIONS
 from gate.scenario.last_day import EXPIRING_HOLD
 from gate.scenario.session import Session
+from gate.sdks.languages import Python
 
 # For this long after the recording, none of its open objects ends and none of its answers changes.
 LASTING_DAYS = 13
@@ -37,14 +39,20 @@ LASTING_PATHS = """
     /v1/consents?account={robbed} /v1/payments?account={firm} /v1/payments?account={alice} /v1/restricted-keys?owner=AB
     /v1/quote-status?from_asset=DEM&to_asset=CHF&provider={dealer} /v1/returned-payments?account={firm} /v1/standbys
     /v1/stored-files?payer={firm}&run=tools
+    /v1/accounts/{saver}/recovery-terms /v1/approval?owner=AB&reference=at-limit /v1/banks /v1/cards?account={cafe}
+    /v1/checkouts?account={cafe} /v1/checkouts/{paid_checkout} /v1/checkouts/{box_checkout} /v1/shop-grants?owner=AB
+    /v1/checkouts/{cancelled_checkout} /v1/fee-tariffs?account={cafe} /v1/payments?account={cafe}
+    /v1/restricted-keys?owner={cafe}
 """
+# `gate.interbank` records these on networks of their own.
+INTERBANK_FAMILIES = ("interbank-", "direct-", "notice-")
 EVENT_QUERIES = ("transactions=true", "details=true")
 
 
 def record(binaries: Binaries, source: Path, protocol: int) -> dict[str, Json | bytes]:
     """The files by name. `source` is the release's source tree."""
     scenario = Scenario(binaries, binaries, RECORDED_BASE_PORT, protocol)
-    scenario.play()
+    scenario.play(partial(bank_store.fill, python=Python(source / "sdk", binaries.workdir).interpreter))
     session, network, height = scenario.session, scenario.network, scenario.height
     with network.running(scenario.servers):
         expected = expected_answers(session, height)
@@ -52,10 +60,7 @@ def record(binaries: Binaries, source: Path, protocol: int) -> dict[str, Json | 
         scenario.servers.run("syndic-node", "backup", "backup", "--config", str(network.nodes[-1].config))
         dead_letters.store(scenario.bridge, session.accounts["still_lost"])
         expected["made"] = session.now()
-    # `gate.interbank` records the bundles on a network of their own.
-    used = [*expected["instruction_kinds"], "interbank-send"]
-    unused = [prefix for prefix in added_families(source) if not any(kind.startswith(prefix) for kind in used)]
-    require(not unused, f"the scenario uses no instruction of the families {unused}")
+    expect_families(set(added_families(source)) - set(INTERBANK_FAMILIES), expected["instruction_kinds"])
     scenario.rows["transactions"] = [row for row in scenario.rows["transactions"] if row["height"] <= height]
     keys = table_keys.read(binaries, "bridge")
     return {
@@ -81,6 +86,9 @@ def expected_answers(session: Session, height: int) -> Json:
     lasting = answers(api, paths + session.words(LASTING_PATHS))
     for answer in lasting.values():
         answer.pop("height", None)
+        # A checkout's link has the port of the node that answers.
+        for checkout in answer.get("checkouts", [answer]):
+            checkout.pop("link", None)
         # A ceiling's usage starts again with each calendar month.
         for ceiling in answer.get("ceilings", []):
             ceiling["usage"] = {"limit": ceiling["usage"]["limit"]}
@@ -98,6 +106,7 @@ def expected_answers(session: Session, height: int) -> Json:
         "forever": {**forever, **outcomes},
         "lasting": lasting,
         "proposals": {},
+        "bank_store": bank_answers(session),
         "histories": {each: essence(api.history(each, HISTORY_PAGE_SIZE)) for each in accounts.values()},
         "growing": [accounts[name] for name in GROWING],
         "ending_account": {"account": accounts["dora"], "totals": {"DEM": 1000_00}},
@@ -120,6 +129,13 @@ def expected_answers(session: Session, height: int) -> Json:
     }
 
 
+def bank_answers(session: Session) -> dict[str, Json]:
+    recorded = answers(session.network.nodes[-1].api, session.words(bank_store.PATHS))
+    return {
+        path: {name: each for name, each in answer.items() if name != "height"} for path, answer in recorded.items()
+    }
+
+
 def answers(api: Api, paths: list[str]) -> dict[str, Json]:
     return {path: essence(api.get(path)) for path in paths}
 
@@ -134,7 +150,13 @@ def instruction_kinds(outcomes: dict[str, Json]) -> Iterator[str]:
     for outcome in outcomes.values():
         if outcome["state"] == "applied":
             content = outcome["content"]
-            yield from (each["kind"] for each in content.get("all_instructions", content["instructions"]))
+            instructions = content.get("instructions_v5") or content.get("all_instructions") or content["instructions"]
+            yield from (each["kind"] for each in instructions)
+
+
+def expect_families(prefixes: Collection[str], kinds: Collection[str]) -> None:
+    unused = sorted(prefix for prefix in prefixes if not any(kind.startswith(prefix) for kind in kinds))
+    require(not unused, f"the recording uses no instruction of the families {unused}")
 
 
 def added_families(source: Path) -> list[str]:

@@ -7,6 +7,7 @@ protocol of the release.
 
 import shutil
 import time
+from collections.abc import Callable
 
 from gate import bridge, mirror
 from gate.binaries import Binaries
@@ -14,7 +15,7 @@ from gate.bridge import Bridge
 from gate.clock import DAY_MILLISECONDS, Clock
 from gate.expect import Json
 from gate.network import POSTGRES_PORT_OFFSET
-from gate.scenario import credentials, endings, files, first_day, last_day, machines, protocol_4
+from gate.scenario import credentials, endings, files, first_day, last_day, machines, protocol_4, protocol_5
 from gate.scenario.session import Session
 
 EPOCH_SECONDS = 20
@@ -28,6 +29,7 @@ class Scenario:
     def __init__(self, servers: Binaries, clients: Binaries, base_port: int, protocol: int) -> None:
         """`protocol` is the newest one that the clients know."""
         self.has_protocol_4 = protocol >= protocol_4.PROTOCOL
+        self.has_protocol_5 = protocol >= protocol_5.PROTOCOL
         self.base_port, self.workdir = base_port, servers.workdir
         self.clock = Clock(self.workdir.parent)
         self.servers = servers.with_variables(self.clock.variables)
@@ -40,8 +42,11 @@ class Scenario:
         self.columns: Json = None
         self.rows: Json = None
 
-    def play(self) -> None:
-        """Leaves a stopped network, with the bridge's cursor and a dump of its mirror as of the first day."""
+    def play(self, addition: Callable[[Session], None] | None = None) -> None:
+        """Leaves a stopped network, with the bridge's cursor and a dump of its mirror as of the first day.
+
+        `addition` runs at the start of the last day.
+        """
         self.clock.set(int(time.time() * 1000) - PAUSE_DAYS * DAY_MILLISECONDS)
         self.network.create_testnet(self.servers, EPOCH_SECONDS)
         credentials.issue(self.servers, self.session, self.base_port, has_dead_letters=self.has_protocol_4)
@@ -54,12 +59,18 @@ class Scenario:
                 endings.play(self.session)
                 if self.has_protocol_4:
                     protocol_4.first_day(self.session)
+                if self.has_protocol_5:
+                    protocol_5.first_day(self.session)
                 self.bridge.wait_for(self.session.height)
             (self.workdir / "bridge/mirror.sql").write_text(database.dump(bridge.SCHEMA), encoding="utf-8")
             shutil.copytree(cursors, saved)
 
             self.clock.set(int(time.time() * 1000))
             with self.network.running(self.servers), self.bridge.running():
+                if addition:
+                    addition(self.session)
+                if self.has_protocol_5:
+                    protocol_5.last_day(self.session)
                 last_day.play(self.session)
                 if self.has_protocol_4:
                     protocol_4.last_day(self.session)

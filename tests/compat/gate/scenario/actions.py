@@ -3,6 +3,7 @@
 from gate.expect import Json
 from gate.scenario.first_day import MANDATE, PAY
 from gate.scenario.protocol_4 import BILL, OFFICERS, pay_file
+from gate.scenario.protocol_5 import COLLECTION, INVOICES, REFUND
 from gate.scenario.session import with_key_flags
 
 GENESIS = "--genesis genesis.json"
@@ -65,6 +66,17 @@ ACTIONS = {
         refused("gift claim {gift} --to {bob}", "campaign_paused"),
         action(f"{pay_file('parts')} {OFFICERS}", answer={"orders": 2, "paid": 0, "paid_before": 2}),
         refused("fx withdraw DEM CHF --provider {dealer} @dealer", "quote_is_firm"),
+        action(REFUND),
+        action(COLLECTION),
+        action(INVOICES, answer={"orders": 2, "paid": 0, "unknown": 0}),
+        action("billing {billing_date} --since {first_date} --shop {cafe} --collect @AB"),
+        refused("return {sale} 80.01 --idempotency-key {cafe}/credit-note-2 @cafe", "return_exceeds_payment"),
+        refused("request pay {paid_checkout} --by {saver} @saver", "request_paid"),
+        refused("request pay {cancelled_checkout} --by {saver} @saver", "request_over"),
+        refused("card pay {used_card} 40.01 --by {cafe} @online", "card_short"),
+        refused("card pay {lost_card} 1 --by {cafe} @online", "card_ended"),
+        refused("card pay {cancelled_card} 1 --by {cafe} @online", "card_ended"),
+        refused("card refund {redemption} 2 --of 12 @cafe", "card_changed"),
     ],
     "reads": [
         action(f"balance {{alice}} {TLS} --token-file files/shop.token", output="DEM"),
@@ -106,11 +118,34 @@ ACTIONS = {
         action(f"fx pay 8 CHF --paying DEM {BILL} {OFFICERS}"),
         action("account unfreeze {claimant} @GH"),
         action("account freeze {carol} @teller"),
+        action("request pay {open_checkout} --by {guest} @guest"),
+        action("request accept {room_checkout} --by {guest} @guest"),
+        action("hold capture ROOM 35 --from {guest} --to {cafe} @cafe"),
+        action("request accept {plan_checkout} --by {guest} @guest"),
+        action("mandate collect PLAN 8 --payer {guest} --creditor {cafe} --run plan-1 @online"),
+        action("return {sale} 80 --idempotency-key {cafe}/credit-note-3 @online"),
+        action("card refund {redemption} 10 --of 10 @cafe"),
+        action("card pay {used_card} 50 --by {cafe} @online"),
+        action("card pay {new_card} 25 --by {cafe} @online"),
+        action("card pay {link_card} 7 --by {cafe} @online"),
+        action("asset mint CAFECARD 1 --to {cafe} @cafe"),
     ],
     "approvals": [
         action("approval approve {firm} open --yes @sm2"),
         action(f"approval approve {{firm}} {{file_request}} --count 2 --total '63.00 DEM' --yes {OFFICERS}"),
+        action("approval approve AB over-limit --yes @capped_2"),
+        action("approval approve AB at-limit --yes @capped_2"),
+        action("billing {billing_date} --collect @AB"),
     ],
     # The balances in `asset` once the nodes have paid the approved requests and the claim.
-    "balances": {"supplier": 57_00 + 13_00 + 63_00, "claimant": 8_00},
+    "balances": {
+        "supplier": 57_00 + 13_00 + 63_00,
+        "claimant": 8_00,
+        "saver": 40_00 + 50_00,
+        "printer": 83_00,
+        # The bills of the cafe and the bakery, each once.
+        "fees": 1_07 + 40,
+        # The guest paid the bakery, the printer and four checkouts. The fifth was refunded in full.
+        "guest": 1000_00 - 30_00 - 83_00 - 9_00 - 31_00 - 35_00 - 8_00,
+    },
 }

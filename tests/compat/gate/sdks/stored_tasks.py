@@ -3,12 +3,10 @@
 A task's fingerprint and defaults are stored data: if a later SDK changed them, a repeat would be a conflict.
 """
 
-import json
-import secrets
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from gate import archive, dev, transactions
+from gate import archive, bank_store, dev, transactions
 from gate.api import Api
 from gate.archive import RECORDED_BASE_PORT
 from gate.binaries import Binaries, output
@@ -19,8 +17,6 @@ from gate.sdks.languages import Python
 
 ARCHIVE = "dev.tar.xz"
 ALICE = "AB11-1001"
-SIGNED_HASH = """import blake3, sys
-print(blake3.blake3(sys.stdin.buffer.read(), derive_key_context="syndic 2026 signed read v1").hexdigest())"""
 # The command of each language's program.
 Programs = Mapping[str, Sequence[str | Path]]
 
@@ -36,7 +32,8 @@ def record(binaries: Binaries, programs: Programs, python: Python) -> dict[str, 
     with dev.running(binaries, RECORDED_BASE_PORT, directory.name) as api:
         api.post("/dev/clock/advance", {"by": "1d"})
         run(programs, api, directory, "done")
-        request_top_up(api, transactions.read_key(directory / "keys/alice.key"), python)
+        top_up = {"kind": "top-up", "account": ALICE, "asset": "DEM", "amount": "5000", "name": "Alice"}
+        bank_store.send_request(api, transactions.read_key(directory / "keys/alice.key"), python.interpreter, **top_up)
         clock = api.get("/dev/clock")
         recorded = {
             "/v1/bank-requests": {"requests": api.get("/v1/bank-requests")["requests"]},
@@ -44,16 +41,6 @@ def record(binaries: Binaries, programs: Programs, python: Python) -> dict[str, 
         }
     made = int(clock["now"]) - int(clock["ahead"])
     return {ARCHIVE: archive.pack(directory), "dev.json": {"made": made, "answers": recorded}}
-
-
-def request_top_up(api: Api, key: transactions.Key, python: Python) -> None:
-    """A request to the bank, which the node stores off the chain. The Python SDK's environment has BLAKE3."""
-    status, public = api.get("/v1/status"), transactions.public_key(key)
-    heading = {"kind": "top-up", "bank": "AB", "created": status["node_time"], "nonce": secrets.token_hex(16)}
-    content = json.dumps({**heading, "account": ALICE, "asset": "DEM", "amount": "5000", "name": "Alice"})
-    signed = "\n".join(["POST", "/v1/bank-requests", status["chain"], public, content])
-    signature = key.sign(bytes.fromhex(output([*python.interpreter, "-c", SIGNED_HASH], signed)))
-    api.post("/v1/bank-requests", {"content": content, "key": public, "signature": f"ed25519:{signature.hex()}"})
 
 
 def repeat(release: Release, binaries: Binaries, base_port: int, programs: Programs) -> None:

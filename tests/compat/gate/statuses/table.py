@@ -116,6 +116,18 @@ VERDICTS = [
     *exits(1, f"reconcile books.csv {RECONCILE} --from 2020-01-01 --to 2100-01-01"),
     *exits(2, f"reconcile missing.csv {RECONCILE}"),
 ]
+SHOPS = [
+    *exits(0, f"shop grant {ALICE} --name Teahouse --asset-prefix TEA @AB", "shop list AB", f"card list {ALICE}"),
+    *exits(0, "directory publish AB --bic AAAADEFFXXX @AB", "directory list", f"key-recovery consent {ALICE} @alice"),
+    *exits(0, "staff add AB new.key --role officer --daily-limit '50 DEM' @AB"),
+    *exits(0, *[f"request create DEM 5 --to {BOB} --invoice BOX --every week --idempotency-key {BOB}/box @bob"] * 2),
+    *exits(0, *[f"mandate collect GYM 6 {MANDATE} --run third --idempotency-key {BOB}/third @bob"] * 2),
+    *exits(2, f"shop grant {BOB} --asset-prefix TEA @AB", f"shop grant {NOBODY} --asset-prefix NONE @CD"),
+    *exits(2, f"card issue 5 DEM --from {ALICE} @alice", "card show none", f"request outcome {'0' * 64}:0"),
+    *exits(2, f"billing accept DEM --shop {ALICE} @alice", "billing 2020-01-01"),
+    *exits(2, "directory publish CD --bic AAAADEFFXXX @CD"),
+    *exits(3, f"shop list AB --node {CLOSED}", f"billing 2020-01-01 --node {CLOSED}"),
+]
 SERVERS = [
     file("unknown.toml", "no_such_key = 1\n"),
     file("gateway.toml", GATEWAY),
@@ -140,5 +152,5 @@ UNKNOWN_AND_EXPIRED = [
 ]
 STEPS = [
     *(*SUCCESS, *REFUSED_BY_THE_LEDGER, *REFUSED_BEFORE_SENDING, *UNREACHABLE),
-    *(*PAYMENT_FILES, *VERDICTS, *SERVERS, *UNKNOWN_AND_EXPIRED),
+    *(*PAYMENT_FILES, *VERDICTS, *SHOPS, *SERVERS, *UNKNOWN_AND_EXPIRED),
 ]
