@@ -19,6 +19,10 @@ GATEWAYS = {"AB": ("private-AB/gateway-1", 25), "CD": ("core-CD", 6)}
 SCHEMA, DUMP = "syndic_gateway", "core-CD/database.sql"
 # The longest lifetime of a bundle, so that neither a slow machine nor the restart lets one expire.
 SENDING = "\n[sending]\nexpires_seconds = 3540\nmax_wait_seconds = 3600\n"
+OPERATOR = "--key private-AB/keys/AB.key"
+# Only line version 2 carries these.
+ULTIMATE_PAYEE = "茶馆"
+DETAILS = f"--ultimate-payer 'Alice Holding' --ultimate-payee {ULTIMATE_PAYEE}"
 CORE_CONFIG = """bank = "CD"
 other_banks = ["AB"]
 currencies = {{ DEM = 2 }}
@@ -42,7 +46,8 @@ password_file = "../postgres/password"
 
 
 class Banks:
-    def __init__(self, binaries: Binaries, base_port: int) -> None:
+    def __init__(self, binaries: Binaries, base_port: int, has_line_2: bool) -> None:
+        self.details = DETAILS if has_line_2 else ""
         self.binaries, self.base_port, self.workdir = binaries, base_port, binaries.workdir
         self.session = Session(binaries, base_port)
         self.shared = self.session.network
@@ -96,6 +101,15 @@ class Banks:
             eventually(is_ready)
             yield
 
+    def wait_for_line_2(self) -> None:
+        """Waits until the private ledger's copy of the directory has line version 2 for both gateways."""
+
+        def copied() -> None:
+            profiles = {each["institution"]: each.get("profile") for each in self.books.get("/v1/banks")["banks"]}
+            expect("the profiles", profiles, {bank: {"line_version": 2} for bank in GATEWAYS})
+
+        self.shared.eventually(copied)
+
     def metric_families(self) -> dict[str, metrics.Family]:
         return metrics.families(metrics.scrape(self._monitor("AB")))
 
@@ -103,10 +117,13 @@ class Banks:
         """Runs `syndic` at the private ledger."""
         return json.loads(self.session.text(f"{command} --node {self.books.url} --json", status))
 
+    def at_shared(self, command: str, status: int = 0) -> Json:
+        return json.loads(self.session.text(f"{command} --json", status))
+
     def pay(self, amount: int, payee: str = BOB, status: int = 0, timeout: int = 120) -> Json:
         """Alice pays whole DEM. The amount is the order id, so a second call is a repeat."""
         order = f"--run gate --order {amount} --timeout {timeout}"
-        return self.at_ab(f"transfer {amount} DEM --from {ALICE} --to {payee} {order} @alice", status)
+        return self.at_ab(f"transfer {amount} DEM --from {ALICE} --to {payee} {self.details} {order} @alice", status)
 
     def wait_for(self, balance: int, messages: list[str], after: str = "") -> None:
         """Waits for Alice's balance in whole DEM, and for exactly these messages to the core system, in any order."""
