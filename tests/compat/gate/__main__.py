@@ -18,6 +18,7 @@ from gate import (
     data,
     digests,
     interbank,
+    jobs,
     old_clients,
     resume_bridge,
     sdks,
@@ -61,6 +62,7 @@ CHECKS = {
     # Its private ledger has the offset 90.
     "gateway": Check(each(interbank.check), 70, interbank.ARCHIVE),
     "statuses": Check(each(statuses.check), 80, statuses.FILE),
+    "jobs": Check(each(jobs.check), 83, jobs.FILE),
     "wrapped-keys": Check(each(wrapped_keys.check), 85, wrapped_keys.ARCHIVE),
     "semver": Check(semver.check, 0, is_shared=True),
 }

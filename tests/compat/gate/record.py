@@ -16,6 +16,7 @@ from gate import (
     config_keys,
     digests,
     interbank,
+    jobs,
     metrics,
     old_build,
     proto,
@@ -69,6 +70,7 @@ def main() -> None:
             interbank.ARCHIVE: lambda: interbank.record(binaries("interbank")),
             wrapped_keys.ARCHIVE: lambda: wrapped_keys.record(binaries("wrapped-keys")),
             statuses.FILE: lambda: statuses.record(binaries("statuses")),
+            jobs.FILE: lambda: jobs.record(binaries("jobs")),
         }
         for marker, part in parts.items():
             if release.has(marker):

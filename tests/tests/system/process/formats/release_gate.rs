@@ -61,6 +61,12 @@ fn commands_exit_with_their_released_statuses() {
 
 #[test]
 #[ignore = "needs python"]
+fn back_office_jobs_give_their_released_results() {
+    gate(&["jobs"]);
+}
+
+#[test]
+#[ignore = "needs python"]
 fn keys_that_a_release_wrapped_are_unwrapped() {
     gate(&["wrapped-keys"]);
 }
