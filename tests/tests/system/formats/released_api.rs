@@ -10,3 +10,7 @@ mod release_0_2_0 {
 mod release_0_3_0 {
     include!("../../../compat/releases/0.3.0/rust-api.rs");
 }
+
+mod release_0_4_0 {
+    include!("../../../compat/releases/0.4.0/rust-api.rs");
+}
