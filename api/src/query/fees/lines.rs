@@ -17,8 +17,9 @@ use syndic_api_schema::fees::{FeeLine, credit};
 use syndic_api_schema::number::Whole;
 use syndic_types::account::AccountId;
 use syndic_types::instruction::Actor;
-use syndic_types::numbers::Timestamp;
+use syndic_types::numbers::{Epoch, Timestamp};
 use syndic_types::payment_record::{Payment, PaymentKind, PaymentRecordId};
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::transaction::TransactionId;
 
 /// The most transactions that are read for the refunds of one transaction's payments.
@@ -43,6 +44,7 @@ type Credits = BTreeMap<PaymentRecordId, Credit>;
 /// A transaction that posts to the shop, or in which a guarantee pays its refund.
 struct Content {
     time: Timestamp,
+    epoch: Epoch,
     payments: Vec<Payment>,
     /// The shop's refunds in the tariff's asset.
     refunds: Vec<Reversal>,
@@ -82,7 +84,7 @@ impl<'a> Itemiser<'a> {
     /// The lines of one transaction.
     pub(super) fn lines_at(&mut self, place: Place) -> Result<Vec<FeeLine>, Failure> {
         let (tariffs, mut lines) = (self.tariffs, Vec::new());
-        let Some(Content { time, payments, refunds, waivers }) = self.read(place)? else { return Ok(lines) };
+        let Some(Content { time, epoch, payments, refunds, waivers }) = self.read(place)? else { return Ok(lines) };
         for payment in payments {
             let refund = refunds.iter().find(|refund| refund.by == Some(payment.id));
             let waiver = waivers.iter().find(|waiver| self.bills_excess_waivers && waiver.by == Some(payment.id));
@@ -93,7 +95,7 @@ impl<'a> Itemiser<'a> {
                 let excess @ 1.. = self.api.excess_waiver(tariffs, waiver, place)? else { continue };
                 (time, excess, None)
             } else {
-                let Some(fee) = self.fee(&payment, time)? else { continue };
+                let Some(fee) = self.fee(&payment, time, epoch)? else { continue };
                 (time, fee, None)
             };
             lines.push(FeeLine {
@@ -161,7 +163,13 @@ impl<'a> Itemiser<'a> {
             waivers.retain(|each| {
                 each.by.is_some() && each.payer == shop && accounts.contains(&each.payee) && seen.insert(each.original)
             });
-            Some(Content { time: posted.block.timestamp, payments: posted.payments()?, refunds, waivers })
+            Some(Content {
+                time: posted.block.timestamp,
+                epoch: posted.block.epoch,
+                payments: posted.payments()?,
+                refunds,
+                waivers,
+            })
         };
         let Some(content) = self.reader.at(place, |account| account == shop, content_of)? else {
             return Ok(self.reader.any_at(place, content_of)?.flatten().filter(|content| !content.refunds.is_empty()));
@@ -170,15 +178,20 @@ impl<'a> Itemiser<'a> {
     }
 
     /// None unless the payment is a sale under a mandate.
-    fn fee(&self, payment: &Payment, time: Timestamp) -> Result<Option<u64>, Failure> {
+    fn fee(&self, payment: &Payment, time: Timestamp, epoch: Epoch) -> Result<Option<u64>, Failure> {
         use PaymentKind::{DirectDebit, Hold, Request, Split, Transfer};
         let (shop, asset) = (self.tariffs.shop, self.tariffs.first.asset);
         let is_sale = matches!(payment.kind, Transfer | Split | Request | Hold | DirectDebit)
             && (payment.beneficiary, payment.asset) == (Some(shop), asset)
             && self.tariffs.apply_at(time);
-        let Some(payer) = payment.originator.filter(|payer| is_sale && !self.tariffs.accounts.contains(payer)) else {
+        let Some(payer) = payment.originator.filter(|_| is_sale) else { return Ok(None) };
+        let fee = self.tariffs.at(time).map_or(0, |tariff| tariff.fee(payment.amount.get()));
+        if (payment.is_from_customer || payment.is_to_customer) && self.tells_customers_from_bank(epoch)? {
+            return Ok((!payment.is_to_customer).then_some(fee));
+        }
+        if self.tariffs.accounts.contains(&payer) {
             return Ok(None);
-        };
+        }
         let is_from_bank = payer.institution == shop.institution
             && self
                 .api
@@ -186,7 +199,13 @@ impl<'a> Itemiser<'a> {
                 .store
                 .with_state(|all| syndic_ledger::was_banks_own(all, payer, time))
                 .map_err(unreadable)?;
-        Ok((!is_from_bank).then(|| self.tariffs.at(time).map_or(0, |tariff| tariff.fee(payment.amount.get()))))
+        Ok((!is_from_bank).then_some(fee))
+    }
+
+    /// Earlier days keep the rule under which they were billed, by which a settlement account's payments are all the bank's.
+    fn tells_customers_from_bank(&self, epoch: Epoch) -> Result<bool, Failure> {
+        let terms = self.api.shared.store.epoch(epoch)?.ok_or_else(no_content)?;
+        Ok(ProtocolConfig::for_version(terms.parameters.protocol).customer_payments_are_not_the_banks)
     }
 
     fn credit_for(&mut self, refund: &Reversal, id: PaymentRecordId) -> Result<Option<Credit>, Failure> {
@@ -212,7 +231,7 @@ impl<'a> Itemiser<'a> {
     /// Goes through all refunds of a transaction's sales, in order.
     fn credits_for(&mut self, transaction: TransactionId, place: Place) -> Result<Credits, Failure> {
         let (tariffs, mut credits) = (self.tariffs, Credits::new());
-        let Some(Content { time: sold, payments, .. }) = self.read(place)? else { return Ok(credits) };
+        let Some(Content { time: sold, epoch, payments, .. }) = self.read(place)? else { return Ok(credits) };
         self.needs_history_from(sold);
         let mut places = reversals_of(tariffs, transaction)?;
         places.retain(|later| *later > place);
@@ -221,7 +240,7 @@ impl<'a> Itemiser<'a> {
             for refund in self.read(later)?.map(|content| content.refunds).unwrap_or_default() {
                 if let Some((id, amount)) = refund.by.zip(refund.returned)
                     && let Some(sale) = payments.iter().find(|sale| gives_back(&refund, sale, tariffs.shop))
-                    && let Some(fee) = self.fee(sale, sold)?
+                    && let Some(fee) = self.fee(sale, sold, epoch)?
                 {
                     let earlier = returned.entry(sale.id).or_default();
                     let fee = credit(fee, sale.amount.get(), *earlier, amount.get());

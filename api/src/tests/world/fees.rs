@@ -37,7 +37,7 @@ async fn with_a_shop() -> (World, String) {
 }
 
 /// The first page, once the index is built.
-async fn indexed(world: &World, path: &str) -> String {
+pub(super) async fn indexed(world: &World, path: &str) -> String {
     loop {
         let (_, text) = world.get_text(path).await;
         if !text.contains("index is being built") {

@@ -7,6 +7,7 @@ use crate::access::caller::Role;
 use serde_json::{Value, json};
 use syndic_api_schema::families::interbank::views::{BUNDLES, BundlePage, CHANNELS, ChannelPage};
 use syndic_api_schema::families::restricted_key::{KeyPermission, RESTRICTED_KEYS, RestrictedKeyPage};
+use syndic_api_schema::fees::{FeePage, Offer};
 use syndic_types::genesis::GenesisAccount;
 
 fn settlement_account(bank: &str) -> AccountId {
@@ -35,7 +36,12 @@ fn send(lane: u8, sequence: u64) -> Value {
 
 /// AA and BB are members of the clearing of CZK, and have sealing keys.
 async fn two_banks() -> Doors {
+    two_banks_under(PROTOCOL_NEWEST).await
+}
+
+async fn two_banks_under(protocol: u32) -> Doors {
     let mut genesis = genesis();
+    genesis.parameters.protocol = protocol;
     let mut accounts = genesis.accounts.into_vec();
     accounts.push(GenesisAccount { account: settlement_account("BB"), ..accounts[0].clone() });
     genesis.accounts = List::try_from(accounts).unwrap();
@@ -119,6 +125,33 @@ async fn the_events_of_bundles_are_only_in_a_field_that_released_clients_ignore(
     let history: Value = doors.world.get(&path).await;
     assert!(kinds(&history["entries"][0]["all_events"]).contains(&"interbank-sent".to_owned()), "{history}");
     assert!(!history["entries"][0]["events"].to_string().contains("interbank"), "{history}");
+}
+
+#[tokio::test]
+async fn from_protocol_6_a_shop_pays_fees_on_sales_to_its_own_bank_s_private_customers() {
+    for (protocol, expected) in [(5, vec![]), (6, vec![7])] {
+        let mut doors = two_banks_under(protocol).await;
+        let (bank, shop) = (settlement_account("AA"), account(2));
+        let (asset, tariff) = ("CZK".parse().unwrap(), "0.00% + 0.01 CZK".to_owned());
+        let offer = Offer { account: bank, asset, tariff, monthly_limit: Amount::new(100), utc_offset: 0 };
+        let accepted = [offer.publish(0).unwrap(), offer.accept(shop, 1, &[]).unwrap()].concat();
+        execute(&mut doors.world, &[9, 100 + b'A'], accepted).await;
+        let mut empty = send(0, 1);
+        empty["channel"]["to"] = "AA".into();
+        (empty["total"], empty["root"], empty["body"]) = ("0".into(), "00".repeat(32).into(), "".into());
+        let line = json!({"note": empty.as_object_mut().unwrap().remove("note"), "body": "c3"});
+        let (payer, payee) = (bank.to_string(), shop.to_string());
+        let credit = json!({
+            "kind": "direct-credit", "payer": payer, "payee": payee, "currency": "CZK", "amount": "7",
+            "uetr": "8a562c67-ca16-48ba-b074-65581be6f011", "subject": "payment", "line": line
+        });
+        let own = json!({"kind": "transfer", "from": payer, "to": payee, "asset": "CZK", "amount": "5"});
+        apply(&mut doors.world, json!([empty, credit])).await;
+        apply(&mut doors.world, json!([own])).await;
+        let text = super::fees::indexed(&doors.world, &format!("/v1/fees?account={shop}&asset=CZK&arrears=true")).await;
+        let page: FeePage = serde_json::from_str(&text).unwrap_or_else(|_| panic!("{text}"));
+        assert_eq!(Vec::from_iter(page.lines.iter().map(|line| line.amount.0)), expected, "protocol {protocol}");
+    }
 }
 
 #[tokio::test]
