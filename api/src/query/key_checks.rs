@@ -97,7 +97,7 @@ impl Api {
                     && let Some(payment) = payments.iter().find(|payment| payment.id.instruction == *id)
                     && let Some(paid) = details_of(payment, *kind)
                 {
-                    let KeyCheck { status, differs, .. } = compared(differences(details, &paid), None);
+                    let KeyCheck { status, differs, .. } = compared(differences(order, details, &paid), None);
                     (check.status, check.differs) = (status, differs);
                     check.first = Some(known_order(*owner, order, &paid, *id, Some(time)));
                 }
@@ -129,7 +129,7 @@ impl Checker<'_> {
                         return Ok((result(KeyStatus::DetailsUnknown, transaction), Some(used.payment)));
                     };
                     let first = Some(known_order(*owner, order, &paid.details, paid.payment, Some(paid.time)));
-                    Some(KeyCheck { first, ..compared(differences(details, &paid.details), transaction) })
+                    Some(KeyCheck { first, ..compared(differences(order, details, &paid.details), transaction) })
                 }
                 None => self.pending_order(*owner, *kind, order, details)?,
             },
@@ -176,7 +176,7 @@ impl Checker<'_> {
         };
         if let Some((known, details)) = lines.get(order) {
             return Ok(Some(KeyCheck {
-                differs: differences(wanted, details),
+                differs: differences(order, wanted, details),
                 first: Some(known.clone()),
                 ..result(KeyStatus::Pending, Some(known.payment.0.transaction))
             }));

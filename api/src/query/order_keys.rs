@@ -83,15 +83,17 @@ pub(super) fn differing<const N: usize>(fields: [(&str, bool); N]) -> Vec<String
     fields.into_iter().filter(|(_, is_same)| !is_same).map(|(name, _)| name.to_owned()).collect()
 }
 
-/// The names of the details in which two payments differ.
-pub(crate) fn differences(one: &Details, other: &Details) -> Vec<String> {
+/// The names of the details in which a wanted payment differs from the first one under its order key.
+pub(crate) fn differences(order: &Order, wanted: &Details, first: &Details) -> Vec<String> {
+    // `pay-file` repeats an order id that is an invoice number as the end-to-end id, which a program need not state.
+    let is_implied = wanted.end_to_end_id.as_str().is_empty() && first.end_to_end_id == order.id;
     differing([
-        ("counterparty", one.counterparty == other.counterparty),
-        ("payee", one.collected_for == other.collected_for),
-        ("asset", one.asset == other.asset),
-        ("amount", one.amount == other.amount),
-        ("end_to_end_id", one.end_to_end_id == other.end_to_end_id),
-        ("remittance", one.remittance == other.remittance),
+        ("counterparty", wanted.counterparty == first.counterparty),
+        ("payee", wanted.collected_for == first.collected_for),
+        ("asset", wanted.asset == first.asset),
+        ("amount", wanted.amount == first.amount),
+        ("end_to_end_id", wanted.end_to_end_id == first.end_to_end_id || is_implied),
+        ("remittance", wanted.remittance == first.remittance),
     ])
 }
 

@@ -334,7 +334,7 @@ impl<'a> OrderReader<'a> {
             remittance: remittance_digest(transfer.remittance.as_ref().map(|text| text.as_str())),
         };
         let renamed = |name: String| if name == "counterparty" { "payee".to_owned() } else { name };
-        refusal.differs = Some(differences(&wanted, &paid).into_iter().map(renamed).collect());
+        refusal.differs = Some(differences(order, &wanted, &paid).into_iter().map(renamed).collect());
         refusal.first_payment = first.map(Box::new);
     }
 

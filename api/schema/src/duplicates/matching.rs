@@ -4,8 +4,10 @@
 //! - an existing payment stands for one row, so equal rows are counted and not merged;
 //! - pairs are made from the strongest evidence to the weakest.
 
+mod copies;
+
 use super::decisions::{self, Decision};
-use super::rules::{Owner, Pair, Terms};
+use super::rules::{Pair, Terms};
 use super::spelling::is_mangled;
 use super::{
     ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason,
@@ -256,7 +258,7 @@ impl<'a> Matcher<'a> {
                     PaymentCheck { differs: Vec::new(), ..verdict(status_of(last.payment), Reason::Decision, &last) }
                 }
                 Some((number, pair)) => {
-                    let is_same = (pair.row.parties, pair.row.money) == (pair.other.parties, pair.other.money);
+                    let is_same = pair.has_same_money();
                     // A payment can settle only one row in full.
                     if !self.claimed.insert(number) && is_same {
                         continue;
@@ -314,25 +316,28 @@ impl<'a> Matcher<'a> {
         };
         let money = |each: &'a Terms<'a>| Some((each.parties, each.money));
         let spelling = |each: &'a Terms<'a>| each.key.map(|_| (each.owner, &each.run, &each.id));
-        let has_same_money =
-            |pair: &Pair<'_>| (pair.row.parties, pair.row.money) == (pair.other.parties, pair.other.money);
         let is_copy = |pair: &Pair<'_>| !pair.texts_differ() && pair.is_undistinguished();
         // Approvers compare with what was paid meanwhile, whatever the order ids are.
         let by_key = self.request.paid_since.is_none();
 
-        self.round((Reason::Reference, Claims), names, &|pair| has_same_money(pair) && pair.repeats_invoice());
+        self.round((Reason::Reference, Claims), names, &|pair| pair.has_same_money() && pair.repeats_invoice());
         if self.request.file {
             self.round((Reason::Details, Claims), money, &|pair| pair.has_same_run() && is_copy(pair));
-            self.round((Reason::Details, Claims), names, &|pair| has_same_money(pair) && is_copy(pair));
+            self.round((Reason::Details, Claims), names, &|pair| pair.has_same_money() && is_copy(pair));
             self.round((Reason::Amount, Claims), money, &is_copy);
+            self.release_coincidences();
         }
         self.round((Reason::Spelling, Claims), money, &|pair| by_key && pair.has_same_run() && pair.has_converted_id());
         self.round((Reason::Spelling, Claims), spelling, &|pair| {
-            by_key && (has_same_money(pair) || (pair.row.parties == pair.other.parties && !pair.references_differ()))
+            by_key && (pair.has_same_money() || (pair.row.parties == pair.other.parties && !pair.references_differ()))
         });
-        self.round((Reason::Reference, Shares), names, &Pair::repeats_invoice);
+        let versions = self.versions();
+        self.round((Reason::Reference, Shares), names, &|pair| {
+            let is_correction = || pair.request.file && versions.corrects_invoice(pair);
+            !pair.has_same_money() && pair.repeats_invoice() && (pair.excludes_instalment() || is_correction())
+        });
         if self.request.file {
-            self.find_corrections();
+            self.find_corrections(&versions);
         }
         self.round((Reason::Spelling, Claims), spelling, &|pair| {
             by_key && pair.row.money == pair.other.money && !pair.references_differ()
@@ -348,54 +353,7 @@ impl<'a> Matcher<'a> {
             is_returned
                 || (has_other_id && pair.is_current())
                 || has_other_date
-                || ((pair.has_same_run() || pair.has_same_id()) && is_copy(pair))
-        });
-    }
-
-    /// For each run: how many of its payments stand for a row, and how many it has.
-    fn runs(&self) -> HashMap<(Owner, &'a str), (usize, usize)> {
-        let mut runs: HashMap<_, (usize, usize)> = HashMap::new();
-        for (number, Existing { terms, payment, .. }) in self.existing.iter().enumerate() {
-            if payment.state == ExistingState::Paid || payment.is_pending() {
-                let (claimed, all) = runs.entry((terms.owner, terms.run.as_str())).or_default();
-                (*claimed, *all) = (*claimed + usize::from(self.claimed.contains(&number)), *all + 1);
-            }
-        }
-        runs
-    }
-
-    /// A row whose amount or account was corrected has little in common with its payment, so the rest of the file has to show
-    /// that it is a version of that payment's run.
-    fn find_corrections(&mut self) {
-        let runs = self.runs();
-        let shifted = self.rows.iter().filter(|row| row.own.is_some() && row.check.is_none());
-        let shifted: HashSet<Owner> = shifted.map(|row| row.terms.owner).collect();
-        let is_version = |pair: &Pair<'a>| {
-            let (claimed, all) = runs.get(&(pair.other.owner, pair.other.run.as_str())).copied().unwrap_or_default();
-            let is_dated = pair.row.due.is_some() && pair.has_same_text();
-            let is_related = match (pair.has_same_run(), pair.has_same_id()) {
-                (true, _) if shifted.contains(&pair.row.owner) => return true,
-                (true, _) => claimed > 0,
-                (false, true) => claimed > 0 || is_dated || pair.payment.is_pending(),
-                (false, false) => {
-                    claimed * 2 >= all || is_dated || (pair.payment.is_pending() && pair.row.due.is_some())
-                }
-            };
-            // A row with a reference is a new invoice, unless the file repeats the run in another format.
-            let may_be_same = pair.row.reference.is_none() || pair.has_same_run() || claimed * 2 >= all;
-            is_related && !pair.texts_differ() && may_be_same
-        };
-        let parties = |each: &'a Terms<'a>| each.key.map(|_| each.parties);
-        self.round((Reason::Correction, Effect::Claims), parties, &|pair| {
-            pair.is_undistinguished() && is_version(pair)
-        });
-        let orders = |each: &'a Terms<'a>| each.key.map(|_| (each.owner, &each.id, each.money));
-        self.round((Reason::Correction, Effect::Claims), orders, &|pair| {
-            let is_repeated =
-                runs.get(&(pair.other.owner, pair.other.run.as_str())).is_some_and(|(claimed, _)| *claimed > 0);
-            let is_related =
-                is_repeated || (pair.payment.is_pending() && pair.has_same_text() && pair.has_same_reference());
-            !pair.has_same_run() && is_related && !pair.texts_differ() && pair.is_undistinguished()
+                || ((pair.request.file || pair.has_same_run() || pair.has_same_id()) && is_copy(pair))
         });
     }
 

@@ -96,6 +96,10 @@ impl Pair<'_> {
         self.row.key.is_some() && (self.row.owner, &self.row.run) == (self.other.owner, &self.other.run)
     }
 
+    pub(super) fn has_same_money(&self) -> bool {
+        (self.row.parties, self.row.money) == (self.other.parties, self.other.money)
+    }
+
     pub(super) fn has_same_id(&self) -> bool {
         self.row.key.is_some() && self.row.id == self.other.id
     }
@@ -158,11 +162,44 @@ impl Pair<'_> {
         self.was_paid_since(if is_of_file { 0 } else { self.now.saturating_sub(RECENT_PERIOD) })
     }
 
-    /// Whether the same invoice reference is a question, and not only a warning.
+    /// Whether both have one invoice reference, and the other payment is not too old to be a question.
     pub(super) fn repeats_invoice(&self) -> bool {
         let since = if self.request.unique_references { Some(0) } else { self.unpaid_since };
         let since = since.filter(|_| self.request.paid_since.is_none());
         self.has_same_reference() && (self.is_current() || since.is_some_and(|since| self.was_paid_since(since)))
+    }
+
+    /// Whether the row's amount cannot be taken for a further part of the invoice, such as the rest after a deposit.
+    pub(super) fn excludes_instalment(&self) -> bool {
+        self.request.unique_references
+            || self.row.money.1.zip(self.other.money.1).is_none()
+            || self.has_same_key()
+            || self.unpaid_since.is_some_and(|since| self.was_paid_since(since))
+    }
+
+    /// Whether the shared reference may name the payee, as a seller's number does: it is only the order id, does not look like
+    /// an invoice number, and recurs in the run of a later day.
+    pub(super) fn may_have_recurring_reference(&self) -> bool {
+        !self.request.unique_references && self.reference_is_plain_id() && self.run_names_later_day()
+    }
+
+    /// Whether the row's reference is only its order id, and does not look like an invoice number.
+    pub(super) fn reference_is_plain_id(&self) -> bool {
+        let is_plain = |(_, id): (&str, &str)| invoice_reference(None, id).is_none();
+        self.row.reference.as_ref() == Some(&self.row.id) && self.row.key.is_some_and(is_plain)
+    }
+
+    pub(super) fn was_paid_on_earlier_day(&self) -> bool {
+        self.payment.was_paid() && self.payment.time.is_some_and(|time| time.0.saturating_add(DAY_MIN) <= self.now)
+    }
+
+    /// Whether the row shares nothing but its payee and amount with a payment of an earlier day.
+    pub(super) fn shares_only_amount(&self) -> bool {
+        self.was_paid_on_earlier_day()
+            && self.row.due.is_none()
+            && !self.request.run_is_generated
+            && !self.has_same_id()
+            && !self.has_same_text()
     }
 
     /// Whether the row is requested for another day. A payment that was made on or after that day may have been late.

@@ -101,8 +101,8 @@ fn an_invoice_reference_is_a_question_while_it_is_pending_recent_or_settles_an_e
         (":,1,90,INV-77", "A,1,90,inv-077,other text@30", "?reference"),
         (":,1,90,X77", "X77,1,90", "?reference"),
         ("Nov:X77,1,90,,a", "A,1,90,X77,b", "?reference"),
-        (":,1,90,X77", "A,1,60,X77 | B,1,30,X77 | C,2,90,X77", "?reference ?reference new"),
-        ("pending Nov:A,1,90,X77@40", "B,1,91,X77", "?reference"),
+        (":,1,90,X77", "A,1,90,X77 | B,2,90,X77 | C,3,5", "?reference new new"),
+        ("pending Nov:A,1,90,X77@40", "B,1,90,X77", "?reference"),
         (":,1,90,RENT@-6", "A,1,90,RENT", "warning"),
         ("failed A,1,90,X77@-20 | :,1,90,X77@-19", "A,1,90,X77", "?reference"),
         ("failed A,1,90,RENT@-2 | :,1,90,RENT@-32", "A,1,90,RENT", "warning"),
@@ -111,6 +111,85 @@ fn an_invoice_reference_is_a_question_while_it_is_pending_recent_or_settles_an_e
         ("Nov:1,1,10,X1,Goods | Nov:INV-1,2,20", "1,1,10,X2,Goods | INV-2,2,20", "warning new"),
     ]);
     assert_eq!(check_with(":,1,90,X7@-300", "A,1,90,X7", |request, _| request.unique_references = true), "?reference");
+}
+
+#[test]
+fn another_amount_under_a_reference_is_a_warning_unless_the_file_corrects_that_run() {
+    check(&[
+        (":,1,30,INV-9@-2", "A,1,100,INV-9 | B,1,70,INV-9 | C,2,30,INV-9", "warning warning new"),
+        ("1,1,30,INV-9@-2", "2,1,170,INV-9", "warning"),
+        ("1,1,30,INV-9@-2", "1,1,30,INV-9 | 2,1,170,INV-9", "paid new"),
+        ("Nov:INV-9,1,30,INV-9@-2", "INV-9,1,170,INV-9", "warning"),
+        ("pending Nov:A,1,170,X77@40", "B,1,30,X77", "warning"),
+        ("pending Nov:X77,1,170,X77@40", "X77,1,30,X77@0", "warning"),
+        ("Nov:A,1,10,A | Nov:B,2,20,B", "A,1,10,A | B,2,25,B,corrected", "?reference ?reference"),
+        ("A,1,10,X | B,2,20,Y", "A,1,10,X | C,2,25,Y", "paid ?reference"),
+        ("Nov:A,1,10,X@-2 | Nov:B,2,20,Y@-2", "A,1,12,X | B,2,24,Y", "?reference ?reference"),
+        ("Nov:A,1,10,X,Deposit | Nov:B,2,20,Y,Deposit", "A,1,12,X,Rest | B,2,24,Y,Rest", "warning warning"),
+        ("Nov:A,1,10,A,Steel | Nov:B,2,20,B,Paper", "A,1,12,A,Steel | B,2,24,B,Paper", "?reference ?reference"),
+        ("Nov:A,1,10,A,Sales@-1 | Nov:B,2,20,B,Sales@-1", "A,1,12,A,Sales | B,2,24,B,Sales", "warning warning"),
+        ("A,1,10,X,first", "A,1,15,X,second", "keyconflict"),
+        ("Nov:A,1,10,X,Goods@0", "B,1,15,X,Goods@0", "?reference"),
+        ("pending Nov:X77,1,90,X77@40", "X77,1,91,X77@40", "?reference"),
+        ("failed A,1,90,X77@-20 | :,1,50,X77@-19", "A,1,90,X77", "?reference"),
+    ]);
+    for ledger in ["1,1,30,INV-9@-2", "pending :,1,300,INV-9"] {
+        let single = |row: &str, is_unique: bool| {
+            check_with(ledger, row, |request, _| (request.file, request.unique_references) = (false, is_unique))
+        };
+        for row in ["2,1,170,INV-9", ":,1,170,INV-9"] {
+            assert_eq!([single(row, false), single(row, true)], ["warning", "?reference"], "{ledger}, then {row}");
+        }
+        assert_eq!(single(":,1,,INV-9", false), "?reference", "an open amount may be the same one");
+    }
+}
+
+#[test]
+fn references_that_recur_in_each_day_s_run_stop_only_a_copy() {
+    let paid = "s-2026-12-31:A,1,10,A@-1 | s-2026-12-31:B,2,20,B@-1 | s-2026-12-31:C,3,30,C@-1";
+    let today =
+        |[a, b, c]: [u8; 3]| format!("s-2027-01-01:A,1,{a},A | s-2027-01-01:B,2,{b},B | s-2027-01-01:C,3,{c},C");
+    let as_invoices = |text: &str| text.replace('A', "INV-1");
+    check(&[
+        (paid, &today([11, 21, 31]), "warning warning warning"),
+        (paid, &today([10, 21, 31]), "warning warning warning"),
+        (paid, &today([10, 20, 31]), "?reference ?reference ?reference"),
+        (&as_invoices(paid), &as_invoices(&today([10, 21, 31])), "?reference ?reference ?reference"),
+    ]);
+}
+
+#[test]
+fn a_few_rows_that_equal_orders_of_another_run_are_a_warning_and_a_copy_is_a_question() {
+    let paid = "Mon:1,1,50,,Travel@-2 | Mon:2,2,20@-2 | Mon:3,3,30@-2";
+    check(&[
+        (paid, "7,1,50 | 8,2,21 | 9,4,40", "warning new new"),
+        (paid, "1,1,50,,Travel | 2,2,21 | 3,4,40", "warning new new"),
+        (paid, "7,1,50", "warning"),
+        (paid, "1,1,50", "?details"),
+        (paid, "7,1,50,,Travel", "?details"),
+        (paid, "7,1,50 | 8,2,20 | 9,3,31", "?details ?details ?correction"),
+        (paid, "7,1,50 | 8,2,20 | 9,4,1 | 10,5,1 | 11,6,1", "?amount ?amount new new new"),
+        ("Mon:1,1,50@-2", "1,1,50 | 2,2,20 | 3,3,30", "?details new new"),
+        ("Mon:1,1,50@-2", "7,1,50 | 8,2,20 | 9,3,30", "warning new new"),
+        ("pending Mon:1,1,50@3 | pending Mon:2,2,20@3", "7,1,50@3 | 8,3,1@3 | 9,4,1@3", "warning new new"),
+    ]);
+    let export =
+        |day: i8| format!("Mon:1,1,50,,Taxi@{day} | Mon:2,2,20,,Hotel@{day} | Mon:3,3,30@{day} | Mon:4,4,40@{day}");
+    check(&[
+        (&export(-2), "1,1,50,,Taxi | 2,2,20,,Hotel | 5,5,1 | 6,6,1 | 7,7,1", "?details ?details new new new"),
+        (&export(0), "1,1,50,,Taxi | 5,5,1 | 6,6,1", "?details new new"),
+        (&export(0), "1,1,50,,Taxi | 5,5,1,,Taxi | 6,6,1", "warning new new"),
+    ]);
+    let generated = check_with(paid, "7,1,50", |request, _| request.run_is_generated = true);
+    assert_eq!(generated, "?amount");
+    let of_two_payers = |file: &str| {
+        check_with("Mon:1,1,50@-2 | Mon:2,2,20@-2", file, |request, evidence| {
+            request.payments[1].payer = AccountText(account("200"));
+            evidence.payments[1].payer = AccountText(account("200"));
+        })
+    };
+    assert_eq!(of_two_payers("1,1,50 | 2,2,21"), "warning new");
+    assert_eq!(of_two_payers("1,1,50 | 2,2,20"), "?details ?details");
 }
 
 #[test]
@@ -141,7 +220,7 @@ fn rows_without_a_reference_are_told_apart_by_dates_runs_and_texts() {
         ("w-2027-01-01:E1,1,30", "w-2027-01-01-b:E1,1,30", "?details"),
         ("Nov:1,1,10,,November", "1,1,10,,December", "new"),
         ("Nov:1,1,10 | Nov:2,2,20", "a,1,10 | b,2,20 | c,3,30", "?details ?details new"),
-        ("Nov:1,1,10 | Nov:2,2,20 | Nov:3,3,30", "a,1,10 | b,2,21 | c,3,31", "?amount new new"),
+        ("Nov:1,1,10 | Nov:2,2,20 | Nov:3,3,30", "a,1,10 | b,2,21 | c,3,31", "warning new new"),
     ]);
     assert_eq!(
         check_with("M20261231:1,1,3,M20261231-1,a", "M20270101:2,1,3,M20270101-1,a", |request, _| request

@@ -1,0 +1,188 @@
+//! Whether a file is a copy or a corrected version of another run. One row proves little, so the whole file decides.
+
+use super::{Effect, Matcher, Reason, Row};
+use crate::duplicates::ExistingState;
+use crate::duplicates::rules::{Owner, Pair, Terms};
+use std::collections::{HashMap, HashSet};
+
+/// For each run: how many of its payments stand for a row, and how many it has.
+pub(super) type Runs<'a> = HashMap<(Owner, &'a str), (usize, usize)>;
+
+/// How much of each run a file repeats.
+pub(super) struct Versions<'a> {
+    runs: Runs<'a>,
+    /// The owners that have a row whose key belongs to a payment with other details.
+    shifted: HashSet<Owner>,
+    /// For each run: how many of its payments have the payee and invoice reference of a row.
+    named: HashMap<(Owner, &'a str), usize>,
+}
+
+impl Versions<'_> {
+    fn counts(&self, pair: &Pair<'_>) -> (usize, usize) {
+        self.runs.get(&(pair.other.owner, pair.other.run.as_str())).copied().unwrap_or_default()
+    }
+
+    fn has_shifted_rows(&self, pair: &Pair<'_>) -> bool {
+        pair.has_same_run() && self.shifted.contains(&pair.row.owner)
+    }
+
+    /// Whether other rows, dates or ids connect the file with the payment's run.
+    fn is_related(&self, pair: &Pair<'_>) -> bool {
+        let (claimed, all) = self.counts(pair);
+        let is_dated = pair.row.due.is_some() && pair.has_same_text();
+        match (pair.has_same_run(), pair.has_same_id()) {
+            (true, _) => claimed > 0,
+            (false, true) => claimed > 0 || is_dated || pair.payment.is_pending(),
+            (false, false) => claimed * 2 >= all || is_dated || (pair.payment.is_pending() && pair.row.due.is_some()),
+        }
+    }
+
+    /// Whether a row with the payment's invoice reference and another amount is its correction, and no further instalment.
+    pub(super) fn corrects_invoice(&self, pair: &Pair<'_>) -> bool {
+        let (claimed, _) = self.counts(pair);
+        let is_version = || self.is_related(pair) || self.restates_run(pair);
+        let is_alike = || !pair.texts_differ() && pair.is_undistinguished() && is_version();
+        pair.other.key.is_some() && (claimed > 0 || self.has_shifted_rows(pair) || is_alike())
+    }
+
+    /// Whether the file names most invoices of the payment's run again, as after a correction of every amount. Sellers' numbers
+    /// recur in each settlement, so they count only with the same text on the same day.
+    fn restates_run(&self, pair: &Pair<'_>) -> bool {
+        let named = self.named.get(&(pair.other.owner, pair.other.run.as_str())).copied().unwrap_or_default();
+        let is_invoice = !pair.reference_is_plain_id() || (pair.has_same_text() && !pair.was_paid_on_earlier_day());
+        is_invoice && named > 1 && named * 2 > self.counts(pair).1
+    }
+
+    fn corrects_amount(&self, pair: &Pair<'_>) -> bool {
+        let (claimed, all) = self.counts(pair);
+        // A row with a reference is a new invoice, unless the file repeats the run in another format.
+        let may_be_same = pair.row.reference.is_none() || pair.has_same_run() || claimed * 2 >= all;
+        let is_alike = || !pair.has_same_money() && !pair.texts_differ() && may_be_same && self.is_related(pair);
+        pair.is_undistinguished() && (self.has_shifted_rows(pair) || is_alike())
+    }
+
+    fn corrects_account(&self, pair: &Pair<'_>) -> bool {
+        let (claimed, _) = self.counts(pair);
+        let is_related =
+            claimed > 0 || (pair.payment.is_pending() && pair.has_same_text() && pair.has_same_reference());
+        !pair.has_same_run() && is_related && !pair.texts_differ() && pair.is_undistinguished()
+    }
+}
+
+impl<'a> Matcher<'a> {
+    pub(super) fn runs(&self) -> Runs<'a> {
+        let mut runs = Runs::new();
+        for (number, each) in self.existing.iter().enumerate() {
+            if each.payment.state == ExistingState::Paid || each.payment.is_pending() {
+                let (claimed, all) = runs.entry((each.terms.owner, each.terms.run.as_str())).or_default();
+                *claimed += usize::from(self.claimed.contains(&number));
+                *all += 1;
+            }
+        }
+        runs
+    }
+
+    pub(super) fn versions(&self) -> Versions<'a> {
+        let shifted = self.rows.iter().filter(|row| row.own.is_some() && row.check.is_none());
+        let invoices: HashSet<_> =
+            self.rows.iter().filter_map(|row| Some((row.terms.parties, row.terms.reference.as_ref()?))).collect();
+        let mut named = HashMap::new();
+        for each in self.existing.iter().filter(|each| each.payment.was_paid() || each.payment.is_pending()) {
+            if each.terms.reference.as_ref().is_some_and(|own| invoices.contains(&(each.terms.parties, own))) {
+                *named.entry((each.terms.owner, each.terms.run.as_str())).or_default() += 1;
+            }
+        }
+        Versions { runs: self.runs(), shifted: shifted.map(|row| row.terms.owner).collect(), named }
+    }
+
+    /// A row whose amount or account was corrected has little in common with its payment, so the rest of the file has to show
+    /// that it is a version of that payment's run.
+    pub(super) fn find_corrections(&mut self, versions: &Versions<'a>) {
+        let parties = |each: &'a Terms<'a>| each.key.map(|_| each.parties);
+        self.round((Reason::Correction, Effect::Claims), parties, &|pair| versions.corrects_amount(pair));
+        let orders = |each: &'a Terms<'a>| each.key.map(|_| (each.owner, &each.id, each.money));
+        self.round((Reason::Correction, Effect::Claims), orders, &|pair| versions.corrects_account(pair));
+    }
+
+    /// Separates rows from the equal orders of other runs, unless the file is a copy. Expenses of 50.00 recur by chance.
+    pub(super) fn release_coincidences(&mut self) {
+        let matched: Vec<(usize, Reason, Pair<'a>)> = (self.rows.iter().enumerate())
+            .filter_map(|(place, row)| {
+                let (number, reason, _) = row.found?;
+                let pair = self.pair(row, number).filter(|pair| pair.other.key.is_some() && !pair.has_same_run())?;
+                Some((place, reason, pair))
+            })
+            .collect();
+        if matched.is_empty() {
+            return;
+        }
+        let overlap = Overlap::of(self, matched.iter().map(|(.., pair)| pair.row.owner));
+        let references_recur = self.count_recurring_references() > matched.len();
+        let mut texts: HashMap<_, usize> = HashMap::new();
+        for row in &self.rows {
+            *texts.entry(row.terms.texts.first()).or_default() += 1;
+        }
+        // Overlapping exports repeat a row's id and its own text. One such row from an earlier day can still be chance.
+        let is_identical = |pair: &Pair<'_>| {
+            pair.has_same_id() && pair.has_same_text() && texts.get(&pair.row.texts.first()) == Some(&1)
+        };
+        let identical = matched.iter().filter(|(.., pair)| is_identical(pair)).count();
+        for (place, reason, pair) in &matched {
+            let is_weak = match reason {
+                Reason::Reference => references_recur && pair.may_have_recurring_reference(),
+                _ => !is_identical(pair) || (identical == 1 && pair.was_paid_on_earlier_day()),
+            };
+            if is_weak
+                && !overlap.shows_copy(pair)
+                && let Some((number, ..)) = self.rows.get_mut(*place).and_then(|row| row.found.take())
+            {
+                self.claimed.remove(&number);
+            }
+        }
+    }
+
+    /// How many unmatched rows have the payee and reference of an existing payment.
+    fn count_recurring_references(&self) -> usize {
+        let existing = self.index(|each| Some((each.terms.parties, each.terms.reference.as_ref()?)));
+        let recurs = |row: &&Row<'_>| {
+            row.terms.reference.as_ref().is_some_and(|own| existing.contains_key(&(row.terms.parties, own)))
+        };
+        self.rows.iter().filter(|row| row.check.is_none() && row.found.is_none()).filter(recurs).count()
+    }
+}
+
+/// How many rows of a file equal orders of other runs.
+struct Overlap<'a> {
+    runs: Runs<'a>,
+    /// For each owner: its rows that equal such an order, and all its rows.
+    owners: HashMap<Owner, (usize, usize)>,
+    matched: usize,
+    rows: usize,
+}
+
+impl<'a> Overlap<'a> {
+    /// `matched` has the owner of each row that equals such an order.
+    fn of(matcher: &Matcher<'a>, matched: impl ExactSizeIterator<Item = Owner>) -> Self {
+        let mut overlap =
+            Self { runs: matcher.runs(), owners: HashMap::new(), matched: matched.len(), rows: matcher.rows.len() };
+        for row in &matcher.rows {
+            overlap.owners.entry(row.terms.owner).or_default().1 += 1;
+        }
+        for owner in matched {
+            overlap.owners.entry(owner).or_default().0 += 1;
+        }
+        overlap
+    }
+
+    /// Whether half of the file or of the owner's rows are such orders, or the file has most of the payment's run.
+    fn shows_copy(&self, pair: &Pair<'_>) -> bool {
+        let (claimed, run) = self.runs.get(&(pair.other.owner, pair.other.run.as_str())).copied().unwrap_or_default();
+        let (own, own_rows) = self.owners.get(&pair.row.owner).copied().unwrap_or_default();
+        // A bank's file has many payers whose only order is the same as in an earlier run.
+        let one_row_counts = !pair.shares_only_amount() && (self.owners.len() == 1 || pair.request.run_is_generated);
+        let is_enough = |count: usize| count > 1 || one_row_counts;
+        (self.matched * 2 >= self.rows && is_enough(self.matched))
+            || (own * 2 >= own_rows && is_enough(own))
+            || (claimed * 2 > run && is_enough(claimed))
+    }
+}
