@@ -7,7 +7,7 @@ use clap::Args;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::io;
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use syndic_client::api::instruction::describe;
 use syndic_client::client::Client;
 use syndic_client::time_text::ChainTime;
@@ -55,6 +55,10 @@ pub(crate) struct GlobalArguments {
     #[arg(skip)]
     coverage_told: Arc<OnceLock<()>>,
 
+    /// The warnings that the next answer of `--json` lists.
+    #[arg(skip)]
+    warnings: Arc<Mutex<Vec<String>>>,
+
     /// Whether answers are progress, for standard error.
     #[arg(skip)]
     is_quiet: bool,
@@ -69,6 +73,12 @@ impl GlobalArguments {
     /// For the steps of a command that gives one answer at its end.
     pub(crate) fn quiet(&self) -> Self {
         Self { is_quiet: true, ..self.clone() }
+    }
+
+    /// Prints a warning now, and adds it to the answer of `--json` as `warnings`.
+    pub(crate) fn warn(&self, warning: String) {
+        output::note(format_args!("warning: {warning}"));
+        self.warnings.lock().unwrap_or_else(PoisonError::into_inner).push(warning);
     }
 
     /// Answers: the object with `--json`, else the text, and then whether it is filtered or stale. Says whether somebody
@@ -117,9 +127,23 @@ impl GlobalArguments {
             output::note(text());
             return Ok(true);
         }
-        let answer = if self.json { serde_json::to_string(object).unwrap_or_default() } else { text() };
-        let answer = if self.json && is_stale { crate::coverage::marked_stale(answer) } else { answer };
+        let mut answer = if self.json { serde_json::to_string(object).unwrap_or_default() } else { text() };
+        let warnings = std::mem::take(&mut *self.warnings.lock().unwrap_or_else(PoisonError::into_inner));
+        if self.json && !warnings.is_empty() {
+            answer = with_field(answer, "warnings", &warnings.into());
+        }
+        if self.json && is_stale {
+            answer = with_field(answer, "is_stale", &true.into());
+        }
         output::print(&format!("{}\n", answer.trim_end()))
+    }
+}
+
+/// Appends a field to the text of a JSON object.
+fn with_field(json: String, name: &str, value: &serde_json::Value) -> String {
+    match json.strip_suffix('}') {
+        Some(fields) => format!("{fields}{}\"{name}\":{value}}}", if fields == "{" { "" } else { "," }),
+        None => json,
     }
 }
 

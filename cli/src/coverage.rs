@@ -25,14 +25,6 @@ pub(crate) fn staleness(coverage: &Coverage) -> Option<String> {
     coverage.is_stale.then(|| format!("the node is not current{}", age.unwrap_or_default()))
 }
 
-/// Adds `"is_stale":true` to the text of a JSON object.
-pub(crate) fn marked_stale(json: String) -> String {
-    match json.strip_suffix('}') {
-        Some(fields) => format!("{fields}{}\"is_stale\":true}}", if fields == "{" { "" } else { "," }),
-        None => json,
-    }
-}
-
 /// The text of an empty list, which claims no more than the credential can see.
 pub(crate) fn none_visible(client: &Client, none: &str) -> String {
     if client.coverage().filter.is_some() { format!("{none} in this credential's view") } else { none.to_owned() }

@@ -2,6 +2,7 @@
 
 use crate::back_office::calendar::{self, ZONE_VARIABLE, date};
 use crate::back_office::tables::formulas::guard;
+use crate::back_office::tables::selection::Selection;
 use crate::back_office::tables::workbook::Cell;
 use crate::coverage;
 use crate::search_index::each_booking;
@@ -234,8 +235,10 @@ impl Entry {
     }
 
     /// Writes it as a row of a CSV file, with text that a spreadsheet would run guarded.
-    pub(crate) fn write_to(&self, writer: &mut csv::Writer<&mut dyn Write>) -> io::Result<()> {
-        Ok(writer.write_record(self.cells().map(|(Cell::Text(text) | Cell::Amount(text))| guard(text)))?)
+    pub(crate) fn write_to(&self, writer: &mut csv::Writer<&mut dyn Write>, columns: &Selection) -> io::Result<()> {
+        Ok(writer.write_record(
+            columns.pick(self.cells()).into_iter().map(|(Cell::Text(text) | Cell::Amount(text))| guard(text)),
+        )?)
     }
 }
 

@@ -84,25 +84,23 @@ impl Calendar {
         }
         let bytes = reading::bytes(Path::new(name), reading::SMALL_BYTES_MAX)
             .map_err(|error| format!("expected weekdays, TARGET or a calendar file: {error}"))?;
-        Self::parse(name, &String::from_utf8_lossy(&bytes))
+        let calendar = Self::parse(name, &String::from_utf8_lossy(&bytes))?;
+        if calendar.listed.is_empty() && calendar.weekend == Self::weekdays(name).weekend {
+            crate::terminal::output::note(format_args!("note:  the calendar {name} lists no holidays"));
+        }
+        Ok(calendar)
     }
 
     /// Reads lines such as `2027-01-01 holiday`, `2027-02-07 working` and `weekend friday saturday`.
     fn parse(name: &str, text: &str) -> Result<Self, String> {
-        let (mut calendar, mut is_empty) = (Self::weekdays(name), true);
+        let mut calendar = Self::weekdays(name);
         let lines = text.trim_start_matches('\u{feff}').lines();
         for (number, line) in (1usize..).zip(lines.flat_map(|line| line.split(['\r', '\u{85}', '\u{2028}']))) {
             let content = line.split('#').next().unwrap_or_default().to_lowercase();
-            is_empty &= !content.contains(char::is_alphanumeric);
             calendar.add(&content).map_err(|reason| {
                 let shown: String = line.trim().chars().take(60).collect();
                 format!("line {number}: {shown:?}: {reason}")
             })?;
-        }
-        if is_empty {
-            return Err(
-                "the file lists no date and no weekend; for a calendar without holidays, use weekdays".to_owned()
-            );
         }
         let (first, last) = (calendar.listed.first_key_value(), calendar.listed.last_key_value());
         calendar.years = first.zip(last).map(|((first, _), (last, _))| first.year()..=last.year());
@@ -357,13 +355,15 @@ mod tests {
     }
 
     #[test]
-    fn a_comment_ends_at_any_line_end_and_an_empty_file_is_refused() {
+    fn a_comment_ends_at_any_line_end_and_a_file_without_entries_has_only_weekends() {
         for end in ["\n", "\r\n", "\r"] {
             let calendar = Calendar::parse("c.txt", &format!("# closed{end}2027-02-05{end}")).unwrap();
             assert_eq!(adjusted(&calendar, Roll::Following, "2027-02-05").unwrap(), "2027-02-08");
         }
         for text in ["", "\u{feff}\n", "# 2027-02-05\n,,\n"] {
-            assert!(Calendar::parse("c.txt", text).unwrap_err().contains("lists no date"), "{text:?}");
+            let calendar = Calendar::parse("c.txt", text).unwrap();
+            let days = ["2027-02-05", "2027-02-06"].map(|day| adjusted(&calendar, Roll::Following, day).unwrap());
+            assert_eq!(days, ["2027-02-05", "2027-02-08"], "{text:?}");
         }
     }
 

@@ -7,7 +7,7 @@ pub(crate) mod bai2;
 mod camt;
 mod details;
 pub(crate) mod fetching;
-mod formats;
+pub(crate) mod formats;
 mod ids;
 mod mt940;
 mod narrative;

@@ -1,5 +1,6 @@
 //! The tables of `syndic_payment_files`, with opening a file and writing a workbook.
 
+pub(crate) mod selection;
 pub(crate) mod source;
 pub(crate) mod workbook;
 

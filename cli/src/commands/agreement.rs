@@ -271,6 +271,7 @@ pub(super) async fn sign_terms(
     // A party's payments are checked when its first key signs, and are pending from then on.
     let has_signed = |own: &Agreement| own.id.0 == id && own.signatures.iter().any(|signed| signed.party.0 == party);
     let signing = &signing.unchecked_if(known.iter().any(has_signed));
+    crate::submission::funding::warn_of_conditions(global, client, &terms).await?;
     let sentences = sentences(names, &terms);
     signed_terms::sign((global, client, names.book), (signing, is_confirmed), &sentences, |keys| {
         Instruction::Sign { terms, party, keys }.into()

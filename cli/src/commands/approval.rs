@@ -241,6 +241,13 @@ impl Session<'_> {
         if !signing.allow_similar {
             self.check_similar(&shown, signing).await?;
         }
+        for instruction in &shown.instructions {
+            if let AnyInstruction::Agreement(own) = instruction
+                && let syndic_types::families::agreement::Instruction::Sign { terms, .. } = &**own
+            {
+                crate::submission::funding::warn_of_conditions(self.global, &self.client, terms).await?;
+            }
+        }
         // A transaction file shows the request when it is signed.
         if signing.unsigned.is_none() {
             output::note(shown.text());
@@ -284,6 +291,7 @@ impl Session<'_> {
             accepts_gaps: signing.unsigned.is_some(),
         };
         single::check_request(
+            self.global,
             checker,
             &self.book,
             (payer, shown.terms.reference.as_str(), shown.request.submitted),

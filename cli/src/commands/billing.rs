@@ -7,6 +7,7 @@ mod tariffs;
 
 use crate::back_office::bookings::Export;
 use crate::back_office::calendar::date;
+use crate::back_office::tables::selection::ColumnArguments;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::search_index::when_indexed;
 use crate::signing::key_file;
@@ -56,6 +57,8 @@ pub(crate) struct Billing {
     /// Write each payment and refund with its gross amount, fee and net amount to this file
     #[arg(long, value_name = "FILE")]
     csv: Option<PathBuf>,
+    #[command(flatten)]
+    columns: ColumnArguments,
     /// Collect the bills that are due, and pay negative ones. Repeating this is safe
     #[arg(long, requires = "key")]
     collect: bool,
@@ -92,10 +95,12 @@ impl Billing {
         book: &AssetBook,
         date: Date,
     ) -> Result<(), Failure> {
+        self.columns.check_applies(self.csv.is_some(), "--csv FILE")?;
+        let columns = self.columns.select(&report::HEADINGS)?;
         let queries = self.queries(client, date).await?;
         let keys = if self.collect { key_file::load_all(&self.key)? } else { Vec::new() };
         let mut export = self.csv.as_deref().map(|path| Export::begin(Some(path), false)).transpose()?;
-        let mut written = export.as_mut().map_or(Ok(()), |export| report::write_headings(export.writer()));
+        let mut written = export.as_mut().map_or(Ok(()), |export| report::write_headings(export.writer(), &columns));
         let (mut shops, mut errors, mut without_mandate) = (Vec::new(), Vec::new(), Vec::new());
         for (fee_account, query) in queries {
             let (shop, asset) = (query.account.clone(), query.asset.clone());
@@ -120,8 +125,9 @@ impl Billing {
             }
             if let Some(export) = &mut export {
                 let money = (asset.0, book.decimals(asset.0.as_str())?);
-                written =
-                    written.and_then(|()| report::write_lines(export.writer(), (shop.0, name.as_str()), money, &fees));
+                written = written.and_then(|()| {
+                    report::write_lines(export.writer(), &columns, (shop.0, name.as_str()), money, &fees)
+                });
             }
             let bills = fees.bills.into_iter().map(|bill| Bill::new(shop.0, &name, asset.0, bill)).collect();
             shops.push(Shop { fee_account, mandate: fees.mandate, bills });

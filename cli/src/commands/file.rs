@@ -1,7 +1,7 @@
 //! `syndic file inspect`: what a payment file says, without a network.
 
 use crate::back_office::calendar;
-use crate::back_office::pay_file::columns::{Columns, Fault};
+use crate::back_office::pay_file::columns::{Columns, Doubts, Fault};
 use crate::back_office::pay_file::input::{self, FileArguments};
 use crate::back_office::pay_file::naming::{check_spelling, is_rounded};
 use crate::back_office::tables::excerpt;
@@ -143,16 +143,21 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
     let columns = Columns::find(&reading).map_err(|error| arguments.fault(error))?;
     let (mut tally, progress) = (Tally::default(), Progress::start(0, "rows read"));
     // Only pay-file can resolve aliases.
-    let is_same = |cell: &str, _: &str, own: &str| is_same_account(cell, own) != Some(false);
-    let total_row = columns.each_order(&is_same, |row, amount| {
+    let is_same = |cell: &str, _: &str, own: &str| is_same_account(cell, own).or(Some(true));
+    let mut doubts = Doubts::default();
+    let total_row = columns.each_order(&is_same, |row, accepted| {
         progress.advance(1);
+        let amount = accepted.map(|accepted| {
+            doubts.add(row.line, accepted.doubts);
+            accepted.amount
+        });
         tally.add(&columns, row, amount, message.is_some());
     });
     progress.finish();
     let mut has_control = total_row.map_err(|error| arguments.fault(error))?.is_some();
     let mut found = Inspection {
         format: input.format(&reading).to_owned(),
-        warnings: input.warnings.clone(),
+        warnings: input.warnings.iter().cloned().chain(doubts.warnings()).collect(),
         ..Inspection::default()
     };
     match tally.rounded.take() {

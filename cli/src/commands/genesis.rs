@@ -214,7 +214,7 @@ pub(crate) fn check_reveal(code: InstitutionCode, candidate: Option<Candidate>) 
 /// Says so if the network would start with rules that can still change.
 fn note_if_unreleased(genesis: &TypesGenesis) {
     /// The newest protocol version that a release has frozen.
-    const PROTOCOL_RELEASED: u32 = 4;
+    const PROTOCOL_RELEASED: u32 = 5;
     if genesis.parameters.protocol > PROTOCOL_RELEASED {
         crate::terminal::output::note(format_args!(
             "note:  protocol {} is not released, and a later build may not open this network's data; for data that \

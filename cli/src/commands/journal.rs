@@ -1,6 +1,7 @@
 //! `syndic journal`: every booking of an institution's accounts, for its general ledger.
 
 use crate::back_office::bookings::{self, Entry, Export, Period, note_default_format};
+use crate::back_office::tables::selection::ColumnArguments;
 use crate::back_office::tables::workbook::WorkbookWriter;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::terminal::failure::Failure;
@@ -27,6 +28,8 @@ pub(crate) struct Journal {
     /// Write to this file instead of standard output, and print the totals
     #[arg(long = "out", short, visible_alias = "output", value_name = "FILE")]
     output: Option<PathBuf>,
+    #[command(flatten)]
+    columns: ColumnArguments,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -88,20 +91,22 @@ pub(crate) async fn run(global: &GlobalArguments, journal: &Journal) -> Result<(
     if journal.format.is_none() {
         note_default_format(journal.output.as_deref(), if global.json { "json" } else { "csv" });
     }
+    journal.columns.check_applies(format != Format::Json, "--format csv or xlsx")?;
+    let columns = journal.columns.select(&Entry::HEADINGS)?;
     let (client, mut export) = (global.client()?, Export::begin(journal.output.as_deref(), format == Format::Xlsx)?);
     let output = export.writer();
     let (totals, written) = match format {
         Format::Csv => {
             let mut writer = csv::Writer::from_writer(output);
-            let begun = writer.write_record(Entry::HEADINGS).map_err(io::Error::from);
-            let (totals, written) = journal.each(&client, |entry| entry.write_to(&mut writer)).await?;
+            let begun = writer.write_record(columns.headings()).map_err(io::Error::from);
+            let (totals, written) = journal.each(&client, |entry| entry.write_to(&mut writer, &columns)).await?;
             (totals, begun.and(written).and_then(|()| writer.flush()))
         }
         Format::Xlsx => {
             let mut workbook = WorkbookWriter::default();
-            let mut sheet = workbook.sheet("Journal", &Entry::HEADINGS).map_err(Failure::usage)?;
+            let mut sheet = workbook.sheet("Journal", columns.headings()).map_err(Failure::usage)?;
             let (totals, written) =
-                journal.each(&client, |entry| sheet.add(entry.cells()).map_err(io::Error::other)).await?;
+                journal.each(&client, |entry| sheet.add(columns.pick(entry.cells())).map_err(io::Error::other)).await?;
             (totals, written.and_then(|()| output.write_all(&workbook.finish([sheet]).map_err(io::Error::other)?)))
         }
         Format::Json => {

@@ -16,10 +16,11 @@ use crate::back_office::pay_file::journal::{Journal, Noted};
 use crate::back_office::pay_file::orders::Order;
 use crate::back_office::pay_file::outcome::Outcome;
 use crate::back_office::pay_file::paid::Payments;
-use crate::back_office::pay_file::report::{self, Summary, beside};
+use crate::back_office::pay_file::report::{self, ResultFile, Summary, beside};
 use crate::back_office::pay_file::sending::{CHUNK_ORDERS, Placed, Sender};
 use crate::back_office::pay_file::status_report::Results;
 use crate::back_office::pay_file::{other_banks, outputs, payouts};
+use crate::back_office::tables::selection::ColumnArguments;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::signing::key_file;
 use crate::signing::signing_key::SigningKey;
@@ -75,6 +76,8 @@ pub(crate) struct PayFile {
     /// Result file with the outcome of each order [default: FILE.RUN.result.csv]
     #[arg(long, value_name = "FILE")]
     result: Option<PathBuf>,
+    #[command(flatten)]
+    columns: ColumnArguments,
     /// Continue even if rows were edited after they were sent; completed payments are not changed
     #[arg(long)]
     accept_changes: bool,
@@ -136,10 +139,11 @@ pub(crate) async fn run(global: &GlobalArguments, command: &PayFile, purpose: Pu
 async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> Result<(), Failure> {
     let started = Instant::now();
     command.run.as_deref().map(run_label).transpose()?;
+    let columns = command.columns.select(&report::HEADINGS)?;
     let (client, mut input) = (global.client()?, command.input.open()?);
     let book = AssetBook::load(&client).await?;
     let decimals_of = |asset: AssetCode| book.known_decimals(asset.as_str()).unwrap_or_default();
-    let Checked { run, written, mut orders, faults, mut accounts, keys, mut warnings, protocol } =
+    let Checked { run, written, mut orders, faults, doubts, mut accounts, keys, mut warnings, protocol } =
         command.check(&client, &book, &input, purpose).await?;
     let plan = command.plan(&input, &orders, purpose, protocol, &mut warnings)?;
     input.forget_rows();
@@ -265,7 +269,13 @@ async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> R
         .follow((&payments, &accounts), (orders.as_slice(), written.result.as_path()), &mut outcomes, &mut earlier)
         .await;
     warnings.extend(command.track(&payments, &orders, &input, &mut earlier).await);
-    let result = report::write_result(&written.result, &orders, &outcomes, &earlier.remarks, &decimals_of);
+    let file = ResultFile {
+        columns,
+        remarks: std::mem::take(&mut earlier.remarks),
+        resemblances: decided.resemblances,
+        doubts,
+    };
+    let result = report::write_result(&written.result, &orders, &outcomes, &file, &decimals_of);
     let results =
         Results { run: run.as_str(), orders: &orders, outcomes: &outcomes, returned: &earlier.undone, faults: &faults };
     let reported = written.status_report.as_deref().map_or(Ok(()), |path| results.write(path, input.message()));

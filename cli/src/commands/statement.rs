@@ -4,7 +4,8 @@ use crate::back_office::bookings::{Export, Period, note_default_format};
 use crate::back_office::names::{NameArguments, Names};
 use crate::back_office::statement::fetching::Request;
 use crate::back_office::statement::presenting::{Background, Presented};
-use crate::back_office::statement::{Statement, verifying};
+use crate::back_office::statement::{Statement, formats, verifying};
+use crate::back_office::tables::selection::ColumnArguments;
 use crate::context::GlobalArguments;
 use crate::signing::sealing::load_opener;
 use crate::statuses;
@@ -36,6 +37,8 @@ pub(crate) struct StatementCommand {
     /// Write to this file instead of standard output
     #[arg(long = "out", short, visible_alias = "output", value_name = "FILE")]
     output: Option<PathBuf>,
+    #[command(flatten)]
+    columns: ColumnArguments,
     /// Leave the evidence out of JSON. It lets `syndic verify` check the statement, but shows the counterparties' balances
     #[arg(long)]
     no_evidence: bool,
@@ -145,6 +148,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StatementCommand) ->
     if command.name_providers && format != Format::Json {
         return Err(Failure::usage("--name-providers applies only to --format json"));
     }
+    command.columns.check_applies(matches!(format, Format::Csv | Format::Xlsx), "--format csv or xlsx")?;
+    let columns = command.columns.select(&formats::headings())?;
     let (client, mut export) = (global.client()?, Export::begin(command.output.as_deref(), format == Format::Xlsx)?);
     let with_evidence = format == Format::Json && !command.no_evidence && command.sealing_key.is_empty();
     let openers = command.sealing_key.iter().map(|path| load_opener(path)).collect::<Result<Vec<_>, _>>()?;
@@ -185,8 +190,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StatementCommand) ->
     let output = export.writer();
     let written = match format {
         Format::Table => writeln!(output, "{}", output::escaped(&presented.table())),
-        Format::Csv => presented.write_csv(output),
-        Format::Xlsx => presented.write_workbook(output),
+        Format::Csv => presented.write_csv(output, &columns),
+        Format::Xlsx => presented.write_workbook(output, &columns),
         Format::Statement => presented.write_message(output, Kind::Statement),
         Format::Notification => presented.write_message(output, Kind::Notification),
         Format::Mt940 => output.write_all(presented.mt940()?.as_bytes()),

@@ -163,7 +163,7 @@ pub(crate) async fn act_signed(
     if !signing.pays_bank {
         super::funding::check(client, &instructions).await?;
     }
-    single::check(client, assets, signing, &instructions).await?;
+    single::check(global, client, assets, signing, &instructions).await?;
     if let Some(key) = signing.idempotency_key.clone() {
         attach(&mut instructions, key);
     }

@@ -167,7 +167,7 @@ pub(crate) fn finding(name: &str, check: &PaymentCheck, other: &str, assets: &As
             format!("{text} was returned in full, so paying it again is no duplicate")
         }
         Status::New if check.reason == Some(Reason::Reference) => format!("the same payee and reference as {text}"),
-        Status::New => format!("the same payee, amount and texts as {text}"),
+        Status::New => format!("the same payee and amount as {text}"),
         Status::Cancelled => format!("{text} was not paid"),
         _ if check.reason == Some(Reason::Decision) => format!("{name} was decided to be {text}"),
         _ if check.settles_another_row.is_some() => format!("{name} looks like {text}, which settles another row"),

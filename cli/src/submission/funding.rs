@@ -1,7 +1,8 @@
-//! Tells a refund by plain transfer from the funding of a bank.
+//! Tells a bank's own payments from those that its settlement account carries for its customers.
 //!
 //! The counterparty of a direct credit is a settlement account, and a transfer back to that account reaches no customer.
 
+use crate::context::GlobalArguments;
 use crate::search_index::when_indexed;
 use crate::submission::approving::visible;
 use crate::terminal::failure::Failure;
@@ -12,9 +13,11 @@ use syndic_client::api::transaction::Direction;
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::families::agreement::{Condition, Terms};
 use syndic_types::families::direct::Instruction;
 use syndic_types::instruction::Instruction as Any;
 use syndic_types::payment_record::PaymentKind;
+use syndic_types::protocol::ProtocolConfig;
 
 /// How many of the latest credits from a settlement account are examined.
 const CREDITS_MAX: usize = 32;
@@ -65,6 +68,36 @@ pub(crate) async fn mistaken_refunds(
         }
     }
     Ok(found)
+}
+
+/// Warns of `paid` conditions that a payment of a bank's customer would meet under the protocol in force.
+pub(crate) async fn warn_of_conditions(
+    global: &GlobalArguments,
+    client: &Client,
+    terms: &Terms,
+) -> Result<(), Failure> {
+    let mut parties = BTreeSet::new();
+    for condition in terms.clauses.iter().flat_map(|clause| clause.conditions()) {
+        if let Condition::Paid { payment, .. } = condition {
+            parties.extend([payment.from, payment.to].map(|account| (account, payment.asset)));
+        }
+    }
+    let is_safe = |config: &ProtocolConfig| config.customer_payments_are_not_the_banks;
+    if parties.is_empty() || is_safe(ProtocolConfig::for_version(client.status().await?.protocol.in_force)) {
+        return Ok(());
+    }
+    for (account, asset) in parties {
+        let address = visible(client.deposit_address(account.institution, asset).await)?;
+        if address.is_some_and(|(settlement, _)| settlement == account) {
+            global.warn(format!(
+                "a `paid` condition names {account}, the settlement account of {bank}. Before protocol {needed}, a payment \
+                 to or from a customer of {bank} meets that condition too, even if it is returned; name another account",
+                bank = account.institution,
+                needed = ProtocolConfig::first_with(is_safe),
+            ));
+        }
+    }
+    Ok(())
 }
 
 async fn has_direct_credit(client: &Client, (payer, payee, asset): Payment) -> Result<bool, Failure> {

@@ -1,5 +1,7 @@
 //! The cells of a row by their headings, and the faults of a row that need no ledger to be seen.
 
+mod contradictions;
+
 use super::inferring::is_header;
 use super::input::Reading;
 use super::layout::{ColumnLayout, Layout, Party};
@@ -10,7 +12,7 @@ use crate::tables::execution::{self, Execution};
 use crate::tables::headings::{Headed, SKIPPED_HEADINGS, Totals, place_of};
 use crate::tables::numbers::{NumberFormat, currency_code};
 use crate::tables::rows::Row;
-use crate::tables::unused::{Contradiction, Side, Subject, Titles, Understood, Unused};
+use crate::tables::unused::{Titles, Unused};
 use crate::tables::{HIDDEN_ROW, excerpt, has_digit};
 use jiff::civil::Date;
 use std::cell::OnceCell;
@@ -18,14 +20,22 @@ use syndic_iso20022::Decimal;
 use syndic_iso20022::initiation::electronic_reference;
 
 pub use crate::fault::Fault;
+pub use contradictions::{Doubt, Doubts};
 
 /// The longest cell that can be part of an order, in bytes.
 const CELL_BYTES_MAX: usize = 1_024;
 /// Part of the reason for a row whose cells may have moved.
 const LONGER_ROW: &str = "but other rows have";
 
-/// Whether a cell names the account that a row gives with this bank and this text.
-pub type IsSameAccount<'a> = &'a dyn Fn(&str, &str, &str) -> bool;
+/// Whether a cell names the account that a row gives with this bank and this text. None if that is not known.
+pub type IsSameAccount<'a> = &'a dyn Fn(&str, &str, &str) -> Option<bool>;
+
+/// A row without a fault that the file alone shows.
+pub struct Accepted {
+    /// With a decimal point and no separators.
+    pub amount: String,
+    pub doubts: Vec<Doubt>,
+}
 
 /// Where the columns are.
 pub struct Columns<'a> {
@@ -154,12 +164,12 @@ impl<'a> Columns<'a> {
         execution::read(text.trim(), self.date_order).map_err(|reason| Fault::at(row, column, reason).coded("date"))
     }
 
-    /// Gives each row that is meant as an order, with its amount or with what is wrong with its shape or its amount. Total rows
+    /// Gives each row that is meant as an order, accepted or with what is wrong with its shape or its cells. Total rows
     /// are checked as control sums; gives the line of the last one.
     pub fn each_order(
         &self,
         is_same: IsSameAccount<'_>,
-        mut each: impl FnMut(&Row, Result<String, Fault>),
+        mut each: impl FnMut(&Row, Result<Accepted, Fault>),
     ) -> Result<Option<usize>, Fault> {
         let Layout { payer, payee, amount, .. } = self.layout;
         let accounts = [&payer.account_column, &payee.account_column]
@@ -171,6 +181,7 @@ impl<'a> Columns<'a> {
             .filter_map(|name| self.place(name?))
             .collect();
         self.check_titles(&amounts, &accounts)?;
+        let uniform = self.uniform_columns(is_same, |row| Totals::is_total(row, &amounts, &accounts))?;
         let mut shortest = None;
         let (mut totals, hidden) = (Totals::default(), self.headed.table.hidden_lines()?);
         self.headed.try_each_row(|row| -> Result<(), Fault> {
@@ -208,7 +219,7 @@ impl<'a> Columns<'a> {
             }
             let shape = self.check_split(&row).and_then(|()| self.check_shape(&row, most));
             let plain = shape.and_then(|()| self.check_cells(&row)).and(plain);
-            each(&row, plain.and_then(|plain| self.check_unused(&row, &plain, is_same).map(|()| plain)));
+            each(&row, plain.and_then(|plain| self.check_unused(&row, plain, &uniform, is_same)));
             Ok(())
         })?;
         // Only now, so that the caller has seen every alias that may resolve the contradiction.
@@ -323,58 +334,6 @@ impl<'a> Columns<'a> {
                 .coded("currency"));
         }
         Ok(())
-    }
-
-    /// Refuses a row that one of its unused cells contradicts, and notes a title that does.
-    fn check_unused(&self, row: &Row, amount: &str, is_same: IsSameAccount<'_>) -> Result<(), Fault> {
-        let (layout, execution) = (self.layout, self.execution(row)?);
-        if self.unused.is_empty() && self.titles.is_empty() {
-            return Ok(());
-        }
-        let is_other_account = |side: Side, cell: &str| {
-            let [is_payer, is_payee] = [&layout.payer, &layout.payee].map(|party| {
-                let [bank, account] = self.party(row, party);
-                account.is_empty() || is_same(cell, bank, account)
-            });
-            !(is_payer && side != Side::Payee || is_payee && side != Side::Payer)
-        };
-        let written = scaled(amount, -self.stated.power);
-        let read = Understood {
-            asset: self.asset(row).unwrap_or_default(),
-            power: self.stated.power,
-            amount: Some((layout.amount.column.as_str(), written.as_str())),
-            numbers: self.numbers,
-            // Files call a direct debit both a debit and a credit.
-            is_outgoing: layout.mandate.is_none().then_some(true),
-            date: self.today.map(|today| execution.map_or(today, |own| own.day().max(today))),
-            date_order: self.date_order,
-            is_other_account: Some(&is_other_account),
-            is_direct_debit: Some(layout.mandate.is_some()),
-        };
-        if let Some(Contradiction { place, subject, reason }) = self.titles.contradiction(&read) {
-            let cure = if subject == Subject::Date {
-                "add --schedule and that --date"
-            } else {
-                "correct the file or the layout"
-            };
-            let reason = format!("in the title, {reason}: {cure}, or add --ignore-titles if it does not apply");
-            self.refusal.get_or_init(|| Fault::on_line(place, "", reason).coded(subject.code()));
-        }
-        let Some(Contradiction { place, subject, reason }) = self.unused.contradiction(row, &read) else {
-            return Ok(());
-        };
-        let cure = match subject {
-            Subject::Account => "name this column as account_column in the layout",
-            Subject::Currency => "name this column as asset_column in the layout",
-            Subject::Date => "name this column under [execution] in the layout",
-            Subject::Amount => "check which of the two is owed, and name that column under [amount] in the layout",
-            Subject::Unit => "correct the row",
-            Subject::Direction | Subject::Status | Subject::Method => "remove the row",
-        };
-        let name = self.headed.name(place);
-        let word = excerpt(&name).replace('\n', " ").replace('\'', r"'\''");
-        let reason = format!("{reason}: {cure}, or add --ignore-column '{word}' if the column does not apply");
-        Err(Fault::at(row, &name, reason).coded(subject.code()))
     }
 
     /// `most` is the number of cells that a row may have, empty ones included.

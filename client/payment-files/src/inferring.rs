@@ -1,7 +1,7 @@
 //! Proposing a layout from the headings of a file. A proposal is shown and saved, and never paid by.
 
 use super::fault::Fault;
-use super::layout::{AmountLayout, ColumnLayout, Layout, Party};
+use super::layout::{AmountLayout, ColumnLayout, LAYOUT_VERSION, Layout, Party};
 use super::stated::stated_for;
 use crate::tables::denomination::{Unit, unit_text};
 use crate::tables::dictionary::*;
@@ -29,7 +29,6 @@ pub(crate) fn add_reference(layout: &mut Layout) {
 
 /// Adds the columns that any layout reads if a file has them, so that a layout made for an earlier file overlooks none.
 pub(crate) fn add_optional_columns(layout: &mut Layout, headings: &Row) {
-    add_reference(layout);
     let open = left_open(layout, headings);
     let column =
         |names: &str| place_among(&open, names).map(|place| ColumnLayout { column: open.cell(place).to_owned() });
@@ -126,6 +125,7 @@ pub(crate) fn layout_of(
         .iter()
         .find_map(|(_, found)| if let Some(Unit::Power(power)) = found.unit { Some(unit_text(power)) } else { None });
     let mut layout = Layout {
+        version: Some(LAYOUT_VERSION),
         delimiter: headed.table.delimiter().map(String::from),
         sheet: headed.table.sheet().map(str::to_owned),
         decimal: numbers.decimal.map(String::from),
@@ -144,6 +144,10 @@ pub(crate) fn layout_of(
         mandate: column(heading(MANDATE)),
         ..base
     };
+    add_reference(&mut layout);
     add_optional_columns(&mut layout, row);
     Ok((layout, numbers))
 }
+
+#[cfg(test)]
+mod tests;

@@ -186,6 +186,9 @@ impl<'a> Reading<'a> {
         let wanted = layout.columns();
         let score = |row: &Row| wanted.iter().filter(|(_, name)| place_of(name, &row.cells).is_ok()).count();
         let headed = best(tables, wanted.len(), score)?;
+        if layout.version.is_none() {
+            inferring::add_reference(&mut layout);
+        }
         inferring::add_optional_columns(&mut layout, &headed.headings);
         Ok(Self { headed, numbers: layout.numbers(), layout, is_proposed: false, today: None })
     }

@@ -4,7 +4,7 @@
 
 mod details;
 
-use crate::columns::{Columns, Fault, shared_id};
+use crate::columns::{Columns, Doubt, Fault, shared_id};
 use crate::inferring::add_reference;
 use crate::input::{Input, Options, Reading};
 use crate::layout::{ColumnLayout, Layout};
@@ -54,6 +54,8 @@ struct Answer {
     warnings: Vec<String>,
     entries: Vec<Map<String, Value>>,
     faults: Vec<Value>,
+    /// The cells that may contradict an entry, but do not stop it.
+    doubts: Vec<Value>,
     /// Why the whole file is refused. There are then no entries.
     refusal: Option<Value>,
     #[serde(skip)]
@@ -135,13 +137,19 @@ impl Answer {
         let (columns, most) = (Columns::find(reading)?, request.rows_max.unwrap_or(usize::MAX));
         self.unused_columns = columns.unused();
         let (mut entries, mut count) = (Vec::new(), 0_usize);
-        let is_same =
-            |cell: &str, _: &str, own: &str| is_same_account(request.id_of(cell), request.id_of(own)) == Some(true);
-        columns.each_order(&is_same, |row, amount| {
+        let is_same = |cell: &str, _: &str, own: &str| {
+            is_same_account(request.id_of(cell), request.id_of(own)).or_else(|| is_same_account(cell, own))
+        };
+        columns.each_order(&is_same, |row, accepted| {
             count += 1;
-            match amount.and_then(|amount| entry_of(&columns, row, amount)) {
+            match accepted.and_then(|accepted| Ok((entry_of(&columns, row, accepted.amount)?, accepted.doubts))) {
                 _ if count > most => {}
-                Ok(entry) => entries.push(entry),
+                Ok((entry, doubts)) => {
+                    entries.push(entry);
+                    self.doubts.extend(doubts.into_iter().map(|Doubt { subject, column, value }| {
+                        json!({"code": subject.code(), "line": row.line, "column": column, "value": value})
+                    }));
+                }
                 Err(fault) => {
                     let place =
                         (0..row.cells.len()).find(|place| excerpt(&reading.headed.name(*place)) == fault.column);

@@ -5,10 +5,16 @@ use crate::tables::excerpt;
 use crate::tables::numbers::NumberFormat;
 use serde::{Deserialize, Serialize};
 
+/// The version that a new layout gets. A change in how a saved layout reads or stops a file needs the next one.
+pub const LAYOUT_VERSION: u32 = 1;
+
 /// The layout of a file of orders.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Layout {
+    /// The version of the rules by which it is read. Without one, an order id that is headed as an invoice or a reference is
+    /// also the end-to-end id, as in release 0.4.0.
+    pub version: Option<u32>,
     /// What stands between two cells: one character. Without it, the one with which the columns are found.
     pub delimiter: Option<String>,
     /// What encloses a cell that holds delimiters or line ends; empty for none.
@@ -105,6 +111,10 @@ pub struct ColumnLayout {
 pub enum LayoutError {
     #[error("{0}")]
     Toml(String),
+    #[error(
+        "the layout has version {0}, but this release knows only version {LAYOUT_VERSION}: use the release that saved it"
+    )]
+    Version(u32),
     #[error("{field} is {found:?}: it must be {expected}")]
     Sign { field: &'static str, found: String, expected: &'static str },
     #[error("the delimiter and the {field} are the same character")]
@@ -123,6 +133,16 @@ pub enum LayoutError {
 impl Layout {
     /// Reads a layout. Non-breaking spaces, which come with pasted text, count as spaces if it is invalid otherwise.
     pub fn parse(text: &str) -> Result<Self, LayoutError> {
+        #[derive(Deserialize)]
+        struct Versioned {
+            version: u32,
+        }
+        // First, because a later version may have keys that this one refuses.
+        if let Ok(Versioned { version }) = toml::from_str(&text.replace(['\u{a0}', '\u{202f}'], " "))
+            && !(1..=LAYOUT_VERSION).contains(&version)
+        {
+            return Err(LayoutError::Version(version));
+        }
         let layout: Self = toml::from_str(text)
             .or_else(|_| toml::from_str(&text.replace(['\u{a0}', '\u{202f}'], " ")))
             .map_err(|error| {
@@ -301,6 +321,8 @@ column = "k_symbol"
         check("institution = \"KA\"", "account = \"KA12-1\"", "[payer]");
         check("asset = \"CZK\"", "", "[amount]");
         check("asset = \"CZK\"", "asset = \"CZK\"\nunit = \"0.05\"", "a power of ten");
+        check("delimiter = \";\"", "version = 2\nfuture_key = true", "has version 2");
+        check("delimiter = \";\"", "version = 0", "has version 0");
         check("delimiter = \";\"", "date_order = \"ymd\"", "date_order");
         check("[order]\ncolumn = \"order_id\"", "", "each row needs an id");
     }

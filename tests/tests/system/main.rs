@@ -61,6 +61,7 @@ mod dev {
     mod firms_year;
     pub(crate) mod guides;
     mod holds;
+    mod honest_payments;
     mod key_types;
     mod offers;
     pub(crate) mod office;
@@ -70,6 +71,7 @@ mod dev {
     mod payouts;
     mod proofs;
     mod rights;
+    mod settlement_accounts;
     mod signing;
     mod simulations;
     mod statements;

@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_client::api::duplicates::spelling::invoice_reference;
 use syndic_client::api::outstanding::OutstandingPayment;
+use syndic_client::api::payment_details::SEALED_TEXT;
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage, PaymentRecordKind};
 use syndic_client::api::payment_status::{PaymentStatus, TrackedPayment};
 use syndic_client::api::text::AccountText;
@@ -33,6 +34,12 @@ fn owed(payment: &TrackedPayment) -> Option<Invoice> {
 
 fn order_key(payment: &TrackedPayment) -> Option<(Invoice, String)> {
     invoice(payment, payment.order.as_ref()).zip(payment.run.clone())
+}
+
+/// All deposits for a bank's customers name its settlement account, and only their sealed tags tell the customers apart.
+fn may_have_other_payees(one: &TrackedPayment, other: &TrackedPayment) -> bool {
+    let is_deposit = |own: &TrackedPayment| own.remittance.as_ref().is_some_and(|text| text.starts_with(SEALED_TEXT));
+    (is_deposit(one) || is_deposit(other)) && one.remittance != other.remittance
 }
 
 impl Inquiry<'_> {
@@ -65,6 +72,7 @@ impl Inquiry<'_> {
                     other.remittance.as_ref().zip(payment.remittance.as_ref()).is_some_and(|(one, two)| one != two);
                 let is_of_next_run = other.run.is_some() && other.run != payment.run && (is_number || texts_differ);
                 !is_of_next_run
+                    && !may_have_other_payees(payment, other)
                     && other.amount >= payment.returned.unwrap_or(payment.amount)
                     && other.time > payment.time
                     && other.asset == payment.asset

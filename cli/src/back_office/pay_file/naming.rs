@@ -162,14 +162,17 @@ impl Directory {
         }
     }
 
-    /// Whether a cell is known to name the account that a row names. A row that names none has a fault of its own.
-    pub(crate) fn is_same(&self, cell: &str, bank: &str, text: &str) -> bool {
+    /// Whether a cell names the account that a row names; none for an IBAN that the ledger does not know. A row that names no
+    /// account has a fault of its own.
+    pub(crate) fn is_same(&self, cell: &str, bank: &str, text: &str) -> Option<bool> {
         // In any case, so that the first reading asks for the alias.
-        self.owners(cell);
-        let Ok(own) = self.account(bank, text) else { return true };
-        match self.account(own.institution.as_str(), cell) {
-            Ok(other) => other == own,
-            Err(_) => is_same_account(cell, &own.to_string()) == Some(true),
+        let is_registered = !self.owners(cell).is_empty();
+        let Ok(own) = self.account(bank, text) else { return Some(true) };
+        match self.account(own.institution.as_str(), cell).or_else(|_| self.account("", cell)) {
+            Ok(other) => Some(other == own),
+            Err(_) => is_same_account(cell, &own.to_string())
+                .or_else(|| is_same_account(cell, text))
+                .or(is_registered.then_some(false)),
         }
     }
 

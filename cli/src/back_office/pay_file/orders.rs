@@ -2,7 +2,7 @@
 //!
 //! No two orders of a file have the same payer and id: the ledger would pay the first only.
 
-use super::columns::{Columns, Fault, shared_id};
+use super::columns::{Accepted, Columns, Doubts, Fault, shared_id};
 use super::input::Reading;
 use super::layout::{ColumnLayout, Party};
 use super::naming::{Directory, Part};
@@ -68,6 +68,7 @@ pub(crate) struct Debit {
 pub(crate) struct OrderFile {
     pub(crate) orders: Vec<Order>,
     pub(crate) faults: Vec<Fault>,
+    pub(crate) doubts: Doubts,
     /// Columns that the layout does not use.
     pub(crate) unused_columns: Vec<String>,
     /// The lines of the orders whose id was derived, because several payees share their reference. In ascending order.
@@ -159,10 +160,14 @@ pub(crate) fn read(reading: &Reading<'_>, known: &Known<'_>, progress: impl Fn()
     let mut file = OrderFile { unused_columns: columns.unused(), ..OrderFile::default() };
     let resolved = RefCell::default();
     let is_same = |cell: &str, bank: &str, text: &str| known.directory.is_same(cell, bank, text);
-    let read = columns.each_order(&is_same, |row, amount| {
+    let read = columns.each_order(&is_same, |row, accepted| {
         progress();
-        match amount.and_then(|amount| Cells { columns: &columns, row, known, resolved: &resolved }.order(&amount)) {
-            Ok(order) => file.orders.push(order),
+        let cells = Cells { columns: &columns, row, known, resolved: &resolved };
+        match accepted.and_then(|Accepted { amount, doubts }| Ok((cells.order(&amount)?, doubts))) {
+            Ok((order, doubts)) => {
+                file.orders.push(order);
+                file.doubts.add(row.line, doubts);
+            }
             Err(fault) => file.faults.push(fault),
         }
     });

@@ -158,8 +158,11 @@ pub(crate) fn keep_final(result: &Path, orders: &[Order], outcomes: &mut BTreeMa
         return;
     }
     let Ok(mut reader) = csv::Reader::from_path(result) else { return };
+    let headings = reader.headers().cloned().unwrap_or_default();
+    let columns = ["order", "outcome", "transaction", "detail"].map(|name| headings.iter().position(|own| own == name));
     for row in reader.records().map_while(Result::ok) {
-        let [id, name, transaction, detail] = [0, 6, 7, 9].map(|column| unguard(row.get(column).unwrap_or_default()));
+        let [id, name, transaction, detail] =
+            columns.map(|column| unguard(column.and_then(|place| row.get(place)).unwrap_or_default()));
         let Some(&(place, height)) = pending.get(&(id, transaction.clone())) else { continue };
         let outcome = match name.as_str() {
             "paid" | "paid before" => Outcome::PaidBefore { transaction: transaction.into(), height },
@@ -217,7 +220,7 @@ fn unsettle(outcome: &mut Outcome, detail: String, code: Option<Box<str>>) {
 
 #[cfg(test)]
 mod tests {
-    use super::super::report::{sum_up, write_result};
+    use super::super::report::{ResultFile, sum_up, write_result};
     use super::super::status_report::Results;
     use super::*;
     use syndic_client::api::gateway::{OutboundPayment, OutboundState};
@@ -265,7 +268,7 @@ mod tests {
         assert_eq!((summary.totals["CD"].as_str(), summary.amounts["returned"].as_str()), ("1.00", "1.00"));
 
         let path = std::env::temp_dir().join(format!("syndic-other-banks-{}", std::process::id()));
-        write_result(&path, &orders, &outcomes, &BTreeMap::new(), &|_| 2).unwrap();
+        write_result(&path, &orders, &outcomes, &ResultFile::default(), &|_| 2).unwrap();
         let result = std::fs::read_to_string(&path).unwrap();
         let returned = BTreeMap::new();
         let results = Results { run: "r", orders: &orders, outcomes: &outcomes, returned: &returned, faults: &[] };
@@ -286,7 +289,7 @@ mod tests {
         let before: BTreeMap<usize, Outcome> =
             orders.iter().zip(states).map(|(order, state)| outcome(order, state)).enumerate().collect();
         let path = std::env::temp_dir().join(format!("syndic-keep-final-{}", std::process::id()));
-        write_result(&path, &orders, &before, &BTreeMap::new(), &|_| 2).unwrap();
+        write_result(&path, &orders, &before, &ResultFile::default(), &|_| 2).unwrap();
         let unknown = |byte: &str| Outcome::InTransit {
             transaction: byte.repeat(32).into(),
             height: Some(7),

@@ -1,9 +1,11 @@
 //! What became of a file: the result file, one line an order, and what it sums to, exactly.
 
+use super::columns::Doubts;
 use super::orders::Order;
 use super::outcome::{CANCELLED, Id, Outcome};
 use crate::back_office::stored_files::FileSummary;
 use crate::back_office::tables::formulas::guard;
+use crate::back_office::tables::selection::Selection;
 use crate::submission::ordering::Payment;
 use crate::terminal::failure::{Exit, Failure};
 use serde::Serialize;
@@ -225,12 +227,43 @@ pub(crate) fn beside(path: &Path, suffix: &str) -> PathBuf {
     PathBuf::from(name)
 }
 
-/// Writes the result file, whole or not at all. `remarks` are the details of orders that were paid before, by their place.
+/// The columns of the result file. A new one goes at the end.
+pub(crate) const HEADINGS: [&str; 10] =
+    ["order", "line", "payer", "payee", "amount", "asset", "outcome", "transaction", "block", "detail"];
+
+/// What the result file says besides the outcomes. Orders are named by their places.
+pub(crate) struct ResultFile {
+    pub(crate) columns: Selection,
+    /// The details of orders that were paid before.
+    pub(crate) remarks: BTreeMap<usize, String>,
+    /// The warnings of the duplicate check.
+    pub(crate) resemblances: BTreeMap<usize, String>,
+    pub(crate) doubts: Doubts,
+}
+
+impl Default for ResultFile {
+    fn default() -> Self {
+        let (remarks, resemblances, doubts) = Default::default();
+        Self { columns: Selection::all(&HEADINGS), remarks, resemblances, doubts }
+    }
+}
+
+impl ResultFile {
+    /// An order's detail, followed by its warnings.
+    fn with_warnings(&self, detail: String, place: usize, order: &Order) -> String {
+        let warnings = self.resemblances.get(&place).cloned().into_iter().chain(self.doubts.on_line(order.line));
+        warnings.fold(detail, |text, warning| {
+            format!("{text}{}warning: {warning}", if text.is_empty() { "" } else { "; " })
+        })
+    }
+}
+
+/// Writes the result file, whole or not at all.
 pub(crate) fn write_result(
     path: &Path,
     orders: &[Order],
     outcomes: &BTreeMap<usize, Outcome>,
-    remarks: &BTreeMap<usize, String>,
+    file: &ResultFile,
     decimals_of: &dyn Fn(AssetCode) -> u8,
 ) -> Result<(), Failure> {
     // The orders are paid all the same, which the status for wrong usage denies.
@@ -242,8 +275,7 @@ pub(crate) fn write_result(
     let target =
         if std::fs::metadata(path).is_ok_and(|found| !found.is_file()) { path.to_owned() } else { partial(path) };
     let mut writer = csv::Writer::from_path(&target).map_err(|error| fault(&error))?;
-    let headings = ["order", "line", "payer", "payee", "amount", "asset", "outcome", "transaction", "block", "detail"];
-    writer.write_record(headings).map_err(|error| fault(&error))?;
+    writer.write_record(file.columns.headings()).map_err(|error| fault(&error))?;
     for (place, order) in orders.iter().enumerate() {
         let Some(outcome) = outcomes.get(&place) else { continue };
         let payment = payment_of(order, Some(outcome));
@@ -253,29 +285,27 @@ pub(crate) fn write_result(
             | Outcome::InTransit { transaction, height, detail }
             | Outcome::Returned { transaction, height, detail, .. } => (transaction.clone(), *height, detail.clone()),
             Outcome::Paid { transaction, height } | Outcome::PaidBefore { transaction, height } => {
-                (transaction.clone(), *height, remarks.get(&place).cloned().unwrap_or_default())
+                (transaction.clone(), *height, file.remarks.get(&place).cloned().unwrap_or_default())
             }
             Outcome::Pending { detail } => (Id::default(), None, detail.clone()),
             Outcome::Refused { transaction, detail, .. } | Outcome::Unknown { transaction, detail } => {
                 (transaction.clone().unwrap_or_default(), None, detail.clone())
             }
         };
+        let cells = [
+            order.id.to_string(),
+            order.line.to_string(),
+            from.to_string(),
+            to.to_string(),
+            payment.amount.to_decimal(decimals_of(payment.asset)),
+            payment.asset.to_string(),
+            outcome.name().to_owned(),
+            transaction.to_string(),
+            height.map(|height| height.to_string()).unwrap_or_default(),
+            file.with_warnings(detail, place, order),
+        ];
         writer
-            .write_record(
-                [
-                    order.id.to_string(),
-                    order.line.to_string(),
-                    from.to_string(),
-                    to.to_string(),
-                    payment.amount.to_decimal(decimals_of(payment.asset)),
-                    payment.asset.to_string(),
-                    outcome.name().to_owned(),
-                    transaction.to_string(),
-                    height.map(|height| height.to_string()).unwrap_or_default(),
-                    detail,
-                ]
-                .map(|cell| guard(&cell)),
-            )
+            .write_record(file.columns.pick(&cells).into_iter().map(|cell| guard(cell)))
             .map_err(|error| fault(&error))?;
     }
     writer
@@ -337,7 +367,7 @@ mod tests {
         let path = std::env::temp_dir().join(format!("syndic-result-{}.csv", std::process::id()));
         let orders = [order("YZ", 1250, "CZK")];
         let outcomes = BTreeMap::from([(0, Outcome::not_sent("a \"b\", c".to_owned()))]);
-        write_result(&path, &orders, &outcomes, &BTreeMap::new(), &|_| 2).unwrap();
+        write_result(&path, &orders, &outcomes, &ResultFile::default(), &|_| 2).unwrap();
         let text = std::fs::read_to_string(&path).unwrap();
         let expected = format!("1,2,{},{},12.50,CZK,refused,,,\"a \"\"b\"\", c\"", orders[0].payer, orders[0].payee);
         assert_eq!(text.lines().nth(1), Some(expected.as_str()));
@@ -348,7 +378,8 @@ mod tests {
     fn a_device_is_written_to_and_never_replaced() {
         let path = std::env::temp_dir().join(format!("syndic-device-{}", std::process::id()));
         std::os::unix::fs::symlink("/dev/null", &path).unwrap();
-        let written = write_result(&path, &[order("YZ", 1250, "CZK")], &BTreeMap::new(), &BTreeMap::new(), &|_| 2);
+        let written =
+            write_result(&path, &[order("YZ", 1250, "CZK")], &BTreeMap::new(), &ResultFile::default(), &|_| 2);
         let target = std::fs::read_link(&path);
         std::fs::remove_file(&path).unwrap();
         written.unwrap();
@@ -366,7 +397,7 @@ mod tests {
         let summary = sum_up(&orders, &outcomes, &|_| 2);
         assert_eq!((summary.paid_otherwise, summary.refused, summary.paid_before), (1, 0, 0));
         assert_eq!((summary.totals["YZ"].as_str(), summary.amounts["paid otherwise"].as_str()), ("1.00", "1.00"));
-        write_result(&path, &orders, &outcomes, &BTreeMap::new(), &|_| 2).unwrap();
+        write_result(&path, &orders, &outcomes, &ResultFile::default(), &|_| 2).unwrap();
         let text = std::fs::read_to_string(&path).unwrap();
         assert!(text.ends_with(",1.00,CZK,paid otherwise,t1,7,the file says 3.00\n"), "{text}");
         std::fs::remove_file(&path).unwrap();

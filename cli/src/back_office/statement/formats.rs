@@ -3,6 +3,7 @@
 use super::presenting::{Exchange, Line, Presented};
 use crate::back_office::bookings::Entry;
 use crate::back_office::tables::formulas::guard;
+use crate::back_office::tables::selection::Selection;
 use crate::back_office::tables::workbook::{self, Cell, SheetWriter};
 use crate::terminal::showing::{table, text};
 use std::io::{self, Write};
@@ -25,7 +26,8 @@ const FURTHER_HEADINGS: [&str; 14] = [
     "further_elements",
 ];
 
-fn headings() -> Vec<&'static str> {
+/// The columns of CSV and xlsx. A new one goes at the end.
+pub(crate) fn headings() -> Vec<&'static str> {
     Entry::HEADINGS.into_iter().chain(FURTHER_HEADINGS).collect()
 }
 
@@ -103,19 +105,24 @@ impl Presented<'_> {
         parts.join("\n\n")
     }
 
-    pub(crate) fn write_csv(&self, output: &mut dyn Write) -> io::Result<()> {
+    pub(crate) fn write_csv(&self, output: &mut dyn Write, columns: &Selection) -> io::Result<()> {
         let mut writer = csv::Writer::from_writer(output);
-        writer.write_record(headings())?;
+        writer.write_record(columns.headings())?;
         for line in self.parts.iter().flat_map(|part| &part.lines) {
-            writer.write_record(line.cells().map(|(Cell::Text(text) | Cell::Amount(text))| guard(text)))?;
+            writer.write_record(
+                columns.pick(line.cells()).into_iter().map(|(Cell::Text(text) | Cell::Amount(text))| guard(text)),
+            )?;
         }
         writer.flush()
     }
 
-    pub(crate) fn write_workbook(&self, output: &mut dyn Write) -> io::Result<()> {
+    pub(crate) fn write_workbook(&self, output: &mut dyn Write, columns: &Selection) -> io::Result<()> {
         let sheets = || {
-            let mut entries = SheetWriter::new("Entries", &headings())?;
-            self.parts.iter().flat_map(|part| &part.lines).try_for_each(|line| entries.add(line.cells()))?;
+            let mut entries = SheetWriter::new("Entries", columns.headings())?;
+            self.parts
+                .iter()
+                .flat_map(|part| &part.lines)
+                .try_for_each(|line| entries.add(columns.pick(line.cells())))?;
             let headings = [
                 "account",
                 "from",

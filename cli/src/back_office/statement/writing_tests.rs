@@ -3,6 +3,7 @@
 use super::presenting::{Background, Presented};
 use super::{Anchor, FORMAT, Section, Statement};
 use crate::back_office::bookings::Zone;
+use crate::back_office::tables::selection::Selection;
 use crate::context::AssetBook;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -158,7 +159,10 @@ fn bai2_has_a_group_for_each_day_and_never_rounds() {
 #[test]
 fn csv_names_the_original_order_and_has_no_formula_after_a_semicolon() {
     let mut bytes = Vec::new();
-    written(example(2, true), |presented| presented.write_csv(&mut bytes)).unwrap();
+    written(example(2, true), |presented| {
+        presented.write_csv(&mut bytes, &Selection::all(&super::formats::headings()))
+    })
+    .unwrap();
     let text = String::from_utf8(bytes).unwrap();
     assert!(text.contains("x;'=1") && !text.contains(";="), "{text}");
     assert!(text.contains(",,2026-12,S2,,,,,,,,,,\n") && text.ends_with(",10.00,EUR,11.00,USD,1.1,,,,,\n"), "{text}");
@@ -179,7 +183,10 @@ fn the_payment_record_names_a_capture_and_the_beneficiary_of_a_conversion() {
     statement.assets[0].entries[4].counterparty = "CD37-101".to_owned();
     background.captures.insert(id("cc"));
     let mut bytes = Vec::new();
-    written((statement, background), |presented| presented.write_csv(&mut bytes)).unwrap();
+    written((statement, background), |presented| {
+        presented.write_csv(&mut bytes, &Selection::all(&super::formats::headings()))
+    })
+    .unwrap();
     let text = String::from_utf8(bytes).unwrap();
     assert!(text.contains(",hold,CD23-2002,") && text.contains(",fx,CD23-2002,"), "{text}");
 }

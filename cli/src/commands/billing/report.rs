@@ -1,6 +1,7 @@
 //! What `syndic billing` prints, and its itemised CSV file.
 
 use crate::back_office::tables::formulas::guard;
+use crate::back_office::tables::selection::Selection;
 use crate::context::AssetBook;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::showing::{table, text};
@@ -194,13 +195,18 @@ impl Report {
     }
 }
 
-pub(super) fn write_headings(output: &mut dyn Write) -> io::Result<()> {
-    writeln!(output, "date,time,shop,name,asset,gross,fee,net,tariff,end_to_end_id,payment,returns")
+/// The columns of the CSV file. A new one goes at the end.
+pub(super) const HEADINGS: [&str; 12] =
+    ["date", "time", "shop", "name", "asset", "gross", "fee", "net", "tariff", "end_to_end_id", "payment", "returns"];
+
+pub(super) fn write_headings(output: &mut dyn Write, columns: &Selection) -> io::Result<()> {
+    writeln!(output, "{}", columns.headings().join(","))
 }
 
 /// The amounts of a refund are negative. Waivers and write-offs follow, under the dates of their bills.
 pub(super) fn write_lines(
     output: &mut dyn Write,
+    columns: &Selection,
     (shop, name): (AccountId, &str),
     (asset, decimals): (AssetCode, u8),
     page: &FeePage,
@@ -211,7 +217,7 @@ pub(super) fn write_lines(
             let sign = if line.returns.is_some() && units > 0 { "-" } else { "" };
             format!("{sign}{}", Amount::new(units).to_decimal(decimals))
         };
-        writer.write_record([
+        writer.write_record(columns.pick([
             line.date.clone(),
             utc(Timestamp::new(line.time.0)),
             shop.to_string(),
@@ -224,7 +230,7 @@ pub(super) fn write_lines(
             guard(line.end_to_end_id.as_deref().unwrap_or_default()),
             line.payment.clone(),
             line.returns.clone().unwrap_or_default(),
-        ])?;
+        ]))?;
     }
     for bill in &page.bills {
         let (label, units) = match (bill.manual, bill.returned) {
@@ -235,7 +241,7 @@ pub(super) fn write_lines(
         let [gross, net] = [0, units].map(|units| Amount::new(units).to_decimal(decimals));
         let (shop, name, fee) = (shop.to_string(), guard(name), format!("-{net}"));
         let row: [&str; 12] = [&bill.date, "", &shop, &name, asset.as_str(), &gross, &fee, &net, label, "", "", ""];
-        writer.write_record(row)?;
+        writer.write_record(columns.pick(row))?;
     }
     writer.flush()
 }

@@ -4,7 +4,7 @@ use super::rejection::{INVALID_FILE, SIGNING_KEY};
 use super::{PayFile, Purpose, Written, run_label};
 use crate::back_office::calendar;
 use crate::back_office::pay_file::accounts::{Accounts, payers_of};
-use crate::back_office::pay_file::columns::Fault;
+use crate::back_office::pay_file::columns::{Doubts, Fault};
 use crate::back_office::pay_file::input::{Input, Reading, save_layout};
 use crate::back_office::pay_file::journal::Noted;
 use crate::back_office::pay_file::layout::LayoutError;
@@ -41,6 +41,7 @@ pub(super) struct Checked {
     pub(super) written: Written,
     pub(super) orders: Vec<Order>,
     pub(super) faults: Vec<Fault>,
+    pub(super) doubts: Doubts,
     pub(super) accounts: Accounts,
     pub(super) keys: Vec<SigningKey>,
     pub(super) warnings: Vec<String>,
@@ -117,7 +118,7 @@ impl PayFile {
         let protocol = client.status().await?.protocol.in_force;
         self.check_purpose(&reading, purpose, protocol)?;
         self.check_proposal(&reading)?;
-        let OrderFile { mut orders, mut faults, unused_columns, shared } =
+        let OrderFile { mut orders, mut faults, doubts, unused_columns, shared } =
             self.read(client, book, &reading, purpose).await?;
         let run = match (&self.run, input.message()) {
             (Some(label), _) => run_label(label)?,
@@ -138,6 +139,7 @@ impl PayFile {
         for title in reading.headed.title_rows().map_err(|error| self.input.fault(error))? {
             output::note(format_args!("note:  line {} is read as a title: {:?}", title.line, excerpt(&title.text())));
         }
+        warnings.extend(doubts.warnings());
         warnings.extend(routes::assign(client, input, (&mut orders, &mut faults), self.open_accounts).await?);
         if orders.is_empty() && faults.is_empty() {
             warnings.push(format!("{} has a header row but no orders", self.input.file.display()));
@@ -174,7 +176,7 @@ impl PayFile {
             )?;
         }
         check_protocol(protocol, &run, &orders, input)?;
-        Ok(Checked { run, written, orders, faults, accounts, keys, warnings, protocol })
+        Ok(Checked { run, written, orders, faults, doubts, accounts, keys, warnings, protocol })
     }
 
     fn check_purpose(&self, reading: &Reading<'_>, purpose: Purpose, protocol: u32) -> Result<(), Failure> {

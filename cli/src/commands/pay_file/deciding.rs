@@ -38,7 +38,7 @@ use syndic_types::protocol::ProtocolConfig;
 const KEYS_AT_ONCE: usize = 32;
 /// How many such transactions are on their way at once.
 const TRANSACTIONS_AT_ONCE: usize = 64;
-/// How many rows get a warning of their own.
+/// How many rows get a warning of their own in the summary.
 const WARNINGS_MAX: usize = 10_000;
 
 /// What the check and the answers have settled. Rows are named by their places.
@@ -51,6 +51,8 @@ pub(super) struct Decided {
     /// The claims that record the new decisions, by their owner.
     pub(super) claims: BTreeMap<AccountId, Vec<Instruction>>,
     pub(super) warnings: Vec<String>,
+    /// For the result file: the warning about each row that is paid although it has something in common with another payment.
+    pub(super) resemblances: BTreeMap<usize, String>,
     /// Why nothing may be paid.
     pub(super) stop: Option<Failure>,
 }
@@ -177,8 +179,12 @@ impl PayFile {
                 crate::submission::duplicates::through_bank(text, order.is_deposit().then(|| order.shown(order.payee)))
             };
             match check.status {
-                Status::New if decided.warnings.len() < WARNINGS_MAX => {
-                    decided.warnings.push(input.placed(&format!("line {}: {}", order.line, text())));
+                Status::New => {
+                    let text = text();
+                    if decided.warnings.len() < WARNINGS_MAX {
+                        decided.warnings.push(input.placed(&format!("line {}: {text}", order.line)));
+                    }
+                    decided.resemblances.insert(place, text);
                 }
                 Status::Paid if self.allow_similar && check.reason == Some(Reason::Decision) => {
                     let advice = "if that was a mistake, pay it under a new order id";

@@ -4,7 +4,7 @@
 
 use super::{Checker, finding, is_protected, refusal, through_bank};
 use crate::clock::now;
-use crate::context::AssetBook;
+use crate::context::{AssetBook, GlobalArguments};
 use crate::signing::signing_key::SigningKey;
 use crate::statuses::Unreceived;
 use crate::submission::acting::SigningArguments;
@@ -49,6 +49,7 @@ fn name_of(payment: &Intended) -> String {
 /// Stops a transaction if one of its payments looks like another. A retry is not stopped, because the ledger answers it with the
 /// first outcome.
 pub(crate) async fn check(
+    global: &GlobalArguments,
     client: &Client,
     assets: &AssetBook,
     signing: &SigningArguments,
@@ -75,7 +76,7 @@ pub(crate) async fn check(
             continue;
         }
         if check.status == Status::New {
-            output::note(format_args!("warning: {text}"));
+            global.warn(text);
             continue;
         }
         // An earlier attempt may have become final during the check.
@@ -187,6 +188,7 @@ pub(crate) async fn is_submitted(
 
 /// Stops the approval of a request if one of its payments was made under another key since it was submitted.
 pub(crate) async fn check_request(
+    global: &GlobalArguments,
     checker: Checker<'_>,
     assets: &AssetBook,
     (owner, request, submitted): (AccountId, &str, Whole),
@@ -196,6 +198,12 @@ pub(crate) async fn check_request(
     let mut options = PaymentChecksRequest::default();
     (options.file, options.paid_since) = (true, Some(submitted));
     let findings = checker.check(&options, &|place| payments.get(place).map(IntendedPayment::from)).await?;
+    for (place, check) in &findings.checks {
+        let is_paid_meanwhile = check.payment.as_ref().is_some_and(|other| other.time >= Some(submitted));
+        if let Some(payment) = payments.get(*place).filter(|_| check.status == Status::New && is_paid_meanwhile) {
+            global.warn(format!("{} has {}", name_of(payment), finding("", check, "", assets)));
+        }
+    }
     let mut found =
         findings.checks.iter().filter(|(_, check)| check.status == Status::Resembles && check.payment.is_some());
     let Some((payment, check)) = found.find_map(|(place, check)| Some((payments.get(*place)?, check))) else {

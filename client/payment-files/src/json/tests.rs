@@ -20,25 +20,28 @@ fn an_unused_cell_that_contradicts_its_row_stops_it_until_the_column_is_ignored(
         ("Funding account", "1001", "other_account"),
         ("Funding account", "CD11-6001", "other_account"),
         ("Extra", "AB11-1001", "other_account"),
-        ("Extra", "DE89 3704 0044 0532 0130 00", "other_account"),
         ("Extra", "usd", "other_currency"),
         ("Extra", "Incoming", "other_direction"),
-        ("D/C", "C", "other_direction"),
+        ("Payout currency", "USD", "other_currency"),
         ("Extra", "Direct debit", "other_method"),
         ("Extra", "2027-03-02", "other_date"),
         ("Release on", "02/04/2027", "other_date"),
         ("Payment amount", "12.00", "other_amount"),
         ("实发金额", "12.00", "other_amount"),
         ("Extra", "On hold - query", "other_status"),
-        ("Extra", "已作废", "other_status"),
+        ("状态", "已作废", "other_status"),
+        ("Status", "Cancelled", "other_status"),
+        ("Payment status", "Failed", "other_status"),
+        ("Refund status", "Cancelled", "other_status"),
+        ("Zahlungsstatus", "storniert", "other_status"),
+        ("Invoice status", "Paid", "other_status"),
+        ("Reason", "Do not pay", "other_status"),
+        ("Remark", "Payment cancelled", "other_status"),
         ("Invoice status", "Blocked for payment", "other_status"),
         ("Void", "Y", "other_status"),
         ("Approved", "No", "other_status"),
         ("Status", "Paid in full", "other_status"),
         ("Status", "Void no longer needed", "other_status"),
-        ("Remark", "Already paid", "other_status"),
-        ("Amount paid", "12.50", "other_status"),
-        ("Amount paid", "5.00", "other_status"),
         ("Date paid", "2027-02-01", "other_status"),
         ("Invoice paid", "Y", "other_status"),
         ("Hold payment", "Yes", "other_status"),
@@ -58,6 +61,83 @@ fn an_unused_cell_that_contradicts_its_row_stops_it_until_the_column_is_ignored(
         assert_eq!(json!(found), json!([code, 2, heading, cell]), "{read}");
         assert_eq!(read["entries"], json!([]));
         assert_eq!(with_columns(heading, cell, &[heading])["entries"][0]["amount"], "12.5", "{heading}");
+    }
+}
+
+/// The lines that are stopped and those that get a warning, if a column has these cells.
+fn judged(heading: &str, cells: &[&str]) -> [Vec<u64>; 2] {
+    let rows = (1..).zip(cells).map(|(id, cell)| format!("{id};CD11-6001;12.50;{cell}\n"));
+    let total = format!("Total;;{:.2};\n", 12.5 * cells.len() as f64);
+    let file = format!("Id;Payee account;Amount;{heading}\n{}{total}", String::from_iter(rows));
+    let columns = json!({"payer": null, "payee": "Payee account", "remittance": null});
+    let read = answer(&file, json!({"columns": columns}));
+    let lines =
+        |name: &str| Vec::from_iter(read[name].as_array().unwrap().iter().map(|own| own["line"].as_u64().unwrap()));
+    assert_eq!(lines("entries").len() + lines("faults").len(), cells.len(), "{read}");
+    [lines("faults"), lines("doubts")]
+}
+
+#[test]
+fn a_cell_about_something_else_than_the_payment_is_only_a_warning() {
+    for (heading, harmless, doubtful) in [
+        ("Reason", "Damaged", "Cancelled"),
+        ("Refund reason", "Late", "Payment failed"),
+        ("Order status", "Returned", "Cancelled"),
+        ("Booking status", "No show", "Void"),
+        ("Order cancelled", "No", "Yes"),
+        ("Status", "Open", "Refunded"),
+        ("Comment", "", "Cancelled"),
+        ("订单状态", "退货", "已取消"),
+        ("Extra", "", "已作废"),
+        ("Home currency", "EUR", "USD"),
+        ("IBAN", "", "DE89 3704 0044 0532 0130 00"),
+    ] {
+        assert_eq!(judged(heading, &[harmless, doubtful]), [vec![], vec![3]], "{heading}");
+    }
+}
+
+#[test]
+fn a_status_is_the_row_s_own_unless_its_heading_names_something_else() {
+    for (heading, cell) in [
+        ("Supplier invoice status", "Cancelled"),
+        ("Vendor bill status", "Paid"),
+        ("AP status", "Void"),
+        ("Rechnungsstatus", "storniert"),
+        ("Notes", "Already paid"),
+        ("Invoice;Comment", "INV-1;Cancelled"),
+        ("Invoice;Notes", "INV-1;Duplicate"),
+    ] {
+        assert_eq!(judged(heading, &[cell]), [vec![2], vec![]], "{heading}");
+    }
+}
+
+#[test]
+fn a_column_stops_the_rows_that_it_singles_out_as_paid_or_credited() {
+    for (heading, unmarked, marked) in [
+        ("Type", "Debit", "Credit"),
+        ("Dr/Cr", "DR", "CR"),
+        ("D/C", "", "C"),
+        ("Amount paid", "0.00", "12.50"),
+        ("Amount paid", "", "5.00"),
+        ("Order status", "Open", "Paid"),
+        ("Remark", "", "Paid by card"),
+        ("Refund status", "Pending", "Refunded"),
+    ] {
+        assert_eq!(judged(heading, &[marked, marked]), [vec![], vec![2, 3]], "{heading}");
+        assert_eq!(judged(heading, &[marked, marked, unmarked]), [vec![2, 3], vec![]], "{heading}");
+        assert_eq!(judged(heading, &[unmarked, marked]), [vec![3], vec![]], "{heading}");
+        let skipped = with_columns(&format!("{heading};bad_line"), &format!("{marked};2"), &[]);
+        assert_eq!(skipped["faults"][0]["column"], heading, "a skipped row stays singled out: {skipped}");
+    }
+}
+
+#[test]
+fn an_iban_stops_its_row_once_it_is_known_to_be_another_account() {
+    let iban = "DE89370400440532013000";
+    let file = format!("Id;Payee account;Amount;Extra\n1;CD11-6001;1;{iban}\n");
+    for (owner, faults) in [("CD11-6001", 0), ("CD81-6002", 1)] {
+        let read = answer(&file, json!({"accounts": {iban: owner}}));
+        assert_eq!((read["faults"].as_array().unwrap().len(), &read["doubts"]), (faults, &json!([])), "{read}");
     }
 }
 

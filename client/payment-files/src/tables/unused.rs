@@ -3,8 +3,10 @@
 //! A cell makes a claim if it is an account, a currency, a direction, a date or a status, under any heading. The heading only
 //! settles what content cannot: whose account it is, whether a number is the amount to pay, and whether a date is a due date.
 
+mod severity;
 mod words;
 
+pub use self::severity::Severity;
 use self::words::*;
 use super::dates::DateOrder;
 use super::denomination::{self, Denomination, Unit, currency_named, has, unit_text};
@@ -19,6 +21,8 @@ use syndic_iso20022::Decimal;
 /// So much of each title is judged.
 const TITLE_CHARACTERS_MAX: usize = 1_000;
 
+pub(crate) const PARTLY_PAID: &str = "shows that a part was already paid";
+
 /// Whose account a heading names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Side {
@@ -27,8 +31,8 @@ pub enum Side {
     Either,
 }
 
-/// Whether a cell names another account than that side of the row has.
-pub type IsOtherAccount<'a> = &'a dyn Fn(Side, &str) -> bool;
+/// Whether a cell names another account than that side of the row has. None for an IBAN that is no registered alias.
+pub type IsOtherAccount<'a> = &'a dyn Fn(Side, &str) -> Option<bool>;
 
 /// How a row was read. What is left unset is not judged.
 #[derive(Default)]
@@ -83,6 +87,9 @@ pub struct Contradiction {
     /// The place of the column, or the line of the title.
     pub place: usize,
     pub subject: Subject,
+    pub severity: Severity,
+    /// The cell, or the part of the title.
+    pub value: String,
     /// It begins with the cell.
     pub reason: String,
 }
@@ -94,6 +101,8 @@ pub struct Unused {
     rank: OnceCell<Rank>,
     /// A column of tax that is added to a net price. A payroll has none: its tax is withheld.
     tax: Option<usize>,
+    /// Whether the rows pay invoices, and are no refunds of them.
+    lists_invoices: bool,
 }
 
 impl Unused {
@@ -119,7 +128,9 @@ impl Unused {
         });
         let is_payroll = row.cells.iter().any(|cell| mentions(cell, PAYROLL) && !mentions(cell, "date"));
         let tax = row.cells.iter().position(|cell| is_about(cell, TAXES, "amount total sales")).filter(|_| !is_payroll);
-        Self { columns: columns.collect(), rank: OnceCell::new(), tax }
+        let lists_invoices = dictionary::place(row, &[dictionary::INVOICE]).is_some()
+            && !row.cells.iter().any(|cell| mentions(cell, REFUNDS) || mentions(cell, "customer"));
+        Self { columns: columns.collect(), rank: OnceCell::new(), tax, lists_invoices }
     }
 
     pub fn headings(&self) -> Vec<String> {
@@ -128,10 +139,6 @@ impl Unused {
 
     pub fn is_empty(&self) -> bool {
         self.columns.is_empty()
-    }
-
-    pub fn contradiction(&self, row: &Row, read: &Understood<'_>) -> Option<Contradiction> {
-        self.contradictions(row, read).next()
     }
 
     /// Every cell is judged at once, so that `is_other_account` sees each account.
@@ -170,9 +177,13 @@ impl Unused {
                     Some(Claim::Amount(paid))
                 }
                 (Hint::Paid, Some(paid)) if is_deducted(paid) => None,
+                (Hint::Paid, Some(paid)) if mentions(heading, AMOUNTS) && !is_unset(cell) && Some(paid) < amount() => {
+                    Some(Claim::PartlyPaid)
+                }
                 _ => hint.claim(cell),
             };
-            claim?.against(*place, cell, read)
+            let found = claim?.against(*place, cell, read)?;
+            Some(Contradiction { severity: found.severity_under(heading, *hint, self.lists_invoices), ..found })
         });
         Vec::from_iter(found).into_iter()
     }
@@ -195,6 +206,7 @@ impl Titles {
                         false
                     }
                     Claim::Paid => false,
+                    Claim::Stopped { only_orders: true } if is_only_undone(&value) => false,
                     // Most dates in a title name a period.
                     Claim::Date { is_of_payment } => *is_of_payment || is_among(&label, dictionary::BOOKING_DATE),
                     Claim::Denomination { .. } => currency_named(&value.to_lowercase()).is_some(),
@@ -212,9 +224,9 @@ impl Titles {
         self.0.is_empty()
     }
 
-    pub(crate) fn contradiction(&self, read: &Understood<'_>) -> Option<Contradiction> {
-        let found = self.0.iter().filter_map(|(line, value, claim)| claim.against(*line, value, read));
-        found.min_by_key(|found| found.place)
+    /// In the order of their lines.
+    pub(crate) fn contradictions(&self, read: &Understood<'_>) -> Vec<Contradiction> {
+        self.0.iter().filter_map(|(line, value, claim)| claim.against(*line, value, read)).collect()
     }
 }
 
@@ -380,6 +392,7 @@ impl Hint {
             Self::Paid if has_digit(cell) || has(YES, &cell.to_lowercase()) => Some(Claim::Paid),
             Self::Approval if has(NO, &cell.to_lowercase()) => Some(Claim::Stopped { only_orders: true }),
             Self::Status if affirms(cell, STOPPED) => Some(Claim::Stopped { only_orders: false }),
+            Self::Status if affirms(cell, UNDONE) => Some(Claim::Stopped { only_orders: true }),
             Self::Status | Self::Paid
                 if affirms(cell, PAID) && !mentions(cell, "be part partly partially teilweise") =>
             {
@@ -430,6 +443,7 @@ enum Claim {
         only_orders: bool,
     },
     Paid,
+    PartlyPaid,
     PaidOn,
     Method,
     NoTransfer,
@@ -438,8 +452,14 @@ enum Claim {
 impl Claim {
     fn against(self, place: usize, cell: &str, read: &Understood<'_>) -> Option<Contradiction> {
         let (asset, is_order) = (read.asset, read.is_direct_debit.is_some());
+        let mut severity = Severity::Stops;
         let (subject, reason) = match self {
-            Self::Account(side) if (read.is_other_account?)(side, cell) => {
+            Self::Account(side) => {
+                match (read.is_other_account?)(side, cell) {
+                    Some(false) => return None,
+                    Some(true) => {}
+                    None => severity = Severity::Warns,
+                }
                 let whose = match side {
                     Side::Payer => "payer's",
                     Side::Payee => "payee's",
@@ -473,6 +493,7 @@ impl Claim {
                 return claim.against(place, cell, read);
             }
             Self::Paid if is_order => (Subject::Status, "marks a payment that was already made".to_owned()),
+            Self::PartlyPaid if is_order => (Subject::Status, PARTLY_PAID.to_owned()),
             Self::Amount(amount) => {
                 let (heading, own) = read.amount?;
                 let number = own.parse::<Decimal>().ok()?;
@@ -496,7 +517,8 @@ impl Claim {
             }
             _ => return None,
         };
-        Some(Contradiction { place, subject, reason: format!("{:?} {reason}", excerpt(cell)) })
+        let value = excerpt(cell);
+        Some(Contradiction { place, subject, severity, reason: format!("{value:?} {reason}"), value })
     }
 }
 

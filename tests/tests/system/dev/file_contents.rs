@@ -12,7 +12,7 @@ fn nothing_is_paid_against_an_unused_column_or_a_title() {
     };
     for (title, heading, cell, expected) in [
         ("Rent", "Workflow", "Void", "line 3, column Workflow: \"Void\""),
-        ("Rent", "Funding account", iban, "--ignore-column 'Funding account'"),
+        ("Rent", "Funding account", STAFF[1], "--ignore-column 'Funding account'"),
         ("Pay on: 2099-01-31", "Department", "Sales", "--ignore-titles"),
     ] {
         write(title, heading, cell);

@@ -44,8 +44,25 @@ pub(super) const DRAFTS: &str =
     "draft preliminary provisional unapproved cancelled canceled void voided superseded entwurf 草稿";
 pub(super) const RUNS: &str =
     "payroll wages salaries pay payment payments run batch file copy version zahllauf 工资 付款";
+/// A heading or a status with one of these is about the row's own payment.
+pub(super) const PAYMENTS: &str = "payment payout pay transfer refund remittance zahlung zahlungsstatus zahlstatus \
+     paiement 付款 支付 发放 转账 退款";
+/// Beside `status` or `currency`, these still mean the row's own. The invoice is what the row pays.
+pub(super) const OWN_QUALIFIERS: &str = "transaction settlement amount row line entry record current workflow stage \
+     review processing invoice bill claim expense salary payroll code flag of the";
+/// What a payment can be made for, although it is itself cancelled or paid.
+pub(super) const OTHER_OBJECTS: &str = "order customer booking reservation subscription membership member policy contract \
+     ticket shipment shipping delivery fulfilment fulfillment return trip ride flight event course appointment sale \
+     product account employee employment bestellstatus auftragsstatus kundenstatus vertragsstatus commande 订单 客户 会员 员工 合同";
+pub(super) const REFUNDS: &str = "refund refunds erstattung erstattungsstatus remboursement 退款";
+pub(super) const REASONS: &str = "reason cause grund motif motivo 原因 事由";
+/// Statuses that tell the payer to wait, in whichever column they are. Others, such as `Cancelled`, can be why it pays.
+pub(super) const WITHHELD: &str = "hold onhold held block blocked stop stopped draft skip excluded not don dont donotpay \
+     dontpay notapproved unapproved approval gesperrt bloqué 暂停 暂缓 停发 止付 待审批 等待付款";
 
 // Whole cells, folded.
+/// A credit may be the payee's view of a payment.
+pub(super) const CREDITS: &str = "credit crdt crédit haben c cr h 贷 贷方 贷cr";
 pub(super) const STOPPED: &str = "cancelled canceled cancel void voided hold onhold held blocked stop stopped suspended \
      frozen rejected declined denied failed deleted withdrawn revoked disputed duplicate draft skip excluded donotpay \
      dontpay notapproved unapproved pendingapproval awaitingapproval storniert storno gesperrt abgelehnt annulé annulée \
@@ -53,6 +70,8 @@ pub(super) const STOPPED: &str = "cancelled canceled cancel void voided hold onh
      refused payerror 支付失败 等待付款";
 pub(super) const PAID: &str =
     "paid alreadypaid settled remitted bezahlt ausgeglichen pagado payé 已付 已付款 已支付 已发放";
+/// Statuses of a payment whose money has gone back.
+pub(super) const UNDONE: &str = "refunded reversed erstattet remboursé 已退款";
 pub(super) const YES: &str = "yes y true x 1 ja oui 是";
 pub(super) const NO: &str = "no n 0 false nein non 否";
 pub(super) const OUTGOING: &str =
@@ -106,4 +125,9 @@ pub(super) fn affirms(text: &str, list: &str) -> bool {
             && !is(place.checked_sub(1), "not no non un never nicht")
             && !is(Some(place + 1), "released lifted removed excluded")
     })
+}
+
+/// Whether a status says that money has gone back, and nothing else that stops a payment.
+pub(super) fn is_only_undone(cell: &str) -> bool {
+    affirms(cell, UNDONE) && !affirms(cell, STOPPED) && !affirms(cell, PAID)
 }

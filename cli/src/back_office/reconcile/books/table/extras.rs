@@ -9,7 +9,7 @@ use crate::back_office::tables::denomination::{Denomination, scaled};
 use crate::back_office::tables::dictionary;
 use crate::back_office::tables::headings::{Headed, folded, is_among};
 use crate::back_office::tables::rows::Row;
-use crate::back_office::tables::unused::{Side, Subject, Understood, Unused, is_outgoing};
+use crate::back_office::tables::unused::{Severity, Side, Subject, Understood, Unused, is_outgoing};
 use jiff::ToSpan;
 use jiff::civil::Date;
 use std::sync::Arc;
@@ -40,8 +40,8 @@ fn is_about_cards(heading: &str) -> bool {
 
 /// A reading that every account, date and credit contradicts, so that the judge of unused columns reports each of them.
 fn probe<'a>() -> Understood<'a> {
-    fn is_other(_: Side, _: &str) -> bool {
-        true
+    fn is_other(_: Side, _: &str) -> Option<bool> {
+        Some(true)
     }
     let mut read = Understood::default();
     read.is_other_account = Some(&is_other);
@@ -145,6 +145,7 @@ impl Reader<'_> {
                     }
                     continue;
                 }
+                _ if found.severity == Severity::Warns => continue,
                 Subject::Amount if !self.differs_by_fee(row, place, amount) => "amount",
                 Subject::Currency if !text.trim_matches(['-', '/']).is_empty() => "currency",
                 // Banks name kinds of bookings so.

@@ -1,0 +1,111 @@
+//! What a settlement account carries for a bank's customers is not the bank's own money.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
+
+use std::time::Duration;
+use syndic_client::submission::{fresh_reference, valid_for};
+use syndic_client::test_network::TestNetwork;
+use syndic_tests::network::processes::{Said, programs};
+use syndic_tests::network::shell::Shell;
+use syndic_types::account::AccountId;
+use syndic_types::families::directory::{self, BooksKind};
+use syndic_types::instruction::{Instruction, PaymentId};
+
+/// EF settles DEM through `$BANK`, and has the customers 100 to 199 in its own books.
+struct Bank {
+    network: TestNetwork,
+    shell: Shell,
+}
+
+fn account(number: u64) -> AccountId {
+    AccountId { institution: "EF".parse().unwrap(), number: number.into() }
+}
+
+impl Bank {
+    fn start(protocol: &str) -> Self {
+        let shell = Shell::installed();
+        let directory = shell.path("net");
+        let arguments = ["--dir", directory.to_str().unwrap(), "--protocol", protocol];
+        let network = TestNetwork::start_with(programs().join("syndic-node"), &arguments).unwrap();
+        let bank = Self { network, shell };
+        let operator = bank.network.operator("EF").unwrap().public();
+        bank.run(&format!(
+            "syndic settlement open DEM --every 30d --key net/keys/AB.key
+             syndic account open $BANK --holder {operator} $EF
+             syndic settlement join DEM --account $BANK $EF
+             syndic sealing-key publish $(syndic sealing-key show net/keys/shop.key) --institution EF $EF
+             syndic directory publish EF --books core --private-numbers 100-199 $EF"
+        ))
+        .done();
+        bank
+    }
+
+    fn run(&self, script: &str) -> Said {
+        self.shell.run(&format!(
+            "set -e; export SYNDIC_NODE={} no_proxy='*'; BANK={} BUYER={} EF='--key net/keys/EF.key' BOB='--key net/keys/bob.key'
+             {script}",
+            self.network.client().node(),
+            account(9000),
+            self.network.account("bob").unwrap().account,
+        ))
+    }
+
+    /// Sends what EF's gateway would.
+    async fn as_gateway(&self, instruction: Instruction) {
+        let (client, key) = (self.network.client(), self.network.operator("EF").unwrap());
+        let until = valid_for(Duration::from_secs(300));
+        let signed = client.build_and_sign(vec![instruction], &[&key], fresh_reference(until), until).await.unwrap();
+        client.submit(&signed, Duration::from_secs(30)).await.unwrap();
+    }
+
+    /// Bob pays the invoice 1001 of a customer of EF. The deposit stays open.
+    fn deposit(&self, customer: u64, amount: u8) -> PaymentId {
+        let payee = account(customer);
+        let said = self.run(&format!(
+            "syndic transfer {amount} DEM --from $BUYER --to {payee} --end-to-end-id 1001 --payee-name Firm --payer-name Bob \
+             $BOB --timeout 3 > /dev/null || test $? = 4
+             syndic payments --end-to-end-id 1001 --json"
+        ));
+        let found = said.done().json();
+        let is_own = |each: &&serde_json::Value| each["kind"] == "transfer" && each["amount"] == format!("{amount}00");
+        let own = found["payments"].as_array().unwrap().iter().find(is_own).unwrap_or_else(|| panic!("{found}"));
+        own["payment"].as_str().unwrap().parse().unwrap()
+    }
+}
+
+#[test]
+fn a_condition_that_a_customer_could_meet_gets_a_warning_before_it_is_signed() {
+    for (protocol, warned) in [("5", [true, false]), ("6", [false, false])] {
+        let bank = Bank::start(protocol);
+        let payees = [account(9000), bank.network.account("alice").unwrap().account];
+        let buyer = bank.network.account("bob").unwrap().account;
+        let found = payees.map(|payee| {
+            let terms = format!(
+                "title = 'Sale to {payee}'\nreference = 't'\nparties = ['buyer']\nsign_by = '1d'\n\
+                 accounts = {{ buyer = '{buyer}', seller = '{payee}' }}\n[[clause]]\ndeadline = '2d'\n\
+                 when = [{{ paid = '9.00 DEM', from = 'buyer', to = 'seller', end_to_end_id = 't' }}]\n\
+                 otherwise = [{{ pay = '1.00 DEM', from = 'buyer', to = 'seller' }}]\n"
+            );
+            std::fs::write(bank.shell.path("sale.toml"), terms).unwrap();
+            let said = bank.run("syndic agreement sign sale.toml --as buyer $BOB --yes --json").done();
+            assert_eq!(said.err.contains("settlement account"), said.json().get("warnings").is_some(), "{said:?}");
+            said.err.contains("settlement account")
+        });
+        assert_eq!(found, warned, "protocol {protocol}");
+    }
+}
+
+#[tokio::test]
+async fn a_payment_to_another_customer_of_the_bank_does_not_settle_a_returned_one() {
+    let bank = Bank::start("6");
+    let announce = directory::Instruction::announce("DEM".parse().unwrap(), account(0).institution, BooksKind::Core);
+    bank.as_gateway(announce.into()).await;
+    let returned = bank.deposit(101, 5);
+    let code = "AC04".parse().unwrap();
+    bank.as_gateway(syndic_types::families::direct::Instruction::Reject { deposit: returned, code }.into()).await;
+    let is_listed = || bank.run("syndic exceptions $BUYER --json").out.contains(&returned.to_string());
+    assert!(is_listed());
+    bank.deposit(102, 8);
+    assert!(is_listed(), "another customer's invoice has the same number");
+    bank.deposit(101, 6);
+    assert!(!is_listed());
+}
