@@ -1,5 +1,5 @@
 const PAGES = {"cashier":["cashier","pages/cashier-FRIPLGUD.js","pages/cashier-GJGFJUQ3.js","pages/cashier-PJUYBLQZ.js","pages/cashier-YIT4MHG3.js","pages/cashier-ZWZAGKHG.js","pages/cashier.css","pages/cashier.js","pages/icon.svg"],"wallet":["wallet","pages/icon.svg","pages/wallet-3PWVZCGG.js","pages/wallet-CLWYWSBJ.js","pages/wallet-EJ3GXGP6.js","pages/wallet-JCXG6FZM.js","pages/wallet-JSWUOG2I.js","pages/wallet-QP3PWVPH.js","pages/wallet-SZE2IKPV.js","pages/wallet-TMW6KCUW.js","pages/wallet-ULRPCCDT.js","pages/wallet-VYLDOEEW.js","pages/wallet-WEQX4WUM.js","pages/wallet.css","pages/wallet.js"]};
-const VERSION = '9f38b37293fa119583f408367ea587d7c0de16294b82f1263e0f8a4ede7a00db';
+const VERSION = 'a523beb7605a2df0fd0a6f90f41dfa59233d5563c1606d4b8db132364851601f';
 // Lets the wallet and the till open without a connection. The build puts `PAGES` and `VERSION` in front of this text.
 // The network always comes first, and answers of the API are never cached.
 /* global PAGES, VERSION, self, caches, fetch, setTimeout */

@@ -134,7 +134,8 @@ function describe(check: Check, outgoing: readonly Outgoing[]): string {
 
 /**
  * Checks the payments of one transaction that have a reference. Throws a `SimilarPaymentError` if one may be a repeat or
- * the node cannot tell, unless the user has `accepted` that finding. Returns any warning about an older payment.
+ * the node cannot tell, unless the user has `accepted` that finding. Returns any warning about an older payment,
+ * or one of another amount.
  */
 export async function checkSimilar(
   client: Client,
@@ -151,7 +152,10 @@ export async function checkSimilar(
     const checks = (await checkPayments(client, payments)).filter(
       ({ reason, payment }) => reason !== 'repeated-row' && !counted.includes(payment?.payment ?? ''),
     );
-    const stops = checks.filter(({ status }) => status !== 'new');
+    // The dialog of a refund shows no warning, so a payment under the sale's number is a question at any amount.
+    const isRefund = outgoing.some((each) => each.counted !== undefined);
+    const isOpen = ({ reason, payment }: Check) => reason === 'reference' && payment?.state !== 'returned';
+    const stops = checks.filter((check) => check.status !== 'new' || (isRefund && isOpen(check)));
     if (stops[0]) throw new SimilarPaymentError(describe(stops[0], outgoing), JSON.stringify(stops.map(otherOf)));
     const older = checks.find(({ reason }) => reason === 'reference');
     return older && describe(older, outgoing);

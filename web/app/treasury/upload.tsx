@@ -23,6 +23,7 @@ import { readWithAccounts } from './file/accounts.ts';
 import { ordersOf } from './file/orders.ts';
 import {
   BYTES_MAX,
+  doubtTexts,
   faultText,
   isContradiction,
   type PaymentFile,
@@ -207,7 +208,7 @@ function Understood({ draft, onDraft }: DraftProps): JSX.Element {
             <Text>{t.unused(unusedColumns.join(', '))}</Text>
           </p>
         )}
-        {others.map((warning) => (
+        {[...others, ...doubtTexts(reading.doubts)].map((warning) => (
           <Notice key={warning} tone="warning">
             <Text>{warning}</Text>
           </Notice>

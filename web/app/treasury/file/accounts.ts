@@ -36,8 +36,7 @@ const namedIn = (reading: Reading): Named[] => [
     [entry.payerBank, entry.payer],
     [entry.payeeBank, entry.payee],
   ]),
-  ...reading.faults
-    .concat(reading.refusal ?? [])
+  ...[...reading.faults.concat(reading.refusal ?? []), ...reading.doubts]
     .filter(({ code }) => code === 'other_account')
     .map(({ value }): Named => ['', value]),
 ];

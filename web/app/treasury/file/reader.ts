@@ -29,6 +29,9 @@ export interface ReaderFault {
   reason: string;
 }
 
+/** A cell that may contradict its payment, but does not stop it. */
+export type Doubt = Omit<ReaderFault, 'reason'>;
+
 export interface ReadOptions {
   payer: string;
   today: string;
@@ -55,6 +58,7 @@ export interface Reading {
   warnings: string[];
   entries: Entry[];
   faults: ReaderFault[];
+  doubts: Doubt[];
   /** Why the whole file is refused. */
   refusal: ReaderFault | null;
 }
@@ -89,6 +93,20 @@ export async function readFile({ reader, bytes }: PaymentFile, options: ReadOpti
 
 /** Whether an unused column, or else a title, contradicts what would be paid. The user can choose to ignore it. */
 export const isContradiction = ({ code }: ReaderFault): boolean => code.startsWith('other_');
+
+/** One warning for each column and kind of doubt. */
+export function doubtTexts(doubts: readonly Doubt[]): string[] {
+  const kinds = new Map<string, { first: Doubt; count: number }>();
+  for (const doubt of doubts) {
+    const key = `${doubt.code} ${doubt.column}`;
+    kinds.set(key, { first: kinds.get(key)?.first ?? doubt, count: (kinds.get(key)?.count ?? 0) + 1 });
+  }
+  const causes: Partial<Record<string, string>> = faults.doubts;
+  return [...kinds.values()].map(({ first: { code, line, column, value }, count }) => {
+    const cause = causes[code] ?? faults.doubts.other_status;
+    return column ? faults.onLines(line, count - 1, faults.inColumn(column, value, cause)) : faults.inTitle(value, cause);
+  });
+}
 
 export function faultText(fault: ReaderFault): string {
   const { code, column, value, reason } = fault;

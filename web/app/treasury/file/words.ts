@@ -34,6 +34,13 @@ export const faults = defineMessages(
       other_status: 'This says that the payment is not to be made.',
       other_method: 'This payment method is not a transfer.',
     },
+    doubts: {
+      other_account: 'This IBAN is not registered, so it cannot be compared with the payment’s accounts.',
+      other_currency: 'This is another currency than the one that is paid.',
+      other_direction: 'This may mark an incoming payment.',
+      other_status: 'This may mean that the payment is not to be made, or was already made.',
+    },
+    onLines: (line: number, more: number, text: string) => `Line ${line}${more > 0 ? ` and ${more} more` : ''}: ${text}`,
     inColumn: (heading: string, cell: string, cause: string) =>
       `Column “${heading}”${cell && ` has “${cell}”`}. ${cause}`,
     inTitle: (title: string, cause: string) => `A title says “${title}”. ${cause}`,
@@ -88,6 +95,13 @@ export const faults = defineMessages(
       other_status: '该状态表明这笔款项不应支付。',
       other_method: '该付款方式不是转账。',
     },
+    doubts: {
+      other_account: '该 IBAN 尚未登记，无法与本次付款的账户核对。',
+      other_currency: '该币种与实际付款的币种不同。',
+      other_direction: '该内容可能表示收款。',
+      other_status: '该内容可能表示这笔款项不应支付或已经支付。',
+    },
+    onLines: (line, more, text) => `第 ${line} 行${more > 0 ? `及另外 ${more} 行` : ''}，${text}`,
     inColumn: (heading, cell, cause) => `“${heading}”列${cell && `的内容为“${cell}”`}：${cause}`,
     inTitle: (title, cause) => `标题中写有“${title}”：${cause}`,
     unreadable: (reason) => `无法读取，请检查文件格式和编码（${reason}）。`,
