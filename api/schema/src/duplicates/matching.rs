@@ -350,7 +350,10 @@ impl<'a> Matcher<'a> {
             let has_other_id = pair.has_same_text() && pair.references_differ() && !pair.dates_differ();
             let has_other_date =
                 pair.payment.is_pending() && pair.has_same_id() && !pair.texts_differ() && !pair.references_differ();
+            // Daily wages look like this, and so does yesterday's export under today's run.
+            let is_repeated = pair.request.file && versions.has_same_id_and_own_text(pair) && pair.payment.was_paid();
             is_returned
+                || (is_repeated && !pair.references_differ() && pair.is_current())
                 || (has_other_id && pair.is_current())
                 || has_other_date
                 || ((pair.request.file || pair.has_same_run() || pair.has_same_id()) && is_copy(pair))

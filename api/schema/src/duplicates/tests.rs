@@ -180,6 +180,12 @@ fn a_few_rows_that_equal_orders_of_another_run_are_a_warning_and_a_copy_is_a_que
         (&export(0), "1,1,50,,Taxi | 5,5,1 | 6,6,1", "?details new new"),
         (&export(0), "1,1,50,,Taxi | 5,5,1,,Taxi | 6,6,1", "warning new new"),
     ]);
+    let dated = "e-2026-12-31:1,1,50,,Taxi@-1 | e-2026-12-31:2,2,20,,Hotel@-1";
+    check(&[
+        (dated, "e-2027-01-01:1,1,50,,Taxi | e-2027-01-01:2,2,20,,Hotel", "warning warning"),
+        ("Mon:1,1,50,,Taxi | Mon:2,2,20,,Hotel", "1,1,55,,Taxi | 2,2,22,,Hotel", "?correction ?correction"),
+        ("Mon:1,1,50,,Wages | Mon:2,2,20,,Wages", "1,1,55,,Wages | 2,2,22,,Wages", "new new"),
+    ]);
     let generated = check_with(paid, "7,1,50", |request, _| request.run_is_generated = true);
     assert_eq!(generated, "?amount");
     let of_two_payers = |file: &str| {

@@ -4,6 +4,7 @@ use super::{Effect, Matcher, Reason, Row};
 use crate::duplicates::ExistingState;
 use crate::duplicates::rules::{Owner, Pair, Terms};
 use std::collections::{HashMap, HashSet};
+use syndic_types::hash::Digest;
 
 /// For each run: how many of its payments stand for a row, and how many it has.
 pub(super) type Runs<'a> = HashMap<(Owner, &'a str), (usize, usize)>;
@@ -13,8 +14,10 @@ pub(super) struct Versions<'a> {
     runs: Runs<'a>,
     /// The owners that have a row whose key belongs to a payment with other details.
     shifted: HashSet<Owner>,
-    /// For each run: how many of its payments have the payee and invoice reference of a row.
+    /// For each run: how many of its payments have a row's payee, and its invoice reference or else its id and own text.
     named: HashMap<(Owner, &'a str), usize>,
+    /// The remittance texts that only one row has.
+    own_texts: HashSet<Digest>,
 }
 
 impl Versions<'_> {
@@ -48,16 +51,28 @@ impl Versions<'_> {
     /// Whether the file names most invoices of the payment's run again, as after a correction of every amount. Sellers' numbers
     /// recur in each settlement, so they count only with the same text on the same day.
     fn restates_run(&self, pair: &Pair<'_>) -> bool {
-        let named = self.named.get(&(pair.other.owner, pair.other.run.as_str())).copied().unwrap_or_default();
         let is_invoice = !pair.reference_is_plain_id() || (pair.has_same_text() && !pair.was_paid_on_earlier_day());
-        is_invoice && named > 1 && named * 2 > self.counts(pair).1
+        is_invoice && self.names_most_of_run(pair)
+    }
+
+    fn names_most_of_run(&self, pair: &Pair<'_>) -> bool {
+        let named = self.named.get(&(pair.other.owner, pair.other.run.as_str())).copied().unwrap_or_default();
+        named > 1 && named * 2 > self.counts(pair).1
+    }
+
+    /// Whether a row has the payment's id, and its text, which no other row has.
+    pub(super) fn has_same_id_and_own_text(&self, pair: &Pair<'_>) -> bool {
+        has_same_id_and_own_text(pair, &self.own_texts)
     }
 
     fn corrects_amount(&self, pair: &Pair<'_>) -> bool {
         let (claimed, all) = self.counts(pair);
         // A row with a reference is a new invoice, unless the file repeats the run in another format.
         let may_be_same = pair.row.reference.is_none() || pair.has_same_run() || claimed * 2 >= all;
-        let is_alike = || !pair.has_same_money() && !pair.texts_differ() && may_be_same && self.is_related(pair);
+        let is_restated =
+            || self.has_same_id_and_own_text(pair) && !pair.was_paid_on_earlier_day() && self.names_most_of_run(pair);
+        let is_version = || self.is_related(pair) || is_restated();
+        let is_alike = || !pair.has_same_money() && !pair.texts_differ() && may_be_same && is_version();
         pair.is_undistinguished() && (self.has_shifted_rows(pair) || is_alike())
     }
 
@@ -69,7 +84,20 @@ impl Versions<'_> {
     }
 }
 
+fn has_same_id_and_own_text(pair: &Pair<'_>, own_texts: &HashSet<Digest>) -> bool {
+    pair.has_same_id() && pair.has_same_text() && pair.row.texts.iter().any(|text| own_texts.contains(text))
+}
+
 impl<'a> Matcher<'a> {
+    /// The remittance texts that only one row has, in each Unicode form.
+    fn own_texts(&self) -> HashSet<Digest> {
+        let mut counts: HashMap<Digest, usize> = HashMap::new();
+        for text in self.rows.iter().flat_map(|row| row.terms.texts.iter().collect::<HashSet<_>>()) {
+            *counts.entry(*text).or_default() += 1;
+        }
+        counts.into_iter().filter_map(|(text, count)| (count == 1).then_some(text)).collect()
+    }
+
     pub(super) fn runs(&self) -> Runs<'a> {
         let mut runs = Runs::new();
         for (number, each) in self.existing.iter().enumerate() {
@@ -86,13 +114,23 @@ impl<'a> Matcher<'a> {
         let shifted = self.rows.iter().filter(|row| row.own.is_some() && row.check.is_none());
         let invoices: HashSet<_> =
             self.rows.iter().filter_map(|row| Some((row.terms.parties, row.terms.reference.as_ref()?))).collect();
+        let own_texts = self.own_texts();
+        let orders: HashSet<_> = (self.rows.iter().map(|row| row.terms))
+            .flat_map(|row| row.texts.iter().map(move |text| (row.parties, &row.id, text)))
+            .filter(|(.., text)| own_texts.contains(*text))
+            .collect();
         let mut named = HashMap::new();
         for each in self.existing.iter().filter(|each| each.payment.was_paid() || each.payment.is_pending()) {
-            if each.terms.reference.as_ref().is_some_and(|own| invoices.contains(&(each.terms.parties, own))) {
+            let Terms { parties, reference, id, texts, .. } = &each.terms;
+            let is_named = match reference {
+                Some(reference) => invoices.contains(&(*parties, reference)),
+                None => texts.iter().any(|text| orders.contains(&(*parties, id, text))),
+            };
+            if is_named {
                 *named.entry((each.terms.owner, each.terms.run.as_str())).or_default() += 1;
             }
         }
-        Versions { runs: self.runs(), shifted: shifted.map(|row| row.terms.owner).collect(), named }
+        Versions { runs: self.runs(), shifted: shifted.map(|row| row.terms.owner).collect(), named, own_texts }
     }
 
     /// A row whose amount or account was corrected has little in common with its payment, so the rest of the file has to show
@@ -118,14 +156,9 @@ impl<'a> Matcher<'a> {
         }
         let overlap = Overlap::of(self, matched.iter().map(|(.., pair)| pair.row.owner));
         let references_recur = self.count_recurring_references() > matched.len();
-        let mut texts: HashMap<_, usize> = HashMap::new();
-        for row in &self.rows {
-            *texts.entry(row.terms.texts.first()).or_default() += 1;
-        }
+        let own_texts = self.own_texts();
         // Overlapping exports repeat a row's id and its own text. One such row from an earlier day can still be chance.
-        let is_identical = |pair: &Pair<'_>| {
-            pair.has_same_id() && pair.has_same_text() && texts.get(&pair.row.texts.first()) == Some(&1)
-        };
+        let is_identical = |pair: &Pair<'_>| has_same_id_and_own_text(pair, &own_texts);
         let identical = matched.iter().filter(|(.., pair)| is_identical(pair)).count();
         for (place, reason, pair) in &matched {
             let is_weak = match reason {
