@@ -87,6 +87,7 @@ fn a_cell_about_something_else_than_the_payment_is_only_a_warning() {
         ("Order cancelled", "No", "Yes"),
         ("Status", "Open", "Refunded"),
         ("Comment", "", "Cancelled"),
+        ("Cancelled at", "", "2026-12-20"),
         ("订单状态", "退货", "已取消"),
         ("Extra", "", "已作废"),
         ("Home currency", "EUR", "USD"),
@@ -122,6 +123,11 @@ fn a_column_stops_the_rows_that_it_singles_out_as_paid_or_credited() {
         ("Order status", "Open", "Paid"),
         ("Remark", "", "Paid by card"),
         ("Refund status", "Pending", "Refunded"),
+        ("Refund status", "pending", "succeeded"),
+        ("Transfer status", "Not sent", "Sent"),
+        ("Claim status", "Approved", "Reimbursed"),
+        ("Refunded", "No", "Yes"),
+        ("Refunded at", "", "2026-12-20"),
     ] {
         assert_eq!(judged(heading, &[marked, marked]), [vec![], vec![2, 3]], "{heading}");
         assert_eq!(judged(heading, &[marked, marked, unmarked]), [vec![2, 3], vec![]], "{heading}");

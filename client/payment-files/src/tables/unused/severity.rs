@@ -42,6 +42,9 @@ fn status_severity(heading: &str, hint: Hint, cell: &str, lists_invoices: bool) 
         Hint::Status => !is_other,
         _ => is_own(heading) || (!is_other && (lists_invoices || folded(heading).ends_with("status"))),
     };
+    if reports_as_made(heading, cell) {
+        return Severity::StopsIfSingledOut;
+    }
     if hint == Hint::Status && is_only_undone(cell) {
         // A shop marks an order as refunded before it pays the refund.
         let is_own_refund = mentions(heading, REFUNDS) || (is_own_column && lists_invoices);

@@ -131,3 +131,13 @@ pub(super) fn affirms(text: &str, list: &str) -> bool {
 pub(super) fn is_only_undone(cell: &str) -> bool {
     affirms(cell, UNDONE) && !affirms(cell, STOPPED) && !affirms(cell, PAID)
 }
+
+/// Whether a column about the refund or the transfer says that it was made, as `Completed` under `Refund status` does.
+/// Under `Status` or `Payment status`, such a word may describe the sale.
+pub(super) fn reports_as_made(heading: &str, cell: &str) -> bool {
+    let is_status = mentions(heading, STATUSES) && !mentions(heading, REASONS);
+    let is_of_transfer = mentions(heading, REFUNDS) || mentions(heading, "payout transfer reimbursement");
+    let is_made = is_of_transfer && affirms(cell, "completed complete succeeded successful sent processed done");
+    let is_flag = is_about(heading, "refunded reimbursed", "at on date is already");
+    (is_status && (is_made || affirms(cell, "reimbursed"))) || (is_flag && !is_unset(cell))
+}
