@@ -124,6 +124,7 @@ fn another_amount_under_a_reference_is_a_warning_unless_the_file_corrects_that_r
         ("pending Nov:X77,1,170,X77@40", "X77,1,30,X77@0", "warning"),
         ("Nov:A,1,10,A | Nov:B,2,20,B", "A,1,10,A | B,2,25,B,corrected", "?reference ?reference"),
         ("A,1,10,X | B,2,20,Y", "A,1,10,X | C,2,25,Y", "paid ?reference"),
+        ("Nov:A,1,10,X | Nov:B,1,20,X", "C,1,12,X", "warning"),
         ("Nov:A,1,10,X@-2 | Nov:B,2,20,Y@-2", "A,1,12,X | B,2,24,Y", "?reference ?reference"),
         ("Nov:A,1,10,X,Deposit | Nov:B,2,20,Y,Deposit", "A,1,12,X,Rest | B,2,24,Y,Rest", "warning warning"),
         ("Nov:A,1,10,A,Steel | Nov:B,2,20,B,Paper", "A,1,12,A,Steel | B,2,24,B,Paper", "?reference ?reference"),

@@ -119,15 +119,17 @@ impl<'a> Matcher<'a> {
             .flat_map(|row| row.texts.iter().map(move |text| (row.parties, &row.id, text)))
             .filter(|(.., text)| own_texts.contains(*text))
             .collect();
-        let mut named = HashMap::new();
+        let (mut named, mut counted) = (HashMap::new(), HashSet::new());
         for each in self.existing.iter().filter(|each| each.payment.was_paid() || each.payment.is_pending()) {
             let Terms { parties, reference, id, texts, .. } = &each.terms;
             let is_named = match reference {
                 Some(reference) => invoices.contains(&(*parties, reference)),
                 None => texts.iter().any(|text| orders.contains(&(*parties, id, text))),
             };
-            if is_named {
-                *named.entry((each.terms.owner, each.terms.run.as_str())).or_default() += 1;
+            let run = (each.terms.owner, each.terms.run.as_str());
+            // Several instalments of one invoice count once.
+            if is_named && counted.insert((run, *parties, reference.as_ref().unwrap_or(id))) {
+                *named.entry(run).or_default() += 1;
             }
         }
         Versions { runs: self.runs(), shifted: shifted.map(|row| row.terms.owner).collect(), named, own_texts }
