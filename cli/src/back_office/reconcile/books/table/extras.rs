@@ -9,7 +9,7 @@ use crate::back_office::tables::denomination::{Denomination, scaled};
 use crate::back_office::tables::dictionary;
 use crate::back_office::tables::headings::{Headed, folded, is_among};
 use crate::back_office::tables::rows::Row;
-use crate::back_office::tables::unused::{Severity, Side, Subject, Understood, Unused, is_outgoing};
+use crate::back_office::tables::unused::{Side, Subject, Understood, Unused, is_outgoing};
 use jiff::ToSpan;
 use jiff::civil::Date;
 use std::sync::Arc;
@@ -145,7 +145,6 @@ impl Reader<'_> {
                     }
                     continue;
                 }
-                _ if found.severity == Severity::Warns => continue,
                 Subject::Amount if !self.differs_by_fee(row, place, amount) => "amount",
                 Subject::Currency if !text.trim_matches(['-', '/']).is_empty() => "currency",
                 // Banks name kinds of bookings so.
