@@ -170,7 +170,13 @@ impl Repeated {
             fields.refundable_until = fields.refundable_until.map(|_| Whole(0));
             fields
         };
-        without_time(InstructionFields::from(&Instruction::Transfer(transfer.clone()))) == without_time(paid.clone())
+        // As in the node's comparison of keys: `pay-file` repeats an invoice number as the end-to-end id.
+        let mut implied = transfer.clone();
+        implied.end_to_end_id = implied.end_to_end_id.or_else(|| transfer.order.as_ref().map(|order| order.id.clone()));
+        let paid = without_time(paid.clone());
+        [transfer.clone(), implied]
+            .into_iter()
+            .any(|own| without_time(InstructionFields::from(&Instruction::Transfer(own))) == paid)
     }
 }
 

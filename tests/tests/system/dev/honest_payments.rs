@@ -13,7 +13,7 @@ fn file(office: &Office, run: &str, headings: &str, rows: &[String]) -> String {
     );
     office.write("layout.toml", &layout);
     office.write("file.csv", &format!("{headings}\n{}\n", rows.join("\n")));
-    format!("$PAY file.csv --run {run} --result result.csv")
+    format!("$PAY file.csv --run {run} --result {run}.csv")
 }
 
 #[track_caller]
@@ -22,9 +22,9 @@ fn assert_warns(answer: &Value, expected: &str) {
     assert!(warnings.len() == 1 && warnings[0].as_str().unwrap().contains(expected), "{answer}");
 }
 
-/// The lines of the payment file that have a warning in the result file.
-fn warned_lines(office: &Office) -> Vec<String> {
-    let result = office.read("result.csv");
+/// The lines of the payment file that have a warning in a run's result file.
+fn warned_lines(office: &Office, run: &str) -> Vec<String> {
+    let result = office.read(&format!("{run}.csv"));
     result
         .lines()
         .filter(|row| row.contains("warning: "))
@@ -55,7 +55,7 @@ fn another_amount_under_a_reference_is_paid_with_a_warning() {
     office.stopped_as_similar(&rest);
     office.write("layout.toml", &layout);
     assert_warns(&office.json(&rest), "line 2: the same payee and reference");
-    assert_eq!((warned_lines(&office), office.received()), (vec!["2".to_owned()], [21_700, 0]));
+    assert_eq!((warned_lines(&office, "rest"), office.received()), (vec!["2".to_owned()], [21_700, 0]));
 }
 
 #[test]
@@ -69,7 +69,7 @@ fn a_daily_settlement_is_paid_and_its_corrected_copy_is_not() {
     office.stopped_as_similar(&takings("settle-2027-03-01-b", [81, 25]));
     office.advance_days(1);
     assert_eq!(office.json(&takings("settle-2027-03-02", [95, 30]))["paid"], 2);
-    assert_eq!((warned_lines(&office).len(), office.received()), (2, [17_600, 5_000]));
+    assert_eq!((warned_lines(&office, "settle-2027-03-02").len(), office.received()), (2, [17_600, 5_000]));
 }
 
 #[test]
@@ -82,7 +82,7 @@ fn one_expense_that_equals_an_earlier_one_is_paid_with_a_warning() {
     office.advance_days(2);
     office.stopped_as_similar(&expenses("again", [(4, 0, 50), (5, 1, 7), (6, 1, 9)]));
     assert_warns(&office.json(&expenses("wednesday", [(4, 0, 50), (5, 1, 11), (6, 1, 12)])), "same payee and amount");
-    assert_eq!((warned_lines(&office), office.received()), (vec!["2".to_owned()], [10_000, 3_800]));
+    assert_eq!((warned_lines(&office, "wednesday"), office.received()), (vec!["2".to_owned()], [10_000, 3_800]));
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn a_column_about_the_order_only_warns_and_the_payment_s_own_status_stops() {
     let refunds = file(&office, "refunds", "Id,Account,Amount,Reason", &rows);
     assert_warns(&office.json("syndic file inspect file.csv --layout layout.toml --json"), "line 3, column Reason");
     assert_warns(&office.json(&refunds), "line 3, column Reason");
-    assert_eq!((warned_lines(&office), office.received()), (vec!["3".to_owned()], [2_000, 3_000]));
+    assert_eq!((warned_lines(&office, "refunds"), office.received()), (vec!["3".to_owned()], [2_000, 3_000]));
 }
 
 #[test]
@@ -102,9 +102,9 @@ fn a_program_repeats_a_row_without_its_implied_end_to_end_id() {
     office.run(&file(&office, "may", "Invoice,Account,Amount", &[format!("INV-1,{},5", STAFF[0])])).done();
     let repeat = |options: &str| {
         let order = format!("--from $EMPLOYER --to {} --run may --order INV-1", STAFF[0]);
-        office.run(&format!("syndic transfer 5 EUR {order} {options} $ALICE --json")).json()["already_done"].clone()
+        office.run(&format!("syndic transfer 5 EUR {order} {options} $ALICE --json")).status
     };
-    assert_eq!([repeat(""), repeat("--end-to-end-id INV-2")], [true, false]);
+    assert_eq!([repeat(""), repeat("--end-to-end-id INV-2")], [0, 1]);
     assert_eq!(office.received(), [500, 0]);
 }
 
@@ -127,11 +127,14 @@ fn a_reader_can_fix_the_columns_of_each_export() {
     office.refused(&format!("{pay} --columns order,sum"), "there is no column \"sum\"");
     assert_eq!(office.received(), [0, 0]);
     office.run(&format!("{pay} --columns outcome,order")).done();
-    assert_eq!(office.read("result.csv"), "outcome,order\npaid,7\n");
+    assert_eq!(office.read("may.csv"), "outcome,order\npaid,7\n");
     let statement = format!("syndic statement {} --columns credit,order", STAFF[0]);
     assert_eq!(office.run(&format!("{statement} --format csv")).done().out, "credit,order\n5.00,7\n");
     office.refused(&format!("{statement} --format mt940"), "--columns needs --format csv or xlsx");
     assert!(office.run("syndic journal CD --columns order,credit").done().out.ends_with("\n7,5.00\n"));
-    office.run("syndic billing 2027-01-01 --bank CD --csv fees.csv --columns net,shop").done();
+    let billing = "syndic account open CD-6900 --holder $(cat net/keys/CD.public) $CD
+        syndic billing offer EUR --account CD85-6900 --rate 1 --limit 10 $CD
+        syndic billing 2026-01-01 --bank CD --csv fees.csv --columns net,shop";
+    office.run(billing).done();
     assert_eq!(office.read("fees.csv"), "net,shop\n");
 }

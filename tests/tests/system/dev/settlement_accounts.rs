@@ -66,7 +66,7 @@ impl Bank {
              syndic payments --end-to-end-id 1001 --json"
         ));
         let found = said.done().json();
-        let is_own = |each: &&serde_json::Value| each["kind"] == "transfer" && each["amount"] == format!("{amount}00");
+        let is_own = |each: &&serde_json::Value| each["kind"] == "transfer" && each["amount"] == format!("{amount}.00");
         let own = found["payments"].as_array().unwrap().iter().find(is_own).unwrap_or_else(|| panic!("{found}"));
         own["payment"].as_str().unwrap().parse().unwrap()
     }
