@@ -53,7 +53,7 @@ const hasStates = (page: Page, ...states: string[]) =>
 browserTest('each resemblance is a question, and another device knows the answers', async ({ open }) => {
   const { firm, ann, ben, page, payByHand, cosign } = await office(open);
   await payByHand(ann, 5000n, 'INV-1');
-  await payByHand(ben, 7000n, 'INV-2');
+  await payByHand(ben, 3000n, 'INV-2');
   const rows = [`A1,${ann.account},50.00,inv-001`, `A2,${ben.account},30.00,INV-2`, `A3,${ann.account},50.00,INV-3`];
   const file = ['Order id,Account,Amount,End to end id', ...rows].join('\n');
   await steps.checkFile(page, file, 'suppliers');
@@ -67,7 +67,7 @@ browserTest('each resemblance is a question, and another device knows the answer
   assert.doesNotMatch(await steps.sign(page), /in another way/);
   await cosign();
   await eventually(async () =>
-    assert.deepEqual([await balanceOf(ann.account), await balanceOf(ben.account)], [10_000n, 10_000n]),
+    assert.deepEqual([await balanceOf(ann.account), await balanceOf(ben.account)], [10_000n, 6000n]),
   );
 
   await payByHand(ann, 100n, 'INV-4');
@@ -80,6 +80,23 @@ browserTest('each resemblance is a question, and another device knows the answer
   await press(other, '记录确认结果');
   await steps.pressInDialog(other, /记录确认结果/);
   await hasStates(other, '此前已付', '此前已付', '此前已付', '此前已付');
+});
+
+browserTest('the rest of an invoice and a refund for a cancelled order are paid with a warning', async ({ open }) => {
+  const { ann, ben, page, payByHand, cosign } = await office(open);
+  await payByHand(ann, 7000n, 'INV-1');
+  const rows = [`A1,${ann.account},30.00,INV-1,`, `A2,${ben.account},5.00,REF-2,Cancelled`];
+  await steps.checkFile(page, ['Order id,Account,Amount,End to end id,Reason', ...rows].join('\n'), 'mixed');
+  await hasStates(page, 'New', 'New');
+  await see(page, 'Line 3: Column “Reason” has “Cancelled”');
+  await checkScreen(page, 'treasury-warnings');
+  assert.match(await page.getByRole('table').innerText(), /€70\.00/);
+  await steps.submitFile(page);
+  await steps.sign(page);
+  await cosign();
+  await eventually(async () =>
+    assert.deepEqual([await balanceOf(ann.account), await balanceOf(ben.account)], [10_000n, 500n]),
+  );
 });
 
 browserTest('a correction replaces a waiting file, and a change of signers names what it voids', async ({ open }) => {
