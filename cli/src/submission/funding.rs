@@ -15,7 +15,7 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::agreement::{Condition, Terms};
 use syndic_types::families::direct::Instruction;
-use syndic_types::instruction::Instruction as Any;
+use syndic_types::instruction::{Instruction as Any, PaymentId};
 use syndic_types::payment_record::PaymentKind;
 use syndic_types::protocol::ProtocolConfig;
 
@@ -119,10 +119,18 @@ async fn has_direct_credit(client: &Client, (payer, payee, asset): Payment) -> R
         }
     }
     for id in credits.into_iter().take(CREDITS_MAX) {
-        let all = visible(client.direct_instructions(id.transaction).await)?.flatten().unwrap_or_default();
-        if all.iter().any(|(index, own)| *index == id.instruction && matches!(own, Instruction::Credit { .. })) {
+        if is_direct_credit(client, id).await? {
             return Ok(true);
         }
     }
     Ok(false)
+}
+
+/// Whether a payment was made for a bank's customer. Such a credit follows a bundle, so it is never the first instruction.
+pub(crate) async fn is_direct_credit(client: &Client, id: PaymentId) -> Result<bool, Failure> {
+    if id.instruction == 0 {
+        return Ok(false);
+    }
+    let all = visible(client.direct_instructions(id.transaction).await)?.flatten().unwrap_or_default();
+    Ok(all.iter().any(|(index, own)| *index == id.instruction && matches!(own, Instruction::Credit { .. })))
 }

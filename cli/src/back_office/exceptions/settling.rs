@@ -5,6 +5,7 @@ use super::Inquiry;
 use crate::back_office::outstanding::tracked;
 use crate::search_index::when_indexed;
 use crate::statuses::{self, is_unknown_route};
+use crate::submission::funding::is_direct_credit;
 use crate::terminal::failure::Failure;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
@@ -58,6 +59,8 @@ impl Inquiry<'_> {
                 later.entry(key).or_default().push(payment);
             }
         }
+        let credits = self.direct_credits(&failed, &later).await?;
+        let is_customers = |payment: &TrackedPayment| payment.id.as_ref().is_some_and(|id| credits.contains(id));
         failed.retain(|payment| {
             if payment.status != PaymentStatus::Returned && order_key(payment).is_some_and(|key| keys.contains(&key)) {
                 return false;
@@ -73,6 +76,7 @@ impl Inquiry<'_> {
                 let is_of_next_run = other.run.is_some() && other.run != payment.run && (is_number || texts_differ);
                 !is_of_next_run
                     && !may_have_other_payees(payment, other)
+                    && is_customers(payment) == is_customers(other)
                     && other.amount >= payment.returned.unwrap_or(payment.amount)
                     && other.time > payment.time
                     && other.asset == payment.asset
@@ -85,6 +89,31 @@ impl Inquiry<'_> {
             false
         });
         Ok(failed)
+    }
+
+    /// Of the payments that could settle each other, the ids of those that a settlement account made for its bank's customers.
+    async fn direct_credits(
+        &self,
+        failed: &[TrackedPayment],
+        later: &BTreeMap<Invoice, Vec<TrackedPayment>>,
+    ) -> Result<BTreeSet<String>, Failure> {
+        let mut compared = Vec::new();
+        for payment in failed {
+            if let Some(others) = owed(payment).and_then(|key| later.get(&key)) {
+                compared.extend(others.iter().chain([payment]));
+            }
+        }
+        // A credit has no order key, which spares the rows of files a request each.
+        let ids: BTreeMap<_, _> = (compared.into_iter().filter(|each| each.run.is_none()))
+            .filter_map(|each| Some((each.id.clone()?, each.instruction()?)))
+            .collect();
+        let mut credits = BTreeSet::new();
+        for (id, instruction) in ids {
+            if is_direct_credit(self.client, instruction).await? {
+                credits.insert(id);
+            }
+        }
+        Ok(credits)
     }
 
     /// The unreturned payments that have the parties and the reference of a failed one.

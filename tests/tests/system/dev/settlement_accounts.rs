@@ -1,7 +1,9 @@
 //! What a settlement account carries for a bank's customers is not the bank's own money.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
+use serde_json::json;
 use std::time::Duration;
+use syndic_client::api::instruction::InstructionFields;
 use syndic_client::submission::{fresh_reference, valid_for};
 use syndic_client::test_network::TestNetwork;
 use syndic_tests::network::processes::{Said, programs};
@@ -50,11 +52,37 @@ impl Bank {
     }
 
     /// Sends what EF's gateway would.
-    async fn as_gateway(&self, instruction: Instruction) {
+    async fn as_gateway(&self, instructions: Vec<Instruction>) {
         let (client, key) = (self.network.client(), self.network.operator("EF").unwrap());
         let until = valid_for(Duration::from_secs(300));
-        let signed = client.build_and_sign(vec![instruction], &[&key], fresh_reference(until), until).await.unwrap();
+        let signed = client.build_and_sign(instructions, &[&key], fresh_reference(until), until).await.unwrap();
         client.submit(&signed, Duration::from_secs(30)).await.unwrap();
+    }
+
+    async fn announce(&self) {
+        let announce =
+            directory::Instruction::announce("DEM".parse().unwrap(), account(0).institution, BooksKind::Core);
+        self.as_gateway(vec![announce.into()]).await;
+    }
+
+    /// A customer of EF pays Bob's request for 7.00 with this invoice number.
+    async fn credit(&self, invoice: &str) {
+        let request = self.run(&format!("syndic request create DEM 7 --to $BUYER --invoice {invoice} $BOB --json"));
+        let request = format!("{}:0", request.done().json()["transaction"].as_str().unwrap());
+        let reader = self.run("syndic sealing-key show net/keys/shop.key").done().out;
+        let (filler, buyer) = ("a1".repeat(32), self.network.account("bob").unwrap().account);
+        let envelope = json!({"reader": reader.trim(), "ciphertext": "a3".repeat(80)});
+        let instructions = [
+            json!({"kind": "interbank-send", "channel": {"currency": "DEM", "from": "EF", "to": "CD", "lane": 0},
+                "sequence": "1", "total": "0", "root": "00".repeat(32), "mode": "gross", "bookmark": "", "body": "",
+                "expires": valid_for(Duration::from_secs(600)).get().to_string()}),
+            json!({"kind": "direct-credit", "payer": account(9000).to_string(), "payee": buyer.to_string(),
+                "currency": "DEM", "amount": "700", "subject": "payment", "request": request,
+                "uetr": "8a562c67-ca16-48ba-b074-65581be6f011",
+                "line": {"body": filler, "note": {"commitment": filler, "envelopes": [envelope]}}}),
+        ];
+        let read = |json| Instruction::try_from(&serde_json::from_value::<InstructionFields>(json).unwrap()).unwrap();
+        self.as_gateway(instructions.map(read).into()).await;
     }
 
     /// Bob pays the invoice 1001 of a customer of EF. The deposit stays open.
@@ -97,15 +125,32 @@ fn a_condition_that_a_customer_could_meet_gets_a_warning_before_it_is_signed() {
 #[tokio::test]
 async fn a_payment_to_another_customer_of_the_bank_does_not_settle_a_returned_one() {
     let bank = Bank::start("6");
-    let announce = directory::Instruction::announce("DEM".parse().unwrap(), account(0).institution, BooksKind::Core);
-    bank.as_gateway(announce.into()).await;
+    bank.announce().await;
     let returned = bank.deposit(101, 5);
     let code = "AC04".parse().unwrap();
-    bank.as_gateway(syndic_types::families::direct::Instruction::Reject { deposit: returned, code }.into()).await;
+    bank.as_gateway(vec![syndic_types::families::direct::Instruction::Reject { deposit: returned, code }.into()]).await;
     let is_listed = || bank.run("syndic exceptions $BUYER --json").out.contains(&returned.to_string());
     assert!(is_listed());
     bank.deposit(102, 8);
     assert!(is_listed(), "another customer's invoice has the same number");
     bank.deposit(101, 6);
+    assert!(!is_listed());
+}
+
+#[tokio::test]
+async fn a_customer_s_credit_does_not_settle_the_bank_s_own_returned_payment() {
+    let bank = Bank::start("6");
+    bank.announce().await;
+    bank.run("syndic transfer 200 DEM --from $BUYER --to $BANK $BOB").done();
+    let pay = "syndic transfer 7 DEM --from $BANK --to $BUYER --end-to-end-id inv7 --allow-similar $EF --json";
+    let returned = bank.run(pay).done().json()["transaction"].as_str().unwrap().to_owned();
+    bank.run(&format!("syndic return {returned}:0 $BOB")).done();
+    bank.credit("inv7").await;
+    let paid = bank.run("syndic payments --end-to-end-id inv7 --json").done().json();
+    let is_credit = |each: &serde_json::Value| each["payment"].as_str().unwrap().ends_with(":1");
+    assert!(paid["payments"].as_array().unwrap().iter().any(is_credit), "{paid}");
+    let is_listed = || bank.run("syndic exceptions $BANK --json").out.contains(&returned);
+    assert!(is_listed());
+    bank.run(pay).done();
     assert!(!is_listed());
 }
