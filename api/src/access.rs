@@ -12,9 +12,7 @@ pub mod revocations;
 
 pub(crate) mod allowances;
 pub(crate) mod author;
-pub(crate) mod caller;
 pub(crate) mod enforce;
-pub(crate) mod gateways;
 pub(crate) mod names;
 pub(crate) mod observe;
 pub(crate) mod policy;
@@ -23,21 +21,21 @@ mod certificates;
 mod log;
 mod oidc;
 mod rate_limit;
-mod redact;
 pub(crate) mod signed_read;
 mod staff;
 mod tls;
 
-pub use caller::{Role, Scope};
 pub use certificates::{CertificateFacts, inspect_certificate};
+pub use syndic_service::access::caller::{Role, Scope};
 
 use axum_server::tls_rustls::RustlsConfig;
 use credentials::CredentialStore;
 use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::SystemTime;
 use syndic_node_core::config::{AccessConfig, Config};
 use syndic_node_core::process::run_error::{RunError, said};
+use syndic_service::banks::gateways::Gateways;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Timestamp;
 use tls::{Loaded, Tls};
@@ -76,9 +74,9 @@ pub struct Access {
     limits: rate_limit::Limits,
     pub(crate) names: names::CustomerNames,
     /// Set on a private ledger.
-    pub(crate) gateways: Option<gateways::Gateways>,
+    pub(crate) gateways: Option<Arc<Gateways>>,
     /// On the shared ledger, the gateways of the bank's core system.
-    pub(crate) core_gateways: Option<gateways::Gateways>,
+    pub(crate) core_gateways: Option<Gateways>,
     pub(crate) public_transactions: rate_limit::Accepted,
     pub(crate) allowances: allowances::Allowances,
     /// The other members' public URLs.
@@ -135,8 +133,8 @@ impl Access {
         let access = Self::load_with(&config.access, oidc::Options::of(config).map_err(said)?)?;
         let member_urls = config.member_urls().map_err(|error| said(error.to_string()))?;
         Ok(Self {
-            gateways: gateways::Gateways::of(config).map_err(said)?,
-            core_gateways: gateways::Gateways::of_core(config).map_err(said)?,
+            gateways: Gateways::of(config).map_err(said)?.map(Arc::new),
+            core_gateways: Gateways::of_core(config).map_err(said)?,
             member_urls,
             top_up_instructions: config.setting("top_up_instructions").trim().to_owned(),
             bank_store: bank_store::StoreSettings::of(config)?,
@@ -279,7 +277,7 @@ impl Access {
             ("credentials", credentials),
             ("bank store", self.bank_store.fault()),
             ("certificate", self.certificate_fault()),
-            ("gateway", self.gateways.iter().chain(&self.core_gateways).find_map(gateways::Gateways::fault)),
+            ("gateway", self.gateways.as_deref().into_iter().chain(&self.core_gateways).find_map(Gateways::fault)),
             ("oidc", self.oidc.as_ref().and_then(oidc::Provider::fault)),
         ];
         all.into_iter().filter_map(|(key, text)| Some((key.to_owned(), text?))).collect()

@@ -1,6 +1,5 @@
 //! Every reader of what clients send, without the connection around it, for tests that feed them garbage.
 
-use crate::routes::accounts::read_place;
 use crate::routes::events::read_cursor;
 use crate::routes::proposals::read_trial;
 use crate::routes::transactions::{OutcomeQuery, read_batch, read_instructions, read_signers, read_submission};
@@ -19,6 +18,7 @@ use syndic_api_schema::proof::{BalanceProofQuery, ReceiptProofQuery, StepsQuery}
 use syndic_api_schema::record::RecordQuery;
 use syndic_api_schema::request::RequestsQuery;
 use syndic_api_schema::transaction::StatusesRequest;
+use syndic_service::objects::accounts::read_place;
 use syndic_types::instruction::Instruction;
 use syndic_types::signature::PublicKey;
 use syndic_types::transaction::SignedTransaction;

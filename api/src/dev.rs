@@ -11,8 +11,8 @@ mod faults;
 pub use control::{Command, NewAccount};
 
 use crate::access::Listener;
+use crate::context::Api;
 use crate::listener::Service;
-use crate::query::Api;
 use crate::routes::{guarded, router_for, start};
 use crate::server::connection_limit::Bounds;
 use crate::server::guard::Hosts;
@@ -66,7 +66,7 @@ impl Sockets {
         commands: mpsc::Sender<Command>,
     ) -> io::Result<()> {
         let api = Arc::new(Api::new(shared.clone(), Arc::default()));
-        tokio::spawn(crate::query::search::maintain(Arc::downgrade(&api)));
+        tokio::spawn(syndic_service::search_index::maintain(Arc::downgrade(&api)));
         tokio::spawn(crate::bank::upkeep::run(Arc::downgrade(&api)));
         let faults = Arc::new(faults::Faults::default());
         let with_faults = |router: Router| router.layer(from_fn_with_state(faults.clone(), faults::inject));

@@ -6,6 +6,8 @@ mod results;
 mod service;
 mod submit;
 
+pub(crate) use messages::status_of;
+
 use crate::access::Listener;
 use crate::access::enforce::{Gate, enforce};
 use crate::access::observe::observe;
@@ -13,11 +15,11 @@ use crate::access::policy::Data::{Open, Scoped};
 use crate::access::policy::Right::{Read, Submit};
 use crate::access::policy::Rule;
 use crate::access::policy::Visitors::Private;
-use crate::query::Api;
+use crate::context::Api;
 use crate::routes::freshness::{self, Declarations, Need};
 use crate::routes::health::get_ready;
+use crate::server::answers::Rejection;
 use crate::server::connection_limit::Seat;
-use crate::server::error::Failure;
 use crate::server::extract::BODY_BYTES_MAX;
 use crate::server::guard;
 use axum::Router;
@@ -35,6 +37,7 @@ use syndic_api_schema::problem::{PROBLEM_MEDIA_TYPE, Problem, ProblemKind};
 use syndic_grpc::ledger_server::{LedgerServer, SERVICE_NAME};
 use syndic_grpc::payment_checks_server::PaymentChecksServer;
 use syndic_grpc::submissions_server::SubmissionsServer;
+use syndic_service::failure::Failure;
 use syndic_types::transaction::TRANSACTION_BYTES_MAX;
 use tokio::sync::Semaphore;
 use tonic::Status;
@@ -130,10 +133,14 @@ async fn keep_seat(request: Request) -> Request {
     request
 }
 
-async fn bound_probes(State(places): State<Arc<Semaphore>>, request: Request, next: Next) -> Result<Response, Failure> {
+async fn bound_probes(
+    State(places): State<Arc<Semaphore>>,
+    request: Request,
+    next: Next,
+) -> Result<Response, Rejection> {
     let busy = || Failure::new(ProblemKind::TryLater, "too many or too slow health checks");
     let _place = places.try_acquire().map_err(|_| busy())?;
-    tokio::time::timeout(PROBE_DEADLINE, next.run(request)).await.map_err(|_| busy())
+    tokio::time::timeout(PROBE_DEADLINE, next.run(request)).await.map_err(|_| busy().into())
 }
 
 async fn report_health(api: &Arc<Api>, reporter: &HealthReporter) {
@@ -165,7 +172,7 @@ async fn problem_as_status(response: Response) -> Response {
     let body = axum::body::to_bytes(response.into_body(), usize::MAX).await.unwrap_or_default();
     let failure =
         serde_json::from_slice::<Box<Problem>>(&body).map_or_else(|_| Failure::failed("the call failed"), Failure);
-    let mut response: Response = Status::from(failure).into_http();
+    let mut response: Response = status_of(failure).into_http();
     if let Some(reason) = stale {
         response.headers_mut().insert(STALE_HEADER, reason);
     }

@@ -9,13 +9,13 @@
 
 #[doc(hidden)]
 pub mod bank;
+mod context;
 #[doc(hidden)]
 pub mod dev;
 mod listener;
 mod routes;
 
 mod grpc;
-mod query;
 
 pub mod access;
 

@@ -8,7 +8,7 @@ mod syncing;
 pub use syncing::Progress;
 
 use crate::access::{Access, Listener};
-use crate::query::Api;
+use crate::context::Api;
 use crate::routes::{router_for, start};
 use crate::server::connection_limit::{Bounds, ConnectionLimit, HANDLES_MAX};
 use crate::server::guard::Hosts;
@@ -103,7 +103,7 @@ impl Listeners {
     ) -> io::Result<()> {
         let Self { access, sockets, grpc } = self;
         let (own_api, mut visitors, mut tasks) = (Arc::new(Api::new(shared.clone(), access.clone())), None, Vec::new());
-        workers.spawn(crate::query::search::maintain(Arc::downgrade(&own_api)));
+        workers.spawn(syndic_service::search_index::maintain(Arc::downgrade(&own_api)));
         workers.spawn(crate::bank::upkeep::run(Arc::downgrade(&own_api)));
         let mut spawn = |workers: &Handle, service: Service, socket| {
             let (stopping, board) = (stopping.clone(), shared.board.clone());

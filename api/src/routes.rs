@@ -32,7 +32,6 @@ pub(crate) mod events;
 mod fees;
 pub(crate) mod freshness;
 pub(crate) mod gateway;
-mod gateway_accounts;
 pub(crate) mod gifts;
 pub(crate) mod health;
 mod held_payments;
@@ -65,7 +64,6 @@ pub(crate) mod proposals;
 pub(crate) mod quotes;
 pub(crate) mod records;
 mod retail;
-pub(crate) mod returns;
 pub(crate) mod settlement;
 mod shop_grants;
 pub(crate) mod shops;
@@ -87,7 +85,8 @@ use crate::access::policy::Data::{Everybody, OfPath, OfQuery, Open, Scoped};
 use crate::access::policy::Right::{Audit, Monitor, Read, Submit};
 use crate::access::policy::Rule;
 use crate::access::policy::Visitors::{Private, Public, Signed};
-use crate::query::Api;
+use crate::context::{Api, RouterState};
+use crate::server::answers::answering;
 use crate::server::body_budget;
 use crate::server::guard::{self, Hosts};
 use axum::Router;
@@ -142,8 +141,8 @@ macro_rules! routed {
         pub(crate) const ROUTED: &[(&str, &str, Need, Rule)] =
             &[$((stringify!($method), $path, Need::$need, Rule $rule),)*];
 
-        fn routed() -> Router<Arc<Api>> {
-            Router::new()$(.route($path, axum::routing::$method($module::$handler)))*
+        fn routed() -> Router<RouterState> {
+            Router::new()$(.route($path, axum::routing::$method(answering($module::$handler))))*
         }
     };
 }
@@ -340,10 +339,10 @@ pub(crate) fn router_for(api: Arc<Api>, listener: Listener, hosts: Hosts) -> Rou
         Listener::Protected => (routed(), pages::routes()),
         _ => {
             let previews = from_fn_with_state(api.clone(), previews::describe_gift);
-            (routed().merge(pages::routes::<Arc<Api>>().route_layer(previews)), Router::new())
+            (routed().merge(pages::routes::<RouterState>().route_layer(previews)), Router::new())
         }
     };
-    let routes = with_fallbacks(admitted.with_state(api)).layer(needs);
+    let routes = with_fallbacks(admitted.with_state(RouterState(api))).layer(needs);
     let routes =
         routes.layer(from_fn_with_state(gate, enforce)).layer(judge).merge(open).layer(from_fn(pages::repair_link));
     guarded(routes, hosts).layer(members).layer(from_fn_with_state((access, listener), observe))
@@ -351,7 +350,7 @@ pub(crate) fn router_for(api: Arc<Api>, listener: Listener, hosts: Hosts) -> Rou
 
 /// Puts problems where no route is.
 pub(crate) fn with_fallbacks(routes: Router) -> Router {
-    routes.fallback(guard::no_such_path).method_not_allowed_fallback(guard::no_such_method)
+    routes.fallback(answering(guard::no_such_path)).method_not_allowed_fallback(answering(guard::no_such_method))
 }
 
 pub(crate) fn guarded(routes: Router, hosts: Hosts) -> Router {

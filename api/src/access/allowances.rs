@@ -1,10 +1,10 @@
 //! The public listener's rate limits for actions that cost more than a read: requests to the bank, and payment codes.
 
-use crate::server::error::Failure;
 use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 use syndic_api_schema::problem::ProblemKind;
+use syndic_service::failure::Failure;
 use tokio::time::Instant;
 
 /// The callers that one limit remembers.

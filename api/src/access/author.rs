@@ -1,13 +1,15 @@
 //! The author of a change to the bank store, and the body that the author's signature covers.
 
-use super::caller::{Caller, Role, forbidden, unauthenticated};
 use super::enforce::CredentialName;
-use crate::server::error::Failure;
+use crate::context::RouterState;
+use crate::server::answers::Rejection;
 use crate::server::extract::{Arguments, json_bytes, read_json};
 use axum::extract::{FromRequest, FromRequestParts, Request};
 use serde::de::DeserializeOwned;
 use syndic_api_schema::bank_records::{BodyDigest, TILL_RECORDS};
 use syndic_node_core::context::NodeContext;
+use syndic_service::access::caller::{Caller, Role, forbidden, unauthenticated};
+use syndic_service::failure::Failure;
 use syndic_types::families::restricted_key::{Key, Permission};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
@@ -60,10 +62,10 @@ impl Author {
 /// A JSON body with its author. A signed read covers only the URL, so the URL must have the body's hash.
 pub(crate) struct Authored<T>(pub(crate) Author, pub(crate) T);
 
-impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Authored<T> {
-    type Rejection = Failure;
+impl<T: DeserializeOwned> FromRequest<RouterState> for Authored<T> {
+    type Rejection = Rejection;
 
-    async fn from_request(request: Request, state: &S) -> Result<Self, Failure> {
+    async fn from_request(request: Request, state: &RouterState) -> Result<Self, Rejection> {
         let (mut parts, body) = request.into_parts();
         let caller = Caller::from_request_parts(&mut parts, state).await?;
         let Arguments(BodyDigest { sha256 }) = Arguments::from_request_parts(&mut parts, state).await?;
@@ -71,7 +73,8 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Authored<T> {
         if key.is_some() && sha256 != Some(hex::encode(ring::digest::digest(&ring::digest::SHA256, &body.bytes))) {
             return Err(unauthenticated(
                 "the signed URL must have `sha256`, the hash of the body in lower-case hexadecimal",
-            ));
+            )
+            .into());
         }
         let credential = parts.extensions.get().map(|CredentialName(name)| format!("credential:{name}"));
         let name = key.map(|key| key.to_string()).or(credential).unwrap_or_else(|| "local".to_owned());

@@ -4,7 +4,6 @@
 //! - a running node notices a change at the next request. While the file is damaged, it keeps what it last read;
 //! - deleting the file revokes every credential.
 
-use super::caller::{Role, Scope};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, HashMap};
 use std::fs::{File, OpenOptions};
@@ -13,6 +12,7 @@ use std::os::unix::fs::{FileExt, MetadataExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use syndic_api_schema::number::Whole;
+use syndic_service::access::caller::{Role, Scope};
 use syndic_types::numbers::Timestamp;
 
 const FORMAT: &str = "syndic credentials 1";

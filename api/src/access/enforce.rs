@@ -4,15 +4,13 @@
 
 use super::allowances::Visitor;
 use super::author::{Signer, takes_signed_body};
-use super::caller::{Caller, Role, Scope, forbidden, unauthenticated};
 use super::credentials::{Proof, TOKEN_PREFIX};
 use super::observe::{Identified, client_of};
 use super::policy::{Data, Right, Rule, Visitors};
 use super::rate_limit::{OpenRequest, OpenRequests};
 use super::{Access, Listener, real_time, signed_read};
+use crate::server::answers::respond;
 use crate::server::connection_limit::is_endless;
-use crate::server::current::{admits_keys, recovered};
-use crate::server::error::{Failure, parsed};
 use crate::server::guard;
 use axum::body::Body;
 use axum::extract::{MatchedPath, Query, Request, State};
@@ -33,6 +31,9 @@ use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::freshness::Stale;
+use syndic_service::access::caller::{Caller, Role, Scope, forbidden, unauthenticated};
+use syndic_service::failure::{Failure, parsed};
+use syndic_service::limits::recovery::{admits_keys, recovered};
 use syndic_types::instruction::Actor;
 use tokio::sync::Semaphore;
 
@@ -92,7 +93,7 @@ pub(crate) async fn enforce(State(gate): State<Arc<Gate>>, mut request: Request,
             next.run(request).await
         }
         Ok(admitted) => gate.clone().while_valid(admitted, next.run(request).await),
-        Err(failure) => failure.into_response(),
+        Err(failure) => respond(failure),
     };
     if response.status() == StatusCode::UNAUTHORIZED {
         let scheme = if gate.listener == Listener::Public { SIGNED_READ_SCHEME } else { "Bearer" };

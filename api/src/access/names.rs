@@ -3,7 +3,6 @@
 //! - no name appears in an error or in the log;
 //! - a file that cannot be read leaves the previous records in force.
 
-use crate::server::error::Failure;
 use std::collections::{BTreeMap, HashMap};
 use std::fs::File;
 use std::io::Read;
@@ -14,6 +13,7 @@ use std::time::Duration;
 use syndic_api_schema::name::{NAME_CHARACTERS_MAX, NameMatch};
 use syndic_api_schema::name_matching;
 use syndic_api_schema::problem::ProblemKind;
+use syndic_service::failure::Failure;
 use syndic_types::account::AccountId;
 use syndic_types::hash::{Context, hash};
 use syndic_types::institution::InstitutionCode;

@@ -7,8 +7,6 @@
 mod claims;
 mod ring_provider;
 
-use super::caller::{Role, Scope, forbidden, unauthenticated};
-use crate::server::error::Failure;
 use jsonwebtoken::errors::ErrorKind;
 use jsonwebtoken::jwk::{Jwk, PublicKeyUse};
 use jsonwebtoken::{AlgorithmFamily, DecodingKey, Validation};
@@ -18,6 +16,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_node_core::config::{Config, OidcConfig, is_secure_url};
+use syndic_service::access::caller::{Role, Scope, forbidden, unauthenticated};
+use syndic_service::failure::Failure;
 use tokio::time::Instant;
 
 /// The least time between two requests for the keys, whatever key ids callers make up.

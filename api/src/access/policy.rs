@@ -1,7 +1,7 @@
 //! The rule of a route: which roles may call it, whose data it shows, and whether the public listener serves it.
 
-use super::caller::{Caller, Role, forbidden, unauthenticated};
-use crate::server::error::Failure;
+use syndic_service::access::caller::{Caller, Role, forbidden, unauthenticated};
+use syndic_service::failure::Failure;
 use syndic_types::instruction::Actor;
 
 /// What a caller's role must allow.

@@ -1,6 +1,5 @@
 //! Rate limits for each credential and visitor. A caller may use up one second's requests at once.
 
-use crate::server::error::Failure;
 use governor::middleware::NoOpMiddleware;
 use governor::state::keyed::HashMapStateStore;
 use governor::{Quota, RateLimiter};
@@ -9,6 +8,7 @@ use std::num::NonZeroU32;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use syndic_api_schema::problem::ProblemKind;
+use syndic_service::failure::Failure;
 use tokio::time::Instant;
 
 /// After so many requests, the callers are forgotten that have been idle long enough: that bounds the memory.

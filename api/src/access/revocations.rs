@@ -3,7 +3,6 @@
 //! Authentication reads only this copy, and never waits for the bank store. The file is only appended to, a line for each.
 
 use super::credentials::{Credential, Proof};
-use crate::server::error::Failure;
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{self, ErrorKind, Write};
@@ -14,6 +13,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use syndic_api_schema::problem::ProblemKind;
 use syndic_bank_store::{Error, Store};
 use syndic_node_core::config::Config;
+use syndic_service::failure::Failure;
 
 /// A proof, and the time up to which the credentials that were created with it are revoked.
 type Revocation = (String, u64);

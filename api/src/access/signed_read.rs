@@ -5,14 +5,15 @@
 //! process could have accepted.
 
 use super::Access;
-use super::caller::unauthenticated;
-use crate::server::error::{Failure, unreadable};
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 use syndic_api_schema::access::{FullSignedRead, StaffRead};
 use syndic_api_schema::problem::ProblemKind;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
+use syndic_service::access::caller::unauthenticated;
+use syndic_service::access::grants::is_granted;
+use syndic_service::failure::{Failure, unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::families::restricted_key::{Key, Permission};
 use syndic_types::hash::Digest;
@@ -116,32 +117,6 @@ pub(super) fn check_key(shared: &NodeContext, read: &FullSignedRead) -> Result<(
         return Ok(());
     }
     Err(unauthenticated(format!("the key may not read account {account}")))
-}
-
-/// Whether a key is a valid restricted key of the account with this permission.
-pub(crate) fn is_granted(
-    shared: &NodeContext,
-    account: AccountId,
-    key: PublicKey,
-    permission: Permission,
-) -> Result<bool, Failure> {
-    let owner = Actor::Account(account);
-    let Some(StateValue::RestrictedKey(granted)) = shared.store.state(&StateKey::RestrictedKey(Key { owner, key }))?
-    else {
-        return Ok(false);
-    };
-    let moment = shared.epoch().moment(clock::now());
-    Ok(Some(granted.granted_by) == keys_digest(shared, owner)?
-        && moment.now < granted.terms.until
-        && !shared
-            .store
-            .with_state(|state| syndic_ledger::is_dismissed(state, moment, Key { owner, key }))
-            .map_err(unreadable)?
-        && granted.terms.permissions.contains(&permission))
-}
-
-fn keys_digest(shared: &NodeContext, actor: Actor) -> Result<Option<Digest>, Failure> {
-    shared.store.with_state(|state| syndic_ledger::keys_digest(state, actor)).map_err(unreadable)
 }
 
 #[cfg(test)]

@@ -1,39 +1,22 @@
 //! The bank that runs the node, and the keys with which its staff read at the public listener.
 
 use super::Access;
-use super::caller::unauthenticated;
-use crate::server::error::{Failure, unreadable};
 use syndic_api_schema::access::StaffRead;
 use syndic_api_schema::gateway::PROXY_RECORD;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
+use syndic_service::access::caller::unauthenticated;
+use syndic_service::banks::own::own_bank;
+use syndic_service::failure::{Failure, unreadable};
 use syndic_types::families::restricted_key::{Key, Permission};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
 use syndic_types::state::{StateKey, StateValue};
 
 impl Access {
-    /// The node's institution, or the bank that owns its private ledger.
-    pub(crate) fn bank(&self, shared: &NodeContext) -> Result<InstitutionCode, Failure> {
-        // On a shared ledger any member could write such a record, and would then receive this bank's requests.
-        if self.gateways.is_none() {
-            return Ok(shared.institution);
-        }
-        for (code, member) in shared.members.present().iter() {
-            if member.node_key.is_none()
-                && let Some(StateValue::Record(record)) =
-                    shared.store.state(&StateKey::Record(Actor::Institution(*code), PROXY_RECORD))?
-                && let Ok(bank) = record.topic.as_str().parse::<InstitutionCode>()
-            {
-                return Ok(bank);
-            }
-        }
-        Ok(shared.institution)
-    }
-
     /// Refuses a key that is neither an operator key nor a valid staff key of this node's bank.
     pub(super) fn check_staff(&self, shared: &NodeContext, read: &StaffRead) -> Result<(), Failure> {
-        let (bank, key) = (self.bank(shared)?, read.signature.key().public());
+        let (bank, key) = (own_bank(shared, self.gateways.is_some())?, read.signature.key().public());
         if read.institution != bank {
             return Err(unauthenticated(format!("this node admits only the staff of {bank}")));
         }

@@ -3,7 +3,7 @@
 //! Each machine registers its key in a shared store, and reports a connected machine that has not.
 
 use crate::access::real_time;
-use crate::query::Api;
+use crate::context::Api;
 use syndic_bank_store::{Error, Session, Store};
 use syndic_types::signature::PublicKey;
 

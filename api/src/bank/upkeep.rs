@@ -1,16 +1,16 @@
 //! The bank store's background work: migration, following the chain, retention, and sharing revocations.
 
-use super::follow::{self, Coverage};
 use super::machines;
-use super::requests::{self, FILES};
-use crate::query::Api;
-use crate::server::error::Failure;
+use crate::context::Api;
 use std::path::Path;
 use std::sync::Weak;
 use std::time::Duration;
 use syndic_bank_store::{DIRECTORY, Error, Store};
 use syndic_node_core::context::freshness::Stale;
 use syndic_node_core::process::clock;
+use syndic_service::cases::follow::{self, Coverage};
+use syndic_service::cases::requests::{self, FILES};
+use syndic_service::failure::Failure;
 
 const INTERVAL: Duration = Duration::from_secs(1);
 /// How often all undecided requests are compared with the state, and old records are deleted, in milliseconds.

@@ -1,7 +1,7 @@
 //! The routes under `/dev`. Those that change the chain or the clock send a [`Command`] to the block thread.
 
 use super::faults::{Fault, Faults, Report};
-use crate::server::error::Failure;
+use crate::server::answers::answering;
 use crate::server::extract::JsonBody;
 use crate::server::guard;
 use axum::extract::State;
@@ -14,6 +14,7 @@ use std::sync::Arc;
 use syndic_api_schema::problem::{Problem, ProblemKind};
 use syndic_api_schema::time_text::{ChainTime, duration};
 use syndic_node_core::process::clock;
+use syndic_service::failure::Failure;
 use tokio::sync::{mpsc, oneshot};
 
 /// Receives the result of a command.
@@ -69,14 +70,14 @@ impl Control {
 pub(super) fn router(control: Control) -> Router {
     Router::new()
         .route("/dev", get(describe))
-        .route("/dev/accounts", post(open_account))
+        .route("/dev/accounts", post(answering(open_account)))
         .route("/dev/clock", get(read_clock))
-        .route("/dev/clock/advance", post(advance))
-        .route("/dev/faults", get(list_faults).post(add_fault).delete(clear_faults))
-        .route("/dev/blocks/pause", post(pause))
-        .route("/dev/blocks/resume", post(resume))
+        .route("/dev/clock/advance", post(answering(advance)))
+        .route("/dev/faults", get(list_faults).post(answering(add_fault)).delete(clear_faults))
+        .route("/dev/blocks/pause", post(answering(pause)))
+        .route("/dev/blocks/resume", post(answering(resume)))
         .route("/dev/streams/cut", post(cut_streams))
-        .method_not_allowed_fallback(guard::no_such_method)
+        .method_not_allowed_fallback(answering(guard::no_such_method))
         .with_state(Arc::new(control))
 }
 

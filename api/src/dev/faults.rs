@@ -1,7 +1,7 @@
 //! Injected faults: requests and answers that are lost, refused or delayed, and event streams that break.
 
+use crate::server::answers::respond;
 use crate::server::connection_limit::Connection;
-use crate::server::error::Failure;
 use axum::extract::{Request, State};
 use axum::http::{StatusCode, Version};
 use axum::middleware::Next;
@@ -11,6 +11,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
+use syndic_service::failure::Failure;
 
 /// The most faults that can wait.
 const PENDING_MAX: usize = 256;
@@ -170,7 +171,7 @@ fn refusal(kind: ProblemKind, version: Version) -> Response {
     let failure = Failure::new(kind, "the test network refused this request because of an injected fault")
         .with_hint("the request was not handled; send it again");
     // Only the gRPC listener speaks HTTP/2.
-    if version == Version::HTTP_2 { tonic::Status::from(failure).into_http() } else { failure.into_response() }
+    if version == Version::HTTP_2 { crate::grpc::status_of(failure).into_http() } else { respond(failure) }
 }
 
 /// Closes the connection. The response that it returns is never written.

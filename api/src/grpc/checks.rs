@@ -1,13 +1,8 @@
 //! The gRPC service `PaymentChecks`. It converts to and from the messages of the HTTP route.
 
 use super::service::{admitted, given};
-use crate::access::caller::Caller;
-use crate::query::Api;
-use crate::routes::payment_checks::{self, of_key};
-use crate::server::error::{Failure, parsed};
-use crate::server::extract::JsonBody;
-use axum::Json;
-use axum::extract::State;
+use super::status_of;
+use crate::context::Api;
 use std::sync::Arc;
 use syndic_api_schema::families::idempotency::ActorText;
 use syndic_api_schema::families::standing_order::StandingOrderTerms;
@@ -19,6 +14,9 @@ use syndic_api_schema::payment_check::{
 use syndic_api_schema::text::{AccountText, AssetText, IdText, PeriodText, RemittanceText, RunText};
 use syndic_grpc as proto;
 use syndic_grpc::payment_checks_server::PaymentChecks;
+use syndic_service::access::caller::Caller;
+use syndic_service::duplicates::checks::{self, of_key};
+use syndic_service::failure::{Failure, parsed};
 use syndic_types::codec;
 use syndic_types::transaction::{SignedTransaction, TRANSACTION_BYTES_MAX};
 use tonic::{Request, Response, Status};
@@ -34,10 +32,10 @@ impl PaymentChecks for Service {
         let (caller, request): (Caller, _) = (admitted(&request)?, request.into_inner());
         let mut keys = Vec::new();
         for (index, key) in request.keys.into_iter().enumerate() {
-            keys.push(fields_of(key).map_err(|failure| of_key(index, failure))?);
+            keys.push(fields_of(key).map_err(|failure| status_of(of_key(index, failure)))?);
         }
         let request = KeyChecksRequest { keys, with_spellings: request.with_spellings };
-        let Json(answer) = payment_checks::check_keys(State(self.0.clone()), caller, JsonBody(request)).await?;
+        let answer = checks::check_keys(self.0.service.clone(), caller, request).await.map_err(status_of)?;
         let checks = answer.checks.into_iter().map(check).collect();
         Ok(Response::new(proto::KeyChecks { height: answer.height.0, checks }))
     }

@@ -1,6 +1,5 @@
 //! The gRPC form of the HTTP API's answers and problems.
 
-use crate::server::error::Failure;
 use syndic_api_schema::booking::Booking;
 use syndic_api_schema::coverage::NO_INDEXES_STATUS;
 use syndic_api_schema::event::{Event, EventKind};
@@ -9,29 +8,28 @@ use syndic_api_schema::refusal::Direction;
 use syndic_api_schema::transaction::{TransactionState, TransactionStatus};
 use syndic_grpc as proto;
 use syndic_grpc::event::Subject;
+use syndic_service::failure::Failure;
 use syndic_types::transaction::TransactionId;
 use tonic::metadata::{MetadataMap, MetadataValue};
 use tonic::{Code, Status};
 
-impl From<Failure> for Status {
-    fn from(Failure(problem): Failure) -> Self {
-        let code = match problem.code {
-            ProblemKind::NotAllowed if problem.status == 401 => Code::Unauthenticated,
-            ProblemKind::NotAllowed => Code::PermissionDenied,
-            ProblemKind::Malformed if problem.status == NO_INDEXES_STATUS => Code::FailedPrecondition,
-            ProblemKind::Malformed | ProblemKind::TooFarAhead => Code::InvalidArgument,
-            ProblemKind::RefusedDryRun | ProblemKind::Expired => Code::FailedPrecondition,
-            ProblemKind::Duplicate => Code::AlreadyExists,
-            ProblemKind::TryLater => Code::ResourceExhausted,
-            ProblemKind::NotFound => Code::NotFound,
-            ProblemKind::NotReady => Code::Unavailable,
-            ProblemKind::Failed => Code::Internal,
-        };
-        let mut metadata = MetadataMap::new();
-        let document = serde_json::to_vec(&problem).unwrap_or_default();
-        metadata.insert_bin(proto::PROBLEM_TRAILER, MetadataValue::from_bytes(&document));
-        Self::with_metadata(code, with_hint(problem.detail, problem.hint), metadata)
-    }
+pub(crate) fn status_of(Failure(problem): Failure) -> Status {
+    let code = match problem.code {
+        ProblemKind::NotAllowed if problem.status == 401 => Code::Unauthenticated,
+        ProblemKind::NotAllowed => Code::PermissionDenied,
+        ProblemKind::Malformed if problem.status == NO_INDEXES_STATUS => Code::FailedPrecondition,
+        ProblemKind::Malformed | ProblemKind::TooFarAhead => Code::InvalidArgument,
+        ProblemKind::RefusedDryRun | ProblemKind::Expired => Code::FailedPrecondition,
+        ProblemKind::Duplicate => Code::AlreadyExists,
+        ProblemKind::TryLater => Code::ResourceExhausted,
+        ProblemKind::NotFound => Code::NotFound,
+        ProblemKind::NotReady => Code::Unavailable,
+        ProblemKind::Failed => Code::Internal,
+    };
+    let mut metadata = MetadataMap::new();
+    let document = serde_json::to_vec(&problem).unwrap_or_default();
+    metadata.insert_bin(proto::PROBLEM_TRAILER, MetadataValue::from_bytes(&document));
+    Status::with_metadata(code, with_hint(problem.detail, problem.hint), metadata)
 }
 
 fn with_hint(detail: String, hint: Option<String>) -> String {

@@ -2,11 +2,11 @@
 
 use super::messages;
 use crate::routes::transactions::answer::StatusAnswer;
-use crate::server::error::Failure;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::refusal::{ORDER_REPEATED, REFERENCE_REUSED, Refusal};
 use syndic_api_schema::transaction::TransactionState;
 use syndic_grpc::{Effect, Outcome, SubmitResult};
+use syndic_service::failure::Failure;
 use syndic_types::transaction::TransactionId;
 
 /// The result of a transaction that was queued or executed.

@@ -1,12 +1,11 @@
 //! The methods of the gRPC services `Ledger` and `Submissions`.
 
+use super::status_of;
 use super::{messages, submit};
-use crate::access::caller::{Caller, forbidden, unauthenticated};
 use crate::access::enforce::Lease;
-use crate::query::Api;
+use crate::context::Api;
 use crate::routes::events::Feed;
 use crate::routes::{accounts, bookings};
-use crate::server::error::{Failure, parsed};
 use crate::server::extract::{Arguments, Segment};
 use axum::Json;
 use axum::extract::State;
@@ -26,6 +25,8 @@ use syndic_grpc::{
     Balance, Balances, Event, GetBalancesRequest, GetHistoryRequest, GetOutcomeRequest, History, Outcome,
     StreamEventsRequest, SubmitRequest, SubmitResult,
 };
+use syndic_service::access::caller::{Caller, forbidden, unauthenticated};
+use syndic_service::failure::{Failure, parsed};
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
 use tokio::task::JoinSet;
@@ -41,8 +42,8 @@ type Streamed<T> = BoxStream<'static, Result<T, Status>>;
 pub(super) struct Service(pub(super) Arc<Api>);
 
 /// What admission left in a request.
-pub(super) fn admitted<T: Clone + Send + Sync + 'static>(request: &Request<impl Sized>) -> Result<T, Failure> {
-    request.extensions().get().cloned().ok_or_else(|| forbidden("the request was not authenticated"))
+pub(super) fn admitted<T: Clone + Send + Sync + 'static>(request: &Request<impl Sized>) -> Result<T, Status> {
+    request.extensions().get().cloned().ok_or_else(|| status_of(forbidden("the request was not authenticated")))
 }
 
 pub(super) fn given(text: String) -> Option<String> {
@@ -66,7 +67,7 @@ fn while_admitted<T: Send + 'static>(
     let (ended, mut stopping) = (lease.ended.clone(), api.shared.stopping.clone());
     let task = JoinSet::from_iter([async move {
         tokio::select! {
-            () = ended => Err(unauthenticated("the credential was revoked, has expired or has changed").into()),
+            () = ended => Err(status_of(unauthenticated("the credential was revoked, has expired or has changed"))),
             true = async { stopping.wait_for(|stops| *stops).await.is_ok() } => Err(Status::unavailable("the node is stopping")),
             result = forward => result,
         }
@@ -93,12 +94,19 @@ impl Submissions for Service {
 
     async fn submit(&self, request: Request<SubmitRequest>) -> Result<Response<SubmitResult>, Status> {
         let caller: Caller = admitted(&request)?;
-        let submitted = match submit::submit(&self.0, &caller, vec![request.into_inner()]).await?.pop() {
-            Some(Err((_, failure))) if failure.0.code != ProblemKind::RefusedDryRun => return Err(failure.into()),
-            submitted => Vec::from_iter(submitted),
-        };
-        let outcome = submit::outcomes(&self.0, &caller, submitted).await?.pop();
-        Ok(Response::new(outcome.ok_or_else(|| Failure::failed("the submission produced no result: send it again"))?))
+        let submitted =
+            match submit::submit(&self.0, &caller, vec![request.into_inner()]).await.map_err(status_of)?.pop() {
+                Some(Err((_, failure))) if failure.0.code != ProblemKind::RefusedDryRun => {
+                    return Err(status_of(failure));
+                }
+                submitted => Vec::from_iter(submitted),
+            };
+        let outcome = submit::outcomes(&self.0, &caller, submitted).await.map_err(status_of)?.pop();
+        Ok(Response::new(
+            outcome
+                .ok_or_else(|| Failure::failed("the submission produced no result: send it again"))
+                .map_err(status_of)?,
+        ))
     }
 
     /// Whatever has arrived is submitted as one group, so a slow sender gets low latency and a fast one large batches.
@@ -118,9 +126,9 @@ impl Submissions for Service {
         let waits = groups.and_then(move |requests| {
             let (api, lease) = (api.clone(), renewed.clone());
             async move {
-                let caller = lease.renew().await?;
-                let submitted = submit::submit(&api, &caller, requests).await?;
-                Ok(async move { Ok::<_, Status>(submit::outcomes(&api, &caller, submitted).await?) })
+                let caller = lease.renew().await.map_err(status_of)?;
+                let submitted = submit::submit(&api, &caller, requests).await.map_err(status_of)?;
+                Ok(async move { Ok::<_, Status>(submit::outcomes(&api, &caller, submitted).await.map_err(status_of)?) })
             }
         });
         // Tasks do the work: a client that reads no outcomes must not suspend a group while it holds a shared place.
@@ -164,16 +172,21 @@ impl Ledger for Service {
 
     async fn get_outcome(&self, request: Request<GetOutcomeRequest>) -> Result<Response<Outcome>, Status> {
         let (caller, request): (Caller, _) = (admitted(&request)?, request.into_inner());
-        let asked = (parsed("transaction", &request.transaction)?, request.valid_until.map(Timestamp::new));
-        let status = self.0.await_outcome(&caller.scope, asked, Duration::ZERO).await?;
+        let asked =
+            (parsed("transaction", &request.transaction).map_err(status_of)?, request.valid_until.map(Timestamp::new));
+        let status = self.0.await_outcome(&caller.scope, asked, Duration::ZERO).await.map_err(status_of)?;
         Ok(Response::new(messages::outcome(status)))
     }
 
     async fn get_balances(&self, request: Request<GetBalancesRequest>) -> Result<Response<Balances>, Status> {
         let (caller, request): (Caller, _) = (admitted(&request)?, request.into_inner());
-        caller.scope.check(Actor::Account(parsed("account", &request.account)?))?;
+        caller
+            .scope
+            .check(Actor::Account(parsed("account", &request.account).map_err(status_of)?))
+            .map_err(status_of)?;
         let query = Arguments(AfterQuery { after: given(request.after) });
-        let Json(page) = accounts::get_balances(State(self.0.clone()), Segment(request.account), query).await?;
+        let Json(page) =
+            accounts::get_balances(State(self.0.clone()), Segment(request.account), query).await.map_err(status_of)?;
         let balances = page.balances.into_iter().map(|balance| Balance {
             asset: balance.asset,
             decimals: balance.decimals.into(),
@@ -190,14 +203,16 @@ impl Ledger for Service {
     async fn get_history(&self, request: Request<GetHistoryRequest>) -> Result<Response<History>, Status> {
         let (caller, request): (Caller, _) = (admitted(&request)?, request.into_inner());
         let query = BookingsQuery {
-            account: Some(AccountText(parsed("account", &request.account)?)),
+            account: Some(AccountText(parsed("account", &request.account).map_err(status_of)?)),
             after: given(request.after),
             limit: Some(request.limit).filter(|limit| *limit > 0),
             newest_first: Some(request.newest_first),
             ..BookingsQuery::default()
         };
         let headers = axum::http::HeaderMap::new();
-        let Json(page) = bookings::list_bookings(State(self.0.clone()), caller, headers, Arguments(query)).await?;
+        let Json(page) = bookings::list_bookings(State(self.0.clone()), caller, headers, Arguments(query))
+            .await
+            .map_err(status_of)?;
         Ok(Response::new(History {
             bookings: page.bookings.into_iter().map(messages::booking).collect(),
             next: page.next.unwrap_or_default(),
@@ -213,7 +228,7 @@ impl Ledger for Service {
         let StreamEventsRequest { after, account, chain } = request.into_inner();
         let [after, account, chain] = [after, account, chain].map(given);
         let query = EventsQuery { after, account, chain, transactions: None, details: Some(true) };
-        let (cursor, feed) = Feed::open(self.0.clone(), caller, &query, None).await?;
+        let (cursor, feed) = Feed::open(self.0.clone(), caller, &query, None).await.map_err(status_of)?;
         let events = stream::unfold(feed, |mut feed| async move {
             let interrupted = || Status::unavailable("the stream was interrupted: resume it after the last cursor");
             Some((feed.next().await.map(|next| messages::event(next.event)).ok_or_else(interrupted), feed))

@@ -1,19 +1,19 @@
 //! Submitting transactions in groups, each with a result of its own, and waiting for their outcomes.
 
 use super::results;
-use crate::access::caller::{Caller, Scope};
-use crate::query::Api;
-use crate::query::bookings::BookingReader;
-use crate::query::outcome::{Asked, Found};
-use crate::routes::paid_orders::{OrderReader, Orders, needs_comparison};
+use crate::context::Api;
 use crate::routes::transactions::answer::StatusAnswer;
-use crate::server::error::Failure;
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_api_schema::transaction::{TransactionState, TransactionStatus};
 use syndic_grpc::{SubmitRequest, SubmitResult};
 use syndic_ledger::SkipReason;
 use syndic_node_core::mempool::submit::SubmitError;
+use syndic_service::access::caller::{Caller, Scope};
+use syndic_service::admission::paid_orders::{OrderReader, Orders, needs_comparison};
+use syndic_service::failure::Failure;
+use syndic_service::history::bookings::BookingReader;
+use syndic_service::history::outcome::{Asked, Found};
 use syndic_types::numbers::Height;
 use syndic_types::transaction::{SignedTransaction, TransactionId};
 

@@ -3,8 +3,8 @@
 //! - no connection outlives its answer: the API of the running node takes the address over.
 
 use crate::routes::health;
+use crate::server::answers::respond;
 use crate::server::body_budget::Bodies;
-use crate::server::error::Failure;
 use crate::server::guard::{self, Hosts};
 use axum::Router;
 use axum::body::Bytes;
@@ -17,6 +17,7 @@ use std::sync::Arc;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 use syndic_api_schema::problem::ProblemKind;
+use syndic_service::failure::Failure;
 use tokio::time::Instant;
 
 /// What a node that joins does, or waits for.
@@ -51,7 +52,7 @@ impl Progress {
 
 pub(super) fn router(progress: Option<Arc<Progress>>, hosts: Hosts) -> Router {
     // The body is read: who is still sending might not hear the answer.
-    let tell = move |_: Result<Bytes, BytesRejection>| std::future::ready(last(how_far(progress.as_deref())));
+    let tell = move |_: Result<Bytes, BytesRejection>| std::future::ready(last(respond(how_far(progress.as_deref()))));
     Router::new()
         .route(health::LIVE, get(async || last("live\n")))
         .fallback(tell)

@@ -1,16 +1,8 @@
 //! Accounts: who controls them, what they hold, what touched them.
 
 use super::openapi::Problems;
-use super::payouts;
-use crate::access::caller::{Caller, Scope};
-use crate::query::Api;
-use crate::query::account_index::page_of;
-use crate::query::block_cache::ExecutedBlock;
-use crate::query::content::BatchReader;
-use crate::query::outcome::{postings_of, state_of};
-use crate::query::pagination;
-use crate::server::error::{Failure, parsed};
-use crate::server::extract::{Arguments, JsonBody, Segment, page_limit};
+use crate::context::Api;
+use crate::server::extract::{Arguments, JsonBody, Segment};
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
@@ -23,6 +15,17 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::{AfterQuery, BeforeQuery, PAGE_LIMIT_MAX};
 use syndic_api_schema::routes;
 use syndic_api_schema::transaction::{Posting, TransactionState};
+use syndic_service::access::caller::{Caller, Scope};
+use syndic_service::failure::{Failure, parsed};
+use syndic_service::history::block_cache::ExecutedBlock;
+use syndic_service::history::content::BatchReader;
+use syndic_service::history::outcome::{postings_of, state_of};
+use syndic_service::objects::accounts::Before;
+use syndic_service::objects::accounts::read_place;
+use syndic_service::objects::payouts;
+use syndic_service::state::account_index::page_of;
+use syndic_service::state::pagination;
+use syndic_service::state::pagination::page_limit;
 use syndic_storage::StatePrefix;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -200,61 +203,12 @@ pub(crate) async fn get_history(
     api.long_read(move |api| api.history(&caller.scope, account, before, limit, PAGE_SIZE_MAX)).await.map(Json)
 }
 
-/// Before which block a page ends, or before which position in a block.
-pub(crate) type Before = (Height, Option<u32>);
-
-/// Reads what [`place_text`] wrote.
-pub(crate) fn read_place(text: &str) -> Result<Before, Failure> {
-    let (height, position) = text.split_once(':').map_or((text, None), |(height, position)| (height, Some(position)));
-    let height = Height::new(parsed::<Whole>("before", height)?.0);
-    Ok((height, position.map(|position| parsed("before", position)).transpose()?))
-}
-
 /// Where the page after one that ends at `last` begins, if it begins with `next`.
 fn place_text((height, position): (Height, u32), next: Option<&(Height, u32)>) -> String {
     if next.is_some_and(|(next, _)| *next == height) { format!("{height}:{position}") } else { height.to_string() }
 }
 
 impl Api {
-    pub(crate) fn account_state(&self, account: AccountId) -> Result<AccountState, Failure> {
-        match self.shared.store.state(&StateKey::Account(account))? {
-            Some(StateValue::Account(state)) => Ok(state),
-            _ => Err(Failure::not_found(format!("there is no account {account}")).with_instance(account)),
-        }
-    }
-
-    /// The name of an account, if it has one.
-    pub(crate) fn label_of(&self, account: AccountId) -> Result<Option<String>, Failure> {
-        Ok(match self.shared.store.state(&StateKey::Account(account))? {
-            Some(StateValue::Account(state)) => Some(state.label.to_string()).filter(|label| !label.is_empty()),
-            _ => None,
-        })
-    }
-
-    pub(crate) fn account(&self, account: AccountId) -> Result<Account, Failure> {
-        let state = self.account_state(account)?;
-        let (status, freeze) = match state.status {
-            state::AccountStatus::Active => (AccountStatus::Active, None),
-            state::AccountStatus::Frozen { grade, reason } => {
-                (AccountStatus::Frozen, Some((FreezeGrade::from(grade), reason.to_string())))
-            }
-            state::AccountStatus::Closed => (AccountStatus::Closed, None),
-        };
-        let (freeze_grade, freeze_reason) = freeze.unzip();
-        Ok(Account {
-            account: account.to_string(),
-            institution: account.institution.to_string(),
-            label: state.label.to_string(),
-            status,
-            freeze_grade,
-            freeze_reason,
-            opened: Whole(state.opened.get()),
-            threshold: state.keys.threshold,
-            keys: weighted_keys(&state.keys),
-            holdings: state.holdings,
-        })
-    }
-
     pub(crate) fn history(
         &self,
         scope: &Scope,

@@ -1,28 +1,16 @@
 //! Aliases: those of an owner, and the owners of some.
 
 use super::openapi::Problems;
-use crate::query::Api;
-use crate::query::directory::{assigned, directory, is_overruled};
-use crate::query::ledger_view::LedgerView;
-use crate::server::error::{Failure, unreadable};
 use crate::server::extract::{Arguments, JsonBody};
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
 use syndic_api_schema::families::alias::{
-    ALIASES, ALIASES_QUERY, ALIASES_QUERY_MAX, AliasOwners, AliasOwnersQuery, Aliases, AliasesQuery,
+    ALIASES, ALIASES_QUERY, AliasOwners, AliasOwnersQuery, Aliases, AliasesQuery,
 };
-use syndic_api_schema::families::idempotency::ActorText;
-use syndic_api_schema::instruction::parse_actor;
-use syndic_storage::StatePrefix;
-use syndic_types::families::alias::{self, Key};
-use syndic_types::families::directory::Directory;
-use syndic_types::state::{KeyPrefix, StateKey, StateValue};
-
-/// The tag of `Key::Alias`.
-const ALIAS_TAG: u8 = 0;
-/// The most aliases in a URL.
-const ALIASES_IN_URL_MAX: usize = 100;
+use syndic_service::Service;
+use syndic_service::banks::aliases;
+use syndic_service::failure::Failure;
 
 /// Lists the aliases of an account or institution, oldest first.
 #[cfg_attr(feature = "openapi", utoipa::path(
@@ -33,18 +21,10 @@ const ALIASES_IN_URL_MAX: usize = 100;
     responses((status = 200, description = "The aliases.", body = Aliases), Problems)
 ))]
 pub(crate) async fn list_aliases(
-    State(api): State<Arc<Api>>,
+    State(service): State<Arc<Service>>,
     Arguments(query): Arguments<AliasesQuery>,
 ) -> Result<Json<Aliases>, Failure> {
-    let owner = parse_actor(&query.owner)
-        .map_err(|reason| Failure::malformed(format!("owner: {reason}")).with_field("owner"))?;
-    let mut aliases = Vec::new();
-    if let Some(StateValue::Alias(state)) = api.shared.store.state(&StateKey::Alias(Key::Owner(owner)))?
-        && let alias::State::Owner(all) = *state
-    {
-        aliases.extend(all.iter().map(ToString::to_string));
-    }
-    Ok(Json(Aliases { aliases }))
+    aliases::list_aliases(service, query).await.map(Json)
 }
 
 /// Resolves BICs, IBANs and domestic account numbers. An account that a bank's IBAN pattern names may be on another ledger.
@@ -56,19 +36,10 @@ pub(crate) async fn list_aliases(
     responses((status = 200, description = "The owners of each alias.", body = AliasOwners), Problems)
 ))]
 pub(crate) async fn query_aliases(
-    State(api): State<Arc<Api>>,
+    State(service): State<Arc<Service>>,
     JsonBody(request): JsonBody<Aliases>,
 ) -> Result<Json<AliasOwners>, Failure> {
-    if request.aliases.len() > ALIASES_QUERY_MAX {
-        let detail = format!("aliases: at most {ALIASES_QUERY_MAX} are allowed per request");
-        return Err(Failure::malformed(detail).with_field("aliases"));
-    }
-    let read = move |api: &Api| {
-        let (view, directory) = (LedgerView::of(api)?, directory(api)?);
-        let owners = request.aliases.iter().map(|text| owners_of(&view, &directory, text));
-        Ok(AliasOwners { owners: owners.collect::<Result<_, _>>()? })
-    };
-    api.long_read(read).await.map(Json)
+    aliases::query_aliases(service, request).await.map(Json)
 }
 
 /// Does the same as `POST /v1/aliases/query`, as a read that a payer can sign at the public listener.
@@ -80,41 +51,8 @@ pub(crate) async fn query_aliases(
     responses((status = 200, description = "The owners of each alias.", body = AliasOwners), Problems)
 ))]
 pub(crate) async fn resolve_aliases(
-    api: State<Arc<Api>>,
+    State(service): State<Arc<Service>>,
     Arguments(query): Arguments<AliasOwnersQuery>,
 ) -> Result<Json<AliasOwners>, Failure> {
-    let aliases: Vec<String> = query.aliases.split(',').map(str::to_owned).collect();
-    if aliases.len() > ALIASES_IN_URL_MAX {
-        let detail = format!("aliases: at most {ALIASES_IN_URL_MAX} are allowed per request");
-        return Err(Failure::malformed(detail).with_field("aliases"));
-    }
-    query_aliases(api, JsonBody(Aliases { aliases })).await
-}
-
-/// A registration under another institution's bank code names nobody. Beside a rightful one it keeps the alias ambiguous,
-/// unless governance has assigned the code.
-fn owners_of(view: &LedgerView<'_>, directory: &Directory, text: &str) -> Result<Vec<String>, Failure> {
-    let Some(alias) = alias::normalised(text) else { return Ok(Vec::new()) };
-    let prefix = KeyPrefix::Alias.then(&ALIAS_TAG).then(&alias::digest(&alias));
-    let (mut owners, mut has_rightful_owner) = (Vec::new(), false);
-    for entry in view.snapshot.scan(StatePrefix::Of(prefix), None)? {
-        if let (_, StateValue::Alias(state)) = entry?
-            && let alias::State::Alias(owner) = *state
-            && !is_overruled(view, &alias, owner)?
-        {
-            has_rightful_owner |= syndic_ledger::foreign_bank_code(view, &alias, owner).map_err(unreadable)?.is_none();
-            owners.push(ActorText::from(owner).0);
-        }
-    }
-    if !has_rightful_owner {
-        owners.clear();
-    }
-    // An assigned code names its institution, which need not have registered it.
-    let assignee = assigned(view, std::slice::from_ref(&alias))?.map(|code| code.to_string());
-    for owner in assignee.into_iter().chain(directory.owners(&alias).map(|owner| ActorText::from(owner).0)) {
-        if !owners.contains(&owner) {
-            owners.push(owner);
-        }
-    }
-    Ok(owners)
+    aliases::resolve_aliases(service, query).await.map(Json)
 }

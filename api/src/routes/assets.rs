@@ -1,13 +1,8 @@
 //! Assets.
 
 use super::openapi::Problems;
-use crate::access::caller::{Caller, forbidden};
-use crate::query::Api;
-use crate::query::ledger_view::LedgerView;
-use crate::query::pagination::{self, PageLimit, key_cursor, scan_prefixes};
-use crate::query::top_k::TopK;
-use crate::server::error::{Failure, parsed, unreadable};
-use crate::server::extract::{Arguments, Segment, page_limit};
+use crate::context::Api;
+use crate::server::extract::{Arguments, Segment};
 use axum::Json;
 use axum::extract::State;
 use std::cmp::Reverse;
@@ -23,6 +18,12 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::AfterQuery;
 use syndic_api_schema::routes;
 use syndic_api_schema::text::AccountText;
+use syndic_service::access::caller::{Caller, forbidden};
+use syndic_service::failure::{Failure, parsed, unreadable};
+use syndic_service::state::ledger_view::LedgerView;
+use syndic_service::state::pagination::page_limit;
+use syndic_service::state::pagination::{self, PageLimit, key_cursor, scan_prefixes};
+use syndic_service::state::top_k::TopK;
 use syndic_storage::StatePrefix;
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, Power};

@@ -1,9 +1,7 @@
 //! Auctions: what goes to whoever bids most.
 
 use super::openapi::Problems;
-use crate::query::Api;
-use crate::query::top_k::TopK;
-use crate::server::error::Failure;
+use crate::context::Api;
 use axum::Json;
 use axum::extract::{Path, State};
 use std::sync::Arc;
@@ -13,6 +11,8 @@ use syndic_api_schema::offer::{Leg, id_text, parse_id};
 use syndic_api_schema::routes;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
+use syndic_service::failure::Failure;
+use syndic_service::state::top_k::TopK;
 use syndic_storage::StatePrefix;
 use syndic_types::auction::{self as types, AuctionState};
 use syndic_types::instruction::PaymentId;

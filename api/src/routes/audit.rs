@@ -3,8 +3,7 @@
 
 use super::audit_history::HistoryReading;
 use super::openapi::Problems;
-use crate::query::Api;
-use crate::server::error::Failure;
+use crate::context::Api;
 use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::State;
@@ -15,6 +14,7 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
 use syndic_ledger::{AuditReport, Partition, Redemptions, StateAudit};
+use syndic_service::failure::Failure;
 use syndic_storage::{Recount, Recounted, StateSnapshot, StorageError};
 use syndic_types::asset::AssetCode;
 use syndic_types::genesis::Genesis;

@@ -8,17 +8,17 @@
 //!   ledger's own audit of the history).
 
 use super::audit::Pass;
-use crate::query::Api;
-use crate::query::content::BatchReader;
-use crate::query::history::missing_history;
-use crate::query::order_keys::{UsedKey, details_of, paid_order};
-use crate::query::outcome::postings_of;
-use crate::server::error::Failure;
+use crate::context::Api;
 use syndic_api_schema::audit::HistoryTotals;
 use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_ledger::{HistoryAudit, Redemptions, VIOLATIONS_LISTED_MAX};
+use syndic_service::duplicates::order_keys::{UsedKey, details_of, paid_order};
+use syndic_service::failure::Failure;
+use syndic_service::history::content::BatchReader;
+use syndic_service::history::missing::missing_history;
+use syndic_service::history::outcome::postings_of;
 use syndic_storage::StateSnapshot;
 use syndic_types::account::AccountId;
 use syndic_types::block::Block;

@@ -1,28 +1,14 @@
 //! Authority that outlives a signature: an account's standing consents, and the successors of removed institutions.
 
-use super::mandates::mandate_of;
 use super::openapi::Problems;
-use super::quotes::reserved_for;
-use crate::query::Api;
-use crate::query::fees::offers::MANDATES_TAG;
-use crate::query::ledger_view::LedgerView;
-use crate::query::pagination::{PageLimit, scan_prefixes};
-use crate::server::error::{Failure, unreadable};
-use crate::server::extract::{Arguments, page_limit};
+use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
-use syndic_api_schema::families::authority::{
-    CONSENTS, Consent, ConsentKind, ConsentPage, ConsentsQuery, SUCCESSORS, Succession, Successors,
-};
-use syndic_api_schema::families::fx::quote_text;
-use syndic_api_schema::families::mandate::{Mandate, MandateStatus};
-use syndic_node_core::process::clock;
-use syndic_types::account::AccountId;
-use syndic_types::asset::AssetCode;
-use syndic_types::families::refusal::Money;
-use syndic_types::families::{authority, fx, standing_order};
-use syndic_types::state::{KeyPrefix, StateKey, StateValue};
+use syndic_api_schema::families::authority::{CONSENTS, ConsentPage, ConsentsQuery, SUCCESSORS, Successors};
+use syndic_service::Service;
+use syndic_service::failure::Failure;
+use syndic_service::objects::authority;
 
 /// Lists the mandates, standing orders and ordinary quotes that let others debit an account.
 ///
@@ -35,63 +21,10 @@ use syndic_types::state::{KeyPrefix, StateKey, StateValue};
     responses((status = 200, description = "A page of consents.", body = ConsentPage), Problems)
 ))]
 pub(crate) async fn list_consents(
-    State(api): State<Arc<Api>>,
+    State(service): State<Arc<Service>>,
     Arguments(query): Arguments<ConsentsQuery>,
 ) -> Result<Json<ConsentPage>, Failure> {
-    let read = move |api: &Api| {
-        let (view, account) = (LedgerView::of(api)?, query.account.0);
-        let decimals_of = |asset: AssetCode| api.decimals_of(asset);
-        let money = Money::new(&decimals_of);
-        let mandates = KeyPrefix::Mandate.then(&MANDATES_TAG).then(&account);
-        let prefixes = [mandates, KeyPrefix::StandingOrder.then(&account), KeyPrefix::Fx];
-        let limit = PageLimit { listed: page_limit(query.limit), ..PageLimit::SPARSE };
-        let (found, next) = scan_prefixes(&view.snapshot, &prefixes, query.after.as_deref(), limit, |key, value| {
-            Some((key, consent(account, key, value, &money)?))
-        })?;
-        let mut consents = Vec::new();
-        for (key, (kind, description)) in found {
-            if let StateKey::Fx(quote) = key
-                && reserved_for(&view.snapshot, quote)?.is_some()
-            {
-                continue;
-            }
-            let is_suspended = syndic_ledger::is_suspended(&view, account, key).map_err(unreadable)?;
-            consents.push(Consent { kind, description, is_suspended });
-        }
-        Ok(ConsentPage { consents, next })
-    };
-    api.scan(read).await.map(Json)
-}
-
-/// The kind and description of an entry, unless it has ended or is another account's quote.
-fn consent(account: AccountId, key: StateKey, value: StateValue, money: &Money<'_>) -> Option<(ConsentKind, String)> {
-    let now = clock::now();
-    match (key, value) {
-        (StateKey::Fx(fx::Key(from, to, provider)), StateValue::Fx(state)) => {
-            let is_open = provider == account && now < state.quote.expires;
-            is_open.then(|| (ConsentKind::Quote, format!("quote of {}", quote_text(from, to, &state.quote, money))))
-        }
-        (StateKey::StandingOrder(_), value) => {
-            let (state, dates) = syndic_ledger::standing_order_of(&value)?;
-            let standing_order::Terms { payee, asset, amount, period, .. } = &state.terms;
-            let (reference, amount) = (&state.id.reference, money.of(*amount, *asset));
-            let when = if dates.is_empty() { format!("every {period}") } else { format!("on {} date(s)", dates.len()) };
-            let description = format!("standing order {reference:?}: {amount} to {payee} {when}");
-            Some((ConsentKind::StandingOrder, description))
-        }
-        (_, other) => {
-            let state = mandate_of(other)?;
-            let paused = match Mandate::of(&state, now).status {
-                MandateStatus::Revoked | MandateStatus::Expired | MandateStatus::Used => return None,
-                MandateStatus::Paused => ", paused",
-                _ => "",
-            };
-            let (reference, creditor) = (&state.id.reference, state.id.creditor);
-            let each = money.of(state.each, state.terms.asset);
-            let description = format!("mandate {reference:?}: {creditor} collects up to {each} at a time{paused}");
-            Some((ConsentKind::Mandate, description))
-        }
-    }
+    authority::list_consents(service, query).await.map(Json)
 }
 
 /// Lists the successors of removed institutions.
@@ -101,19 +34,6 @@ fn consent(account: AccountId, key: StateKey, value: StateValue, money: &Money<'
     tag = "institutions",
     responses((status = 200, description = "The successors.", body = Successors), Problems)
 ))]
-pub(crate) async fn list_successors(State(api): State<Arc<Api>>) -> Result<Json<Successors>, Failure> {
-    let read = |api: &Api| {
-        let (snapshot, members) = (api.shared.store.snapshot()?, api.shared.members.present());
-        let mut successors = Vec::new();
-        for code in members.keys() {
-            if let Some(StateValue::Authority(state)) =
-                snapshot.get(&StateKey::Authority(authority::Key::Successor(*code)))?
-                && let authority::State::Successor(successor) = *state
-            {
-                successors.push(Succession { institution: code.to_string(), successor: successor.to_string() });
-            }
-        }
-        Ok(Successors { successors })
-    };
-    api.long_read(read).await.map(Json)
+pub(crate) async fn list_successors(State(service): State<Arc<Service>>) -> Result<Json<Successors>, Failure> {
+    authority::list_successors(service).await.map(Json)
 }

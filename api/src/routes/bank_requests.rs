@@ -1,14 +1,8 @@
 //! Requests to the bank: sign-ups, top-ups, pay-outs and recoveries. Personal fields go only to the bank's own staff.
 
-pub(super) mod checks;
-
 use super::openapi::Problems;
 use crate::access::allowances::Visitor;
-use crate::access::caller::{Caller, forbidden};
-use crate::bank::requests;
-use crate::query::Api;
-use crate::query::ledger_view::LedgerView;
-use crate::server::error::{Failure, parsed};
+use crate::context::Api;
 use crate::server::extract::{Arguments, JsonBody, Segment};
 use axum::extract::State;
 use axum::http::HeaderValue;
@@ -22,6 +16,12 @@ use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::text::AccountText;
 use syndic_bank_store::{PAGE_LENGTH, Store};
 use syndic_node_core::process::clock;
+use syndic_service::access::caller::{Caller, forbidden};
+use syndic_service::cases::checks;
+use syndic_service::cases::follow;
+use syndic_service::cases::requests;
+use syndic_service::failure::{Failure, parsed};
+use syndic_service::state::ledger_view::LedgerView;
 use syndic_types::account::AccountId;
 use syndic_types::hash::Digest;
 use syndic_types::instruction::Actor;
@@ -54,7 +54,7 @@ pub(crate) async fn send_bank_request(
             let limit = if request.holder().is_some() { &limits.account_requests } else { &limits.sign_ups };
             limit.take(name, Instant::now())?;
         }
-        requests::add(api, &request.into_row(signed)?)?;
+        follow::add_request(api, &request.into_row(signed)?)?;
         find(api, &reference, false)
     };
     api.with_bank_store(send).await.map(Json)
@@ -126,11 +126,11 @@ pub(super) fn is_staff(api: &Api, caller: &Caller, account: Option<&AccountText>
 }
 
 pub(super) fn check_staff(api: &Api, caller: &Caller) -> Result<(), Failure> {
-    caller.scope.check(Actor::Institution(api.access.bank(&api.shared)?))
+    caller.scope.check(Actor::Institution(api.bank()?))
 }
 
 pub(super) fn check_bank(api: &Api, account: AccountId) -> Result<(), Failure> {
-    match api.access.bank(&api.shared)? {
+    match api.bank()? {
         bank if bank == account.institution => Ok(()),
         bank => {
             Err(Failure::malformed(format!("account: this node has only the records of {bank}")).with_field("account"))

@@ -1,12 +1,8 @@
 //! Blocks, as this node executed them.
 
 use super::openapi::Problems;
-use crate::access::caller::{Caller, Scope};
-use crate::query::Api;
-use crate::query::block_cache::ExecutedBlock;
-use crate::query::outcome::state_of;
-use crate::server::error::{Failure, parsed};
-use crate::server::extract::{Arguments, Segment, page_limit};
+use crate::context::Api;
+use crate::server::extract::{Arguments, Segment};
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
@@ -15,6 +11,11 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::BeforeQuery;
 use syndic_api_schema::routes;
 use syndic_api_schema::transaction::TransactionState;
+use syndic_service::access::caller::{Caller, Scope};
+use syndic_service::failure::{Failure, parsed};
+use syndic_service::history::block_cache::ExecutedBlock;
+use syndic_service::history::outcome::state_of;
+use syndic_service::state::pagination::page_limit;
 use syndic_types::numbers::Height;
 use syndic_types::receipt::Receipt;
 use syndic_types::receipt_tree::receipts_root;

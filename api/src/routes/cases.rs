@@ -1,16 +1,10 @@
 //! The bank's work list, and the log of its staff's actions.
 
 use super::bank_requests::check_bank;
-use super::bank_requests::checks::check_text;
 use super::bank_requests::{check_staff, is_staff, marked};
 use super::openapi::Problems;
 use crate::access::author::Authored;
-use crate::access::caller::Caller;
-use crate::bank::cases;
-use crate::bank::follow::{Coverage, catch_up};
-use crate::query::Api;
-use crate::query::ledger_view::LedgerView;
-use crate::server::error::Failure;
+use crate::context::Api;
 use crate::server::extract::{Arguments, Segment};
 use axum::Json;
 use axum::extract::State;
@@ -24,6 +18,12 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::text::AccountText;
 use syndic_bank_store::{Action, Store};
 use syndic_node_core::process::clock;
+use syndic_service::access::caller::Caller;
+use syndic_service::cases::checks::check_text;
+use syndic_service::cases::follow::{Coverage, catch_up};
+use syndic_service::cases::steps;
+use syndic_service::failure::Failure;
+use syndic_service::state::ledger_view::LedgerView;
 use syndic_types::codec::{List, decode};
 use syndic_types::instruction::Instruction;
 use syndic_types::parties::NamesParties;
@@ -59,7 +59,7 @@ pub(crate) async fn list_cases(
         let (all, next) = store
             .read(|session| session.cases(account.as_deref(), query.open == Some(true), query.after.as_deref()))?;
         let cases =
-            all.into_iter().map(|case| cases::describe(api, &view, case, is_staff)).collect::<Result<_, _>>()?;
+            all.into_iter().map(|case| steps::describe(api, &view, case, is_staff)).collect::<Result<_, _>>()?;
         Ok(BankCasePage { cases, next, partial })
     };
     api.with_bank_store(list).await.map(marked)
@@ -111,7 +111,7 @@ pub(crate) async fn add_case_note(
         let last = case.steps.iter().rfind(|step| step.by == author.name && step.text.is_some());
         if last.is_none_or(|last| last.text.as_ref() != Some(&note.text)) {
             let time = clock::now().get().max(last.map_or(0, |last| last.time.0 + 1));
-            let step = CaseStep { text: Some(note.text), ..cases::step("note", time, author.name, None) };
+            let step = CaseStep { text: Some(note.text), ..steps::step("note", time, author.name, None) };
             store.write(|session| session.add_step(&id, &step, 0, ""))?;
         }
         find(api, &id)
@@ -121,7 +121,7 @@ pub(crate) async fn add_case_note(
 
 fn find(api: &Api, id: &str) -> Result<BankCase, Failure> {
     match (catch_up(api)?.gap(), api.bank_store.read(|session| session.case(id))?) {
-        (_, Some(case)) => cases::describe(api, &LedgerView::of(api)?, case, true),
+        (_, Some(case)) => steps::describe(api, &LedgerView::of(api)?, case, true),
         (Some(gap), None) => Err(Failure::new(syndic_api_schema::problem::ProblemKind::NotReady, gap)),
         (None, None) => Err(Failure::not_found("there is no such case")),
     }

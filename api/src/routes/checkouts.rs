@@ -5,12 +5,7 @@
 
 use super::openapi::Problems;
 use super::payment_requests::{LISTED_MAX, checkout_of, label_of, no_request};
-use crate::access::caller::Caller;
-use crate::query::Api;
-use crate::query::content::BatchReader;
-use crate::query::outcome::postings_of;
-use crate::query::top_k::TopK;
-use crate::server::error::Failure;
+use crate::context::Api;
 use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::{Path, State};
@@ -20,12 +15,12 @@ use syndic_api_schema::families::checkout::{
     CHECKOUT, CHECKOUTS, Checkout, CheckoutList, CheckoutStatus, CheckoutsQuery,
 };
 use syndic_api_schema::offer::parse_id;
+use syndic_service::access::caller::Caller;
+use syndic_service::failure::Failure;
+use syndic_service::objects::checkouts::last_payment;
+use syndic_service::state::top_k::TopK;
 use syndic_storage::{StatePrefix, StateSnapshot};
-use syndic_types::account::AccountId;
-use syndic_types::families::declared::Referenced;
-use syndic_types::instruction::{Instruction, PaymentId};
-use syndic_types::numbers::Timestamp;
-use syndic_types::receipt::Place;
+use syndic_types::instruction::PaymentId;
 use syndic_types::request::RequestState;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::{INSTRUCTIONS_MAX, TransactionId};
@@ -110,26 +105,4 @@ fn describe(api: &Api, snapshot: &StateSnapshot<'_>, id: PaymentId, state: &Requ
     checkout.to_label = label_of(snapshot, state.request.to)?;
     checkout.link = api.access.config.public.as_ref().map(|public| format!("{}/checkout#pay={id}", public.url));
     Ok(checkout)
-}
-
-/// The last payment of a request that stores only its payer and time; none if this node lacks the transaction.
-fn last_payment(api: &Api, id: PaymentId, by: AccountId, at: Timestamp) -> Result<Option<PaymentId>, Failure> {
-    let heights = api.heights_kept()?;
-    let height = api.first_height_from(at, &heights)?;
-    if !heights.contains(&height) {
-        return Ok(None);
-    }
-    let (mut block, mut batches) = (None, BatchReader::new(api));
-    let pays =
-        |each: &Instruction| each.purpose().is_some_and(|purpose| purpose.referenced == Some(Referenced::Request(id)));
-    for receipt in api.executed_after(&mut block, height)?.receipts.iter().rev() {
-        // By postings, because a direct credit can name a request and fail.
-        for posting in postings_of(receipt).iter().rev().filter(|posting| posting.place == Place::Account(by)) {
-            let (transaction, instruction) = (receipt.transaction, posting.instruction);
-            if batches.instructions(&transaction).and_then(|all| all.get(usize::from(instruction))).is_some_and(pays) {
-                return Ok(Some(PaymentId { transaction, instruction }));
-            }
-        }
-    }
-    Ok(None)
 }

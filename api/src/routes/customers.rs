@@ -1,19 +1,13 @@
 //! The bank's customers: finding, recording, exporting and erasing them.
 
 use super::bank_requests::check_bank;
-use super::bank_requests::checks::check_text;
 use super::bank_requests::{check_staff, marked};
 use super::cases::describe_action;
 use super::openapi::Problems;
 use crate::access::author::Author;
 use crate::access::author::Authored;
-use crate::access::caller::Caller;
-use crate::bank::follow::{Coverage, catch_up};
-use crate::bank::{all_pages, cases, requests, upkeep};
-use crate::query::Api;
-use crate::query::ledger_view::LedgerView;
-use crate::server::error::Failure;
-use crate::server::error::parsed;
+use crate::bank::upkeep;
+use crate::context::Api;
 use crate::server::extract::Segment;
 use axum::extract::State;
 use axum::http::StatusCode;
@@ -28,6 +22,13 @@ use syndic_api_schema::problem::ProblemKind;
 use syndic_bank_store::RequestState;
 use syndic_bank_store::{Action, Error, Session, Store};
 use syndic_node_core::process::clock;
+use syndic_service::access::caller::Caller;
+use syndic_service::cases::checks::check_text;
+use syndic_service::cases::follow::{Coverage, catch_up};
+use syndic_service::cases::{all_pages, requests, steps};
+use syndic_service::failure::Failure;
+use syndic_service::failure::parsed;
+use syndic_service::state::ledger_view::LedgerView;
 use syndic_types::account::AccountId;
 use syndic_types::state::{AccountState, AccountStatus, StateKey, StateValue};
 
@@ -151,7 +152,7 @@ pub(crate) async fn export_customer(
             }
         }
         for case in store.read(|session| all_pages(|after| session.cases(Some(&id), false, after)))? {
-            export.cases.push(cases::describe(api, &view, case, true)?);
+            export.cases.push(steps::describe(api, &view, case, true)?);
         }
         for action in store.read(|session| all_pages(|after| session.actions(Some(&id), after)))? {
             export.actions.push(describe_action(api, &author.caller, Action { content: String::new(), ..action })?);

@@ -1,15 +1,15 @@
 //! The duplicate check.
 
 use super::openapi::Problems;
-use super::payment_checks::check_count;
-use crate::access::caller::Caller;
-use crate::query::Api;
-use crate::server::error::Failure;
+use crate::context::Api;
 use crate::server::extract::{BATCH_BODY_BYTES_MAX, MediaType, read_body, read_json};
 use axum::Json;
 use axum::extract::{Request, State};
 use std::sync::Arc;
 use syndic_api_schema::duplicates::{PAYMENT_CHECKS, PAYMENT_CHECKS_MAX, PaymentChecksAnswer, PaymentChecksRequest};
+use syndic_service::access::caller::Caller;
+use syndic_service::duplicates::checks::check_count;
+use syndic_service::failure::Failure;
 use syndic_types::instruction::Actor;
 
 const REFERENCE_BYTES_MAX: usize = 256;

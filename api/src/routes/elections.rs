@@ -6,9 +6,7 @@
 //! - nothing here decides anything.
 
 use super::openapi::Problems;
-use super::proposals::parameters;
-use crate::query::Api;
-use crate::server::error::{Failure, parsed};
+use crate::context::Api;
 use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::State;
@@ -25,6 +23,8 @@ use syndic_node_core::chain::epochs::{self, EpochInForce};
 use syndic_node_core::chain::members::MemberList;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
+use syndic_service::failure::{Failure, parsed};
+use syndic_service::state::parameters::parameters;
 use syndic_types::block::Block;
 use syndic_types::codec::List;
 use syndic_types::epoch::EpochTerms;

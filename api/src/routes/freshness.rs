@@ -4,12 +4,10 @@
 //! Every HTTP route and gRPC method declares its [`Need`], so that no handler can forget it. [`judge`] runs before
 //! admission and [`enforce`] after it, so that only admitted requests wait.
 
-use crate::access::caller::{Caller, Scope};
 use crate::access::policy::{Data, Right, Rule};
-use crate::query::Api;
-use crate::query::history::missing_history;
-use crate::server::current::{admits_keys, is_outage_short, recovered};
-use crate::server::error::Failure;
+use crate::context::Api;
+use crate::server::answers::Rejection;
+use crate::server::answers::respond;
 use axum::body::Body;
 use axum::extract::{MatchedPath, Query, Request, State};
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
@@ -24,6 +22,10 @@ use syndic_api_schema::routes;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::freshness::Stale;
 use syndic_node_core::process::clock;
+use syndic_service::access::caller::{Caller, Scope};
+use syndic_service::failure::Failure;
+use syndic_service::history::missing::missing_history;
+use syndic_service::limits::recovery::{admits_keys, is_outage_short, recovered};
 
 /// What a route needs from the node. Whatever a stale node does answer is marked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -57,7 +59,7 @@ pub(crate) async fn judge(State(shared): State<Arc<NodeContext>>, mut request: R
     let required = request.headers().get(REQUIRE_CURRENT_HEADER);
     let requires_current = required.is_some_and(|value| value.as_bytes().eq_ignore_ascii_case(b"true"));
     let mut response = match stale {
-        Some(stale) if requires_current => Failure::from(stale).into_response(),
+        Some(stale) if requires_current => respond(stale.into()),
         Some(stale) => {
             request.extensions_mut().insert(stale);
             next.run(request).await
@@ -80,7 +82,7 @@ pub(crate) async fn enforce(
     State((api, declarations)): State<(Arc<Api>, Declarations)>,
     request: Request,
     next: Next,
-) -> Result<Response, Failure> {
+) -> Result<Response, Rejection> {
     let route = request.extensions().get::<MatchedPath>().cloned();
     let route = route.as_ref().map_or("", MatchedPath::as_str);
     let Some((Rule(right, data, _), need)) = declarations(request.method(), route) else {
@@ -95,7 +97,7 @@ pub(crate) async fn enforce(
     // The bound may move in either direction while the handler reads, and the larger gap is the true one.
     let (before, stale) = (gap()?, request.extensions().get::<Stale>().copied());
     let mut response = match stale.filter(|_| need != Need::Nothing) {
-        Some(stale) => answer_stale(&api, need, stale, request, next).await.into_response(),
+        Some(stale) => answer_stale(&api, need, stale, request, next).await.unwrap_or_else(respond),
         None => next.run(request).await,
     };
     let missing = before.into_iter().chain(gap()?).max_by_key(|missing| missing.through);

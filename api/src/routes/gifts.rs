@@ -1,9 +1,7 @@
 //! Gifts: what whoever has a link may know before claiming, and who got what.
 
-use super::cards::paper_of;
 use super::openapi::Problems;
-use crate::query::Api;
-use crate::server::error::{Failure, parsed};
+use crate::context::Api;
 use axum::Json;
 use axum::extract::{Path, State};
 use std::sync::Arc;
@@ -11,6 +9,8 @@ use syndic_api_schema::gift::{ClaimedShare, Gift, GiftStatus};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::routes;
 use syndic_node_core::process::clock;
+use syndic_service::failure::{Failure, parsed};
+use syndic_service::objects::cards::paper_of;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{List, Version};
 use syndic_types::families::campaign;

@@ -3,11 +3,8 @@
 #[cfg(feature = "openapi")]
 use super::description::Text;
 use super::openapi::Problems;
-use super::proposals::parameters;
-use crate::query::Api;
-use crate::query::readiness::Observed;
+use crate::context::Api;
 use crate::routes::metrics::{self, Facts};
-use crate::server::error::Failure;
 use axum::extract::State;
 use axum::http::header;
 use axum::response::IntoResponse;
@@ -25,6 +22,9 @@ use syndic_node_core::process::free_space;
 use syndic_node_core::process::log_queue;
 use syndic_node_core::process::status::Fault;
 use syndic_node_core::process::status::Health;
+use syndic_service::failure::Failure;
+use syndic_service::limits::readiness::Observed;
+use syndic_service::state::parameters::parameters;
 
 /// Where the metrics are.
 pub(crate) const METRICS: &str = "/metrics";

@@ -1,13 +1,9 @@
 //! Payments that the bank's screening holds. Only its staff learn of them, and only an officer decides.
 
 use super::bank_requests::check_staff;
-use super::gateway::gateways;
 use super::openapi::Problems;
 use crate::access::author::Authored;
-use crate::access::caller::Caller;
-use crate::access::gateways::Forwarded;
-use crate::query::Api;
-use crate::server::error::Failure;
+use crate::context::Api;
 use axum::Json;
 use axum::extract::State;
 use serde::de::DeserializeOwned;
@@ -17,6 +13,10 @@ use std::time::Duration;
 use syndic_api_schema::bank_records::BodyDigest;
 use syndic_api_schema::held::{HELD_DECISION, HELD_PAYMENTS, HeldDecision, HeldPayment, HeldPayments};
 use syndic_api_schema::problem::ProblemKind;
+use syndic_service::access::caller::Caller;
+use syndic_service::banks::gateways::Forwarded;
+use syndic_service::banks::outbound::gateways;
+use syndic_service::failure::Failure;
 
 /// Lists the payments between banks that screening holds for review.
 #[cfg_attr(feature = "openapi", utoipa::path(
@@ -49,7 +49,7 @@ pub(crate) async fn decide_held_payment(
     Authored(author, body): Authored<Value>,
 ) -> Result<Json<HeldPayment>, Failure> {
     check_staff(&api, &author.caller)?;
-    author.check_officer(&api.shared, api.access.bank(&api.shared)?)?;
+    author.check_officer(&api.shared, api.bank()?)?;
     let decision: HeldDecision = serde_json::from_value(body).map_err(|error| Failure::malformed(error.to_string()))?;
     let body = json!({"id": decision.id, "release": decision.release, "by": author.name});
     let unconnected = || Failure::not_found("this node is not connected to a gateway: set `core_gateways`");

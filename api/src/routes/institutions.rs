@@ -1,8 +1,7 @@
 //! Institutions.
 
 use super::openapi::Problems;
-use crate::query::Api;
-use crate::server::error::Failure;
+use crate::context::Api;
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
@@ -10,6 +9,7 @@ use syndic_api_schema::institution::{Institution, InstitutionList, InstitutionSt
 use syndic_api_schema::instruction::weighted_keys;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::routes;
+use syndic_service::failure::Failure;
 use syndic_storage::StatePrefix;
 use syndic_types::epoch::EpochTerms;
 use syndic_types::institution::InstitutionCode;

@@ -1,10 +1,8 @@
 //! Account holders' names, from the institution's own records. A caller outside an account's scope never gets its name.
 
 use super::openapi::Problems;
-use crate::access::caller::Caller;
 use crate::access::enforce::CredentialName;
-use crate::query::Api;
-use crate::server::error::Failure;
+use crate::context::Api;
 use crate::server::extract::JsonBody;
 use axum::extract::State;
 use axum::{Extension, Json};
@@ -13,6 +11,8 @@ use syndic_api_schema::name::{
     AccountName, NAME_CHARACTERS_MAX, NAMES_CHECK, NAMES_PER_REQUEST_MAX, NAMES_QUERY, NameCheckAnswer,
     NameCheckRequest, NameMatch, NamesAnswer, NamesRequest,
 };
+use syndic_service::access::caller::Caller;
+use syndic_service::failure::Failure;
 use tokio::time::Instant;
 
 /// Checks payee names against the records of this node's institution.

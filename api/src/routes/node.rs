@@ -1,8 +1,7 @@
 //! The role of the node, and its links to the other machines of its institution.
 
 use super::openapi::Problems;
-use crate::access::caller::{Caller, Role};
-use crate::query::Api;
+use crate::context::Api;
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
@@ -14,6 +13,7 @@ use syndic_node_core::context::health::membership;
 use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::machines::MachineLink;
+use syndic_service::access::caller::{Caller, Role};
 
 /// Returns the role of the node and the standing of its institution.
 #[cfg_attr(feature = "openapi", utoipa::path(

@@ -1,27 +1,16 @@
 //! Pulls, recalls and their refusals, read from the history.
 
-use super::bookings::Search;
 use super::openapi::Problems;
-use crate::access::caller::{Caller, Scope};
-use crate::query::Api;
-use crate::query::bookings::{BookingReader, Posted};
-use crate::server::error::{Failure, parsed};
 use crate::server::extract::{Arguments, Segment};
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
-use syndic_api_schema::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
-use syndic_api_schema::families::notice::{NOTICES, Notice, NoticeKind, NoticePage, PULL, PullQuery, PullStatus};
-use syndic_api_schema::gateway::OutboundId;
-use syndic_api_schema::number::Whole;
-use syndic_api_schema::problem::ProblemKind;
-use syndic_api_schema::text::{AccountText, DigestText};
-use syndic_api_schema::uetr::Uetr;
-use syndic_types::account::AccountId;
-use syndic_types::families::direct;
-use syndic_types::instruction::PaymentId;
-use syndic_types::numbers::Timestamp;
-use syndic_types::receipt::Outcome;
+use syndic_api_schema::booking::BookingsQuery;
+use syndic_api_schema::families::notice::{NOTICES, NoticePage, PULL, PullQuery, PullStatus};
+use syndic_service::Service;
+use syndic_service::access::caller::Caller;
+use syndic_service::failure::Failure;
+use syndic_service::reports::notices;
 
 /// Lists pulls, recalls and their refusals, oldest first.
 ///
@@ -35,50 +24,11 @@ use syndic_types::receipt::Outcome;
     responses((status = 200, description = "A page of notices.", body = NoticePage), Problems)
 ))]
 pub(crate) async fn list_notices(
-    State(api): State<Arc<Api>>,
+    State(service): State<Arc<Service>>,
     caller: Caller,
     Arguments(query): Arguments<BookingsQuery>,
 ) -> Result<Json<NoticePage>, Failure> {
-    let search = Search::new(caller.scope, query)?;
-    let BookingsQuery {
-        end_to_end_id: None,
-        order: None,
-        run: None,
-        counterparty: None,
-        asset: None,
-        amount: None,
-        ..
-    } = search.query
-    else {
-        return Err(Failure::malformed("notices can be filtered only by account, institution, transaction and time"));
-    };
-    api.scan(move |api| notices(api, &search)).await.map(Json)
-}
-
-fn notices_in(posted: &Posted<'_>) -> Result<Vec<Notice>, Failure> {
-    if posted.instructions.is_none() && matches!(posted.receipt.outcome, Outcome::Applied { .. }) {
-        let detail = format!("this node lacks the content of transaction {}", posted.receipt.transaction);
-        return Err(Failure::new(ProblemKind::NotReady, detail).with_hint("use a node with the full history"));
-    }
-    Ok(Notice::all_of(posted.block, posted.receipt, posted.instructions.unwrap_or_default()))
-}
-
-fn notices(api: &Api, search: &Search) -> Result<NoticePage, Failure> {
-    let (from, mut page) = (Timestamp::new(search.query.from.unwrap_or_default().0), NoticePage::default());
-    let missing = api.shared.store.history_start()?.filter(|origin| origin.timestamp >= from);
-    page.missing_through = missing.map(|origin| Whole(origin.height.get()));
-    let (mut reader, limit) = (BookingReader::new(api), search.query.limit.unwrap_or(100).clamp(1, BOOKINGS_LIMIT_MAX));
-    let (places, stopped) = search.places(api, &mut reader, search.heights(api, from)?)?;
-    page.next = stopped.map(|height| format!("{height}:{}", if search.is_newest_first { 0 } else { u32::MAX }));
-    for place in places.into_iter().filter(|place| search.is_new(*place)) {
-        let found = reader.any_at(place, notices_in)?.transpose()?.unwrap_or_default();
-        page.notices.extend(found.into_iter().filter(|own| search.shows(own.from.0) || search.shows(own.to.0)));
-        if page.notices.len() >= limit as usize {
-            page.next = Some(format!("{}:{}", place.0, place.1));
-            break;
-        }
-    }
-    Ok(page)
+    notices::list_notices(service, caller, query).await.map(Json)
 }
 
 /// Returns why a pull was refused, if it was.
@@ -93,32 +43,9 @@ fn notices(api: &Api, search: &Search) -> Result<NoticePage, Failure> {
     responses((status = 200, description = "The refusal, if any.", body = PullStatus), Problems)
 ))]
 pub(crate) async fn get_pull(
-    State(api): State<Arc<Api>>,
+    State(service): State<Arc<Service>>,
     Segment(id): Segment,
     Arguments(query): Arguments<PullQuery>,
 ) -> Result<Json<PullStatus>, Failure> {
-    let (id, mut status) = (parsed("pull", &id)?, PullStatus::default());
-    status.reason_code = api.scan(move |api| refusal_of(api, id, query.account.0)).await?;
-    Ok(Json(status))
-}
-
-fn refusal_of(api: &Api, id: PaymentId, shop: AccountId) -> Result<Option<String>, Failure> {
-    let deposit = super::deposits::find(&api.shared.store.snapshot()?, direct::uetr_of(id))?;
-    if let Some(message) = deposit.filter(|own| own.payer.0 == shop) {
-        return Ok(message.refusal.or(message.code).map(|code| code.0.to_string()));
-    }
-    let own = || BookingsQuery {
-        account: Some(AccountText(shop)),
-        limit: Some(BOOKINGS_LIMIT_MAX),
-        ..BookingsQuery::default()
-    };
-    let sent = BookingsQuery { transaction: Some(DigestText(id.transaction.0)), ..own() };
-    let mut sent = notices(api, &Search::new(Scope::All, sent)?)?.notices.into_iter();
-    let pull = sent.find(|own| (own.id.0, own.kind, own.from.0) == (id, NoticeKind::Pull, shop));
-    let pull = pull.ok_or_else(|| Failure::not_found(format!("{shop} has sent no pull {id}")))?;
-    let uetr = Some(Uetr::of_payment(api.shared.chain, OutboundId::from(id).0).to_string());
-    // The customer's proxy account has a much shorter history than the shop.
-    let later = BookingsQuery { account: Some(pull.to.clone()), from: Some(pull.time), ..own() };
-    let mut later = notices(api, &Search::new(Scope::All, later)?)?.notices.into_iter();
-    Ok(later.find(|own| own.from == pull.to && own.original == uetr).and_then(|own| own.reason_code))
+    notices::get_pull(service, id, query).await.map(Json)
 }

@@ -1,11 +1,7 @@
 //! Offers: what can be had for what.
 
 use super::openapi::Problems;
-use super::quotes::policy_of;
-use crate::access::caller::Caller;
-use crate::query::Api;
-use crate::query::top_k::TopK;
-use crate::server::error::Failure;
+use crate::context::Api;
 use axum::Json;
 use axum::extract::{Path, State};
 use std::cmp::Reverse;
@@ -14,6 +10,10 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::offer::{Leg, Offer, OfferList, OfferStatus, id_text, parse_id};
 use syndic_api_schema::routes;
 use syndic_node_core::process::clock;
+use syndic_service::access::caller::Caller;
+use syndic_service::banks::quotes::policy_of;
+use syndic_service::failure::Failure;
+use syndic_service::state::top_k::TopK;
 use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Amount;

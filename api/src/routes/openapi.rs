@@ -2,8 +2,7 @@
 
 #[cfg(feature = "openapi")]
 use super::description::Text;
-use crate::query::Api;
-use crate::server::error::Failure;
+use crate::context::Api;
 use axum::body::Body;
 use axum::extract::State;
 use axum::http::header;
@@ -13,6 +12,7 @@ use std::os::unix::fs::FileExt;
 use std::sync::Arc;
 use syndic_api_schema::genesis_file::GenesisFile;
 use syndic_api_schema::routes;
+use syndic_service::failure::Failure;
 
 /// Where the description is.
 pub(crate) const OPENAPI: &str = "/openapi.json";

@@ -6,10 +6,7 @@
 
 use super::openapi::Problems;
 use crate::access::Listener;
-use crate::query::Api;
-use crate::query::directory::directory;
-use crate::query::other_banks::other_banks;
-use crate::server::error::{Failure, parsed};
+use crate::context::Api;
 use crate::server::extract::Segment;
 use crate::server::guard::MemberPage;
 use axum::Json;
@@ -20,10 +17,10 @@ use axum::response::{IntoResponse, Response};
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
 use syndic_api_schema::location::{AccountLocation, LOCATION};
-use syndic_api_schema::text::AccountText;
-use syndic_types::account::AccountId;
-use syndic_types::families::directory::Location;
-use syndic_types::state::StateKey;
+use syndic_service::Service;
+use syndic_service::banks::directory::directory;
+use syndic_service::banks::locations;
+use syndic_service::failure::Failure;
 use syndic_web::CONTENT_SECURITY_POLICY;
 
 const PAGES: [&str; 3] = ["/wallet", "/gift", "/cashier"];
@@ -43,17 +40,10 @@ const REQUEST_HEADERS: &str = "authorization, content-type, syndic-min-height, s
     responses((status = 200, description = "Where the id is.", body = AccountLocation), Problems)
 ))]
 pub(crate) async fn get_location(
-    State(api): State<Arc<Api>>,
+    State(service): State<Arc<Service>>,
     Segment(account): Segment,
 ) -> Result<Json<AccountLocation>, Failure> {
-    let account: AccountId = parsed("account", &account)?;
-    if other_banks(&api)?.is_some() {
-        return Err(Failure::not_found("only the shared ledger locates accounts: this is a private ledger"));
-    }
-    let exists = api.shared.store.state(&StateKey::Account(account))?.is_some();
-    let is_member = api.shared.store.state(&StateKey::Institution(account.institution))?.is_some();
-    let is_in_books = is_member && directory(&api)?.locate(account, exists) == Location::Books;
-    Ok(Json(AccountLocation { account: AccountText(account), is_in_books }))
+    locations::get_location(service, account).await.map(Json)
 }
 
 type Origins = Arc<BTreeSet<String>>;

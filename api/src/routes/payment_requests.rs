@@ -1,10 +1,7 @@
 //! Payment requests: who asks whom for what.
 
 use super::openapi::Problems;
-use crate::access::caller::Caller;
-use crate::query::Api;
-use crate::query::top_k::TopK;
-use crate::server::error::{Failure, parsed};
+use crate::context::Api;
 use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::{Path, State};
@@ -15,6 +12,9 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::offer::{id_text, parse_id};
 use syndic_api_schema::request::{PaymentRequest, RequestList, RequestStatus, RequestsQuery};
 use syndic_api_schema::routes;
+use syndic_service::access::caller::Caller;
+use syndic_service::failure::{Failure, parsed};
+use syndic_service::state::top_k::TopK;
 use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
 use syndic_types::families::checkout::{self, Kind};

@@ -4,13 +4,13 @@
 //! or a person.
 
 use super::pages::{asset_at, page_headers};
-use super::shops::public_name;
-use crate::query::Api;
-use crate::server::error::Failure;
+use crate::context::Api;
 use axum::extract::{Query, Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use std::sync::Arc;
+use syndic_service::failure::Failure;
+use syndic_service::objects::shops::public_name;
 use syndic_types::asset::AssetKind;
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{StateKey, StateValue};

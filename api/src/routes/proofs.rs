@@ -5,11 +5,7 @@
 //!   certificate of its own is given up for a newer one where that is possible.
 
 use super::openapi::Problems;
-use crate::access::caller::{Caller, forbidden};
-use crate::query::Api;
-use crate::query::content::BatchReader;
-use crate::query::history::unless_missing;
-use crate::server::error::{Failure, parsed};
+use crate::context::Api;
 use crate::server::extract::{Arguments, JsonBody};
 use axum::Json;
 use axum::extract::State;
@@ -21,6 +17,11 @@ use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::proof::{BalanceProofQuery, ProofDocument, ReceiptProofQuery, StepList, StepsQuery};
 use syndic_api_schema::routes;
 use syndic_node_core::chain::epoch_proofs;
+use syndic_service::access::caller::{Caller, forbidden};
+use syndic_service::failure::{Failure, parsed};
+use syndic_service::history::content::BatchReader;
+use syndic_service::history::missing::unless_missing;
+use syndic_service::state::parameters::epoch;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::certificate::AttestationCertificate;
@@ -198,12 +199,6 @@ pub(crate) async fn list_steps(
         })
     };
     api.long_read(read).await.map(Json)
-}
-
-/// The epoch whose validators somebody trusts.
-pub(crate) fn epoch(since: Option<&str>) -> Result<Epoch, Failure> {
-    let since = since.map(|text| parsed::<Whole>("since", text)).transpose()?;
-    Ok(since.map_or(Epoch::ZERO, |number| Epoch::new(number.0)))
 }
 
 fn no_way() -> Failure {

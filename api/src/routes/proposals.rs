@@ -4,9 +4,8 @@ mod history;
 
 use super::elections::{Trial, cannot_tell};
 use super::openapi::Problems;
-use crate::query::Api;
-use crate::server::error::{Failure, parsed};
-use crate::server::extract::{Arguments, JsonBody, page_limit};
+use crate::context::Api;
+use crate::server::extract::{Arguments, JsonBody};
 use axum::Json;
 use axum::extract::{Path, State};
 use history::{History, When};
@@ -24,6 +23,9 @@ use syndic_api_schema::routes;
 use syndic_node_core::chain::members::MemberList;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
+use syndic_service::failure::{Failure, parsed};
+use syndic_service::state::pagination::page_limit;
+use syndic_service::state::parameters::parameters;
 use syndic_storage::StateSnapshot;
 use syndic_types::genesis::Parameters;
 use syndic_types::governance::{self, CHANGES_MAX, ProposalNumber};
@@ -275,14 +277,6 @@ fn stake_that_counts(member: &InstitutionState) -> Weight {
     if member.status == InstitutionStatus::Active { member.stake } else { Weight::ZERO }
 }
 
-/// The parameters that governance wants.
-pub(crate) fn parameters(shared: &NodeContext) -> Parameters {
-    match shared.store.state(&StateKey::Parameters) {
-        Ok(Some(StateValue::Parameters(state))) => state.parameters,
-        _ => shared.epoch().terms.parameters,
-    }
-}
-
 /// A change in words; of parameters those that differ.
 fn meaning(change: &governance::Change, now: Option<&Parameters>) -> String {
     let governance::Change::SetParameters(parameters) = change else { return change_meaning(change) };
@@ -421,7 +415,8 @@ fn judge(shared: &NodeContext, changes: &[governance::Change]) -> (Option<TrialE
     let wanted = (is_named && parameters.protocol > moment.protocol).then_some(after);
     let quorum = unknown.or_else(|| election.as_ref().and_then(TrialElection::warning));
     let cash = changes.iter().filter_map(|change| {
-        super::bank::cash_left_behind(shared, change).unwrap_or_else(|failure| Some(failure.0.detail))
+        syndic_service::banks::profile::cash_left_behind(shared, change)
+            .unwrap_or_else(|failure| Some(failure.0.detail))
     });
     (election, cash.chain(wanted.and_then(|wanted| unready(&trial, wanted))).chain(quorum).collect())
 }

@@ -1,9 +1,7 @@
 //! Notarised documents.
 
 use super::openapi::Problems;
-use crate::access::caller::Caller;
-use crate::query::Api;
-use crate::server::error::Failure;
+use crate::context::Api;
 use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::State;
@@ -13,6 +11,8 @@ use syndic_api_schema::instruction::{FieldError, actor_text, document_text, pars
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::record::{Record, RecordQuery};
 use syndic_api_schema::routes;
+use syndic_service::access::caller::Caller;
+use syndic_service::failure::Failure;
 use syndic_types::instruction::Actor;
 use syndic_types::state::{StateKey, StateValue};
 

@@ -6,7 +6,8 @@
 
 use super::{guarded, pages};
 use crate::access::Listener;
-use crate::server::error::Failure;
+use crate::server::answers::answering;
+use crate::server::answers::respond;
 use crate::server::guard::{Hosts, no_such_method};
 use axum::extract::{Request, State};
 use axum::http::{HeaderMap, HeaderName, Version, header};
@@ -18,6 +19,7 @@ use serde_json::{Value, json};
 use std::path::Path;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::test_network;
+use syndic_service::failure::Failure;
 
 /// The routes to add to a listener of the network with this name: none, unless all conditions hold.
 pub(crate) fn routes(listener: Listener, network: &str, key_file: Option<&Path>) -> Router {
@@ -33,8 +35,8 @@ pub(crate) fn routes(listener: Listener, network: &str, key_file: Option<&Path>)
     let network = json!({ "operator_key_path": key_file.to_string_lossy() });
     let routes = pages::start_routes::<String>()
         .route("/start/network", get(move || std::future::ready(Json(network.clone()))))
-        .route("/start/operator", post(operator));
-    let routes = routes.method_not_allowed_fallback(no_such_method).route_layer(from_fn(refuse_proxies));
+        .route("/start/operator", post(answering(operator)));
+    let routes = routes.method_not_allowed_fallback(answering(no_such_method)).route_layer(from_fn(refuse_proxies));
     guarded(routes.with_state(text), Hosts::loopback())
 }
 
@@ -53,7 +55,7 @@ async fn refuse_proxies(request: Request, next: Next) -> Response {
         |name: &str| name.starts_with("x-forwarded-") || ["forwarded", "via", "x-real-ip"].contains(&name);
     // By default nginx adds no header, but speaks HTTP/1.0.
     if request.version() == Version::HTTP_10 || request.headers().keys().any(|name| is_of_proxy(name.as_str())) {
-        return not_local().into_response();
+        return respond(not_local());
     }
     next.run(request).await
 }

@@ -1,9 +1,7 @@
 //! The state of the node, from the board, the stores and the network.
 
 use super::openapi::Problems;
-use super::proposals::parameters;
-use crate::access::caller::Caller;
-use crate::query::Api;
+use crate::context::Api;
 use axum::Json;
 use axum::extract::State;
 use std::collections::{BTreeMap, BTreeSet};
@@ -32,6 +30,8 @@ use syndic_node_core::process::clock;
 use syndic_node_core::process::free_space;
 use syndic_node_core::process::status::Health;
 use syndic_node_core::process::status::offset_of;
+use syndic_service::access::caller::Caller;
+use syndic_service::state::parameters::parameters;
 use syndic_storage::{DiskUsage, Head};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::View;

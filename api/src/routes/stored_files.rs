@@ -1,31 +1,17 @@
 //! Stored payment files: a payer's list, and the lines of one.
 
 use super::openapi::Problems;
-use crate::access::caller::{Caller, Scope};
-use crate::query::Api;
-use crate::query::due_work::obstacle;
-use crate::query::ledger_view::LedgerView;
-use crate::query::pagination::{PageLimit, scan_page};
-use crate::query::stored_files::{self, as_file, files_of, status_of};
-use crate::server::error::{Failure, parsed};
 use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
 use syndic_api_schema::families::payout::stored::{
-    STORED_FILES, STORED_LINES, StoredFile, StoredFilePage, StoredFileStatus, StoredFilesQuery, StoredLine,
-    StoredLinePage, StoredLineStatus, StoredLinesQuery,
+    STORED_FILES, STORED_LINES, StoredFilePage, StoredFilesQuery, StoredLinePage, StoredLinesQuery,
 };
-use syndic_api_schema::number::Whole;
-use syndic_api_schema::text::{PaymentText, PublicKeyText};
-use syndic_types::families::payout::{CHUNK_LINES, File, Key, Line, PayoutId, Progress, Stored};
-use syndic_types::instruction::PaymentId;
-use syndic_types::state::StateKey;
-
-/// A running file costs a dry run.
-const FILES_PAGE: PageLimit = PageLimit { listed: 100, ..PageLimit::DENSE };
-/// The chunks of one page of lines.
-const CHUNKS_PER_PAGE: u32 = 15;
+use syndic_service::Service;
+use syndic_service::access::caller::Caller;
+use syndic_service::failure::Failure;
+use syndic_service::reports::stored_files;
 
 /// Lists an account's stored files: payouts whose lines are kept in the ledger while they wait for approval or for their date.
 #[cfg_attr(feature = "openapi", utoipa::path(
@@ -36,59 +22,11 @@ const CHUNKS_PER_PAGE: u32 = 15;
     responses((status = 200, description = "A page of stored files.", body = StoredFilePage), Problems)
 ))]
 pub(crate) async fn list_stored_files(
-    State(api): State<Arc<Api>>,
+    State(service): State<Arc<Service>>,
     caller: Caller,
     Arguments(query): Arguments<StoredFilesQuery>,
 ) -> Result<Json<StoredFilePage>, Failure> {
-    let payer = query.payer.0;
-    let read = move |api: &Api| {
-        let view = LedgerView::of(api)?;
-        let named = |text: &PaymentText| PayoutId { payer, opened: text.0 };
-        let is_wanted = |(_, file): &(PayoutId, File)| query.run.as_ref().is_none_or(|run| run.0 == file.header.run);
-        let (found, next) = match query.payout.as_ref().map(named) {
-            Some(id) => {
-                let one = stored_files::file(&view.snapshot, id)?.map(|file| (id, file));
-                (Vec::from_iter(one.filter(is_wanted)), None)
-            }
-            None => {
-                let after = query.after.as_ref().map(|after| StateKey::Payout(Key::File(named(after))));
-                scan_page(&view.snapshot, files_of(payer), after, FILES_PAGE, |key, value| {
-                    let (id, file) = as_file(key, value)?;
-                    Some((PaymentText(id.opened), Some((id, file)).filter(is_wanted)))
-                })?
-            }
-        };
-        let files = found.iter().map(|(id, file)| file_json(api, &view, &caller.scope, *id, file));
-        Ok(StoredFilePage { files: files.collect::<Result<_, Failure>>()?, next })
-    };
-    api.scan(read).await.map(Json)
-}
-
-fn file_json(
-    api: &Api,
-    view: &LedgerView<'_>,
-    scope: &Scope,
-    id: PayoutId,
-    file: &File,
-) -> Result<StoredFile, Failure> {
-    let status = status_of(&view.snapshot, file)?;
-    let blocked = match file.due.first() {
-        Some(index) if status == StoredFileStatus::Running => {
-            obstacle(api, view, scope, StateKey::Payout(Key::Stored(id.opened, *index)))?
-        }
-        _ => None,
-    };
-    Ok(StoredFile {
-        payout: PaymentText(id.opened),
-        header: (&file.header).into(),
-        status,
-        prepared_by: PublicKeyText(file.prepared_by),
-        prepared: Whole(file.prepared.get()),
-        chunks_stored: file.stored,
-        paid: file.paid,
-        refused: file.refused,
-        blocked,
-    })
+    stored_files::list_stored_files(service, caller, query).await.map(Json)
 }
 
 /// Lists the lines of a stored file, each with its status.
@@ -100,45 +38,8 @@ fn file_json(
     responses((status = 200, description = "A page of lines.", body = StoredLinePage), Problems)
 ))]
 pub(crate) async fn list_stored_lines(
-    State(api): State<Arc<Api>>,
+    State(service): State<Arc<Service>>,
     Arguments(query): Arguments<StoredLinesQuery>,
 ) -> Result<Json<StoredLinePage>, Failure> {
-    let id = PayoutId { payer: query.payer.0, opened: query.payout.0 };
-    let first: u32 = query.after.as_deref().map(|after| parsed("after", after)).transpose()?.unwrap_or(0);
-    let read = move |api: &Api| {
-        let snapshot = api.shared.store.snapshot()?;
-        // Chunks are keyed without their payer, so this also confirms that they are in the caller's scope.
-        let file = stored_files::file(&snapshot, id)?
-            .ok_or_else(|| Failure::not_found(format!("account {} has no stored file {}", id.payer, id.opened)))?;
-        let (is_live, chunks) = (status_of(&snapshot, &file)?.is_live(), file.header.chunks());
-        let (end, mut lines) = (first.saturating_add(CHUNKS_PER_PAGE).min(chunks), Vec::new());
-        for index in first..end {
-            if let Some(stored) = stored_files::chunk(&snapshot, id, index)? {
-                let placed = (0..u8::MAX).zip(&stored.chunk.lines);
-                lines.extend(placed.map(|(place, line)| line_json(&stored, place, line, is_live)));
-            }
-        }
-        Ok(StoredLinePage { lines, next: (end < chunks).then(|| end.to_string()) })
-    };
-    api.long_read(read).await.map(Json)
-}
-
-fn line_json(stored: &Stored, place: u8, line: &Line, is_live: bool) -> StoredLine {
-    let (status, payment, failure) = match &stored.progress {
-        Progress::Ran { transaction, refused } => {
-            let failure = refused.iter().find(|(at, _)| *at == place).map(|(_, failure)| *failure);
-            let status = if failure.is_some() { StoredLineStatus::Refused } else { StoredLineStatus::Paid };
-            // The chunk's own instruction comes first.
-            (status, Some(PaymentId { transaction: *transaction, instruction: place + 1 }), failure)
-        }
-        _ if is_live => (StoredLineStatus::Pending, None, None),
-        _ => (StoredLineStatus::NotRun, None, None),
-    };
-    StoredLine {
-        index: stored.chunk.path.position * CHUNK_LINES as u32 + u32::from(place),
-        line: line.into(),
-        status,
-        payment: payment.map(PaymentText),
-        failure: failure.map(Into::into),
-    }
+    stored_files::list_stored_lines(service, query).await.map(Json)
 }

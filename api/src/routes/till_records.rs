@@ -1,16 +1,11 @@
 //! The sales and closes of shops' tills. Cash and card payments are recorded nowhere else.
 
 use super::bank_requests::check_bank;
-use super::bank_requests::checks::check_text;
 use super::bank_requests::marked;
 use super::openapi::Problems;
 use crate::access::author::Author;
 use crate::access::author::Authored;
-use crate::access::caller::forbidden;
-use crate::access::signed_read::is_granted;
-use crate::query::Api;
-use crate::server::error::Failure;
-use crate::server::error::parsed;
+use crate::context::Api;
 use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::State;
@@ -19,6 +14,11 @@ use std::sync::Arc;
 use syndic_api_schema::bank_records::{BodyDigest, TILL_RECORDS, TillRecord, TillRecordPage, TillRecordsQuery};
 use syndic_bank_store::Store;
 use syndic_node_core::process::clock;
+use syndic_service::access::caller::forbidden;
+use syndic_service::access::grants::is_granted;
+use syndic_service::cases::checks::check_text;
+use syndic_service::failure::Failure;
+use syndic_service::failure::parsed;
 use syndic_types::account::AccountId;
 use syndic_types::calendar::DAY;
 use syndic_types::families::restricted_key::Permission;

@@ -8,15 +8,8 @@ use self::answer::StatusAnswer;
 #[cfg(feature = "openapi")]
 use super::description::{EncodedTransaction, EncodedTransactions};
 use super::openapi::Problems;
-use super::paid_orders::authority::lacks_authority;
-use super::paid_orders::{OrderReader, Orders};
-use super::returns::returns_of;
 use crate::access::allowances::Visitor;
-use crate::access::caller::{Caller, Scope};
-use crate::query::Api;
-use crate::query::content::BatchReader;
-use crate::query::outcome::{Asked, Found, wait_of};
-use crate::server::error::{Failure, parsed};
+use crate::context::Api;
 use crate::server::extract::{
     Arguments, BATCH_BODY_BYTES_MAX, BODY_BYTES_MAX, JsonBody, MediaType, Segment, read_body, read_json,
 };
@@ -39,6 +32,13 @@ use syndic_api_schema::transaction::{
 use syndic_ledger::SkipReason;
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_node_core::process::{clock, entropy};
+use syndic_service::access::caller::{Caller, Scope};
+use syndic_service::admission::paid_orders::authority::lacks_authority;
+use syndic_service::admission::paid_orders::{OrderReader, Orders};
+use syndic_service::admission::returns::returns_of;
+use syndic_service::failure::{Failure, parsed};
+use syndic_service::history::content::BatchReader;
+use syndic_service::history::outcome::{Asked, Found, wait_of};
 use syndic_types::codec::{self, DecodeError, List, Version};
 use syndic_types::hash::parse_hex;
 use syndic_types::instruction::Instruction;

@@ -2,8 +2,7 @@
 
 use super::elections::electors;
 use super::openapi::Problems;
-use crate::query::Api;
-use crate::server::error::Failure;
+use crate::context::Api;
 use axum::Json;
 use axum::extract::State;
 use std::collections::BTreeMap;
@@ -12,6 +11,7 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::routes;
 use syndic_api_schema::validator::ValidatorList;
 use syndic_consensus::turns::Missed;
+use syndic_service::failure::Failure;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Epoch;
 use syndic_types::numbers::View;

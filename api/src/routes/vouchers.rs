@@ -1,11 +1,7 @@
 //! Vouchers: their kinds, and what became of one that was shown.
 
 use super::openapi::Problems;
-use super::shops::public_name;
-use crate::access::caller::{Caller, Scope};
-use crate::query::Api;
-use crate::query::pagination;
-use crate::server::error::{Failure, parsed};
+use crate::context::Api;
 use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::{Path, State};
@@ -16,10 +12,16 @@ use syndic_api_schema::page::AfterQuery;
 use syndic_api_schema::routes;
 use syndic_api_schema::voucher::{Shop, ShownStatus, ShownVoucher, Voucher, VoucherList, VoucherTerms};
 use syndic_node_core::process::clock;
+use syndic_service::access::caller::{Caller, Scope};
+use syndic_service::failure::{Failure, parsed};
+use syndic_service::objects::shops::public_name;
+use syndic_service::objects::vouchers::asset_of;
+use syndic_service::objects::vouchers::kind_of;
+use syndic_service::state::pagination;
 use syndic_storage::StatePrefix;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::state::{AssetState, StateKey, StateValue};
+use syndic_types::state::{StateKey, StateValue};
 use syndic_types::voucher::{Shown, ShownCode, VoucherTermsState};
 
 /// A [`Voucher`] with the field that only its JSON has.
@@ -100,20 +102,6 @@ pub(crate) async fn get_shown(
 ) -> Result<Json<ShownVoucher>, Failure> {
     let code: ShownCode = parsed("code", &code)?;
     api.long_read(move |api| shown(api, &caller.scope, code)).await.map(Json)
-}
-
-pub(super) fn kind_of(api: &Api, asset: AssetCode) -> Result<VoucherTermsState, Failure> {
-    match api.shared.store.state(&StateKey::VoucherTerms(asset))? {
-        Some(StateValue::VoucherTerms(state)) => Ok(state),
-        _ => Err(Failure::not_found(format!("{asset} is not a voucher"))),
-    }
-}
-
-pub(super) fn asset_of(api: &Api, code: AssetCode) -> Result<AssetState, Failure> {
-    match api.shared.store.state(&StateKey::Asset(code))? {
-        Some(StateValue::Asset(asset)) => Ok(asset),
-        _ => Err(Failure::failed("the voucher's asset is missing from the state")),
-    }
 }
 
 /// Anybody can be listed, and can choose any label. Outside the scope only a name that a bank has approved is shown.

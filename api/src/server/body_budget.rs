@@ -4,9 +4,9 @@
 //! - when all is taken, the body that has been arriving longest is refused: one that is sent without pause has arrived
 //!   long before.
 
-use super::eviction::{Place, Places};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use syndic_service::limits::eviction::{Place, Places};
 use tokio_util::sync::CancellationToken;
 
 /// Eight of the largest bodies, or a thousand of common size.

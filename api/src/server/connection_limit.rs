@@ -8,7 +8,6 @@
 //!   response, so that a connection flood cannot use up the file descriptors that the stores need.
 //! - A client that does not read its response is disconnected too.
 
-use super::eviction::{Place, Places};
 use axum::body::HttpBody;
 use axum::http::{Request, header};
 use axum::response::Response;
@@ -22,6 +21,7 @@ use std::task::{Context, Poll};
 use std::time::Duration;
 use syndic_api_schema::problem::{PROBLEM_MEDIA_TYPE, Problem, ProblemKind};
 use syndic_node_core::process::status::{StatusBoard, add};
+use syndic_service::limits::eviction::{Place, Places};
 use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt, ReadBuf};
 use tokio::net::TcpStream;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};

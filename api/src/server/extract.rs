@@ -1,8 +1,8 @@
 //! Bodies, queries and path segments, each with bounds and with problems of its own.
 
+use super::answers::Rejection;
 use super::body_budget::{Bodies, Charge};
 use super::connection_limit::Seat;
-use super::error::Failure;
 use axum::body::Body;
 use axum::extract::{FromRequest, FromRequestParts, Path, Query, Request};
 use axum::http::request::Parts;
@@ -11,8 +11,8 @@ use futures::StreamExt;
 use serde::de::DeserializeOwned;
 use std::sync::Arc;
 use std::time::Duration;
-use syndic_api_schema::page::{PAGE_LIMIT_DEFAULT, PAGE_LIMIT_MAX};
 use syndic_api_schema::problem::ProblemKind;
+use syndic_service::failure::Failure;
 
 /// The largest body of a request, in bytes: the largest transaction in JSON, or a thousand ids or orders.
 pub(crate) const BODY_BYTES_MAX: usize = 512 * 1024;
@@ -112,11 +112,11 @@ pub(crate) fn read_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Failure>
 pub(crate) struct JsonBody<T>(pub(crate) T);
 
 impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for JsonBody<T> {
-    type Rejection = Failure;
+    type Rejection = Rejection;
 
-    async fn from_request(request: Request, _: &S) -> Result<Self, Failure> {
+    async fn from_request(request: Request, _: &S) -> Result<Self, Rejection> {
         let (parts, body) = request.into_parts();
-        read_json(&json_bytes(&parts, body).await?.bytes).map(Self)
+        Ok(Self(read_json(&json_bytes(&parts, body).await?.bytes)?))
     }
 }
 
@@ -131,12 +131,14 @@ pub(crate) async fn json_bytes(parts: &Parts, body: Body) -> Result<Arrived, Fai
 pub(crate) struct Arguments<T>(pub(crate) T);
 
 impl<T: DeserializeOwned, S: Send + Sync> FromRequestParts<S> for Arguments<T> {
-    type Rejection = Failure;
+    type Rejection = Rejection;
 
-    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Failure> {
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Rejection> {
         match Query::<T>::try_from_uri(&parts.uri) {
             Ok(Query(arguments)) => Ok(Self(arguments)),
-            Err(rejection) => Err(Failure::malformed(format!("invalid query string: {}", rejection.body_text()))),
+            Err(rejection) => {
+                Err(Failure::malformed(format!("invalid query string: {}", rejection.body_text())).into())
+            }
         }
     }
 }
@@ -145,18 +147,12 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequestParts<S> for Arguments<T> {
 pub(crate) struct Segment(pub(crate) String);
 
 impl<S: Send + Sync> FromRequestParts<S> for Segment {
-    type Rejection = Failure;
+    type Rejection = Rejection;
 
-    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Failure> {
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Rejection> {
         match Path::<String>::from_request_parts(parts, state).await {
             Ok(Path(segment)) => Ok(Self(segment)),
-            Err(rejection) => Err(Failure::malformed(format!("invalid path: {}", rejection.body_text()))),
+            Err(rejection) => Err(Failure::malformed(format!("invalid path: {}", rejection.body_text())).into()),
         }
     }
-}
-
-/// How many entries a page has, for what its query asks.
-pub(crate) fn page_limit(asked: Option<u32>) -> usize {
-    let limit = asked.unwrap_or(PAGE_LIMIT_DEFAULT).clamp(1, PAGE_LIMIT_MAX);
-    usize::try_from(limit).unwrap_or(usize::MAX)
 }

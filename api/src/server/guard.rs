@@ -7,7 +7,7 @@
 //! - no answer but an audit's takes long, and no panic is more than one failed request.
 
 use super::body_budget::Bodies;
-use super::error::Failure;
+use crate::server::answers::respond;
 use axum::extract::{Request, State};
 use axum::http::uri::Authority;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Uri, header};
@@ -19,6 +19,7 @@ use std::panic::AssertUnwindSafe;
 use std::time::Duration;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
+use syndic_service::failure::Failure;
 
 /// How long an answer may take to begin; longer than the longest wait that a request can ask for.
 const ANSWER_DEADLINE: Duration = Duration::from_secs(90);
@@ -89,7 +90,7 @@ pub(crate) async fn guard(
     request.extensions_mut().insert(bodies);
     let mut response = match check(hosts, &request) {
         Ok(()) => answer(request, next).await,
-        Err(failure) => failure.into_response(),
+        Err(failure) => respond(failure),
     };
     let headers = response.headers_mut();
     headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
@@ -124,11 +125,12 @@ pub(crate) async fn answer(request: Request, next: Next) -> Response {
         Ok(Ok(response)) => response,
         Ok(Err(_)) => {
             tracing::error!("an API handler panicked; responding with status 500");
-            Failure::failed("internal error while handling the request").into_response()
+            respond(Failure::failed("internal error while handling the request"))
         }
-        Err(_) => Failure::failed(format!("the request timed out after {} seconds", deadline.as_secs()))
-            .with_status(StatusCode::GATEWAY_TIMEOUT)
-            .into_response(),
+        Err(_) => respond(
+            Failure::failed(format!("the request timed out after {} seconds", deadline.as_secs()))
+                .with_status(StatusCode::GATEWAY_TIMEOUT),
+        ),
     }
 }
 

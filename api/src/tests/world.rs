@@ -1,6 +1,5 @@
 //! The API over real stores: what is handed in is sealed, executed and attested by the test itself.
 
-use crate::query::processors_shared;
 use crate::routes::router;
 use axum::Router;
 use axum::body::Body;
@@ -31,6 +30,7 @@ use syndic_api_schema::validator::ValidatorList;
 use syndic_client::proof_file;
 use syndic_node_core::process::clock;
 use syndic_node_core::testing::{CODES, TestNode, account, five_banks, genesis, key};
+use syndic_service::limits::processors_shared;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{List, encode};
 use syndic_types::genesis::{Genesis, GenesisAsset, PROTOCOL_NEWEST, Parameters};

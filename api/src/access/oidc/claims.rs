@@ -4,9 +4,9 @@
 //! text may be a job title such as "Payroll operator", so one of its words grants `operator` only with `oidc_split_operator`.
 
 use super::Options;
-use crate::access::caller::{Role, Scope};
 use serde_json::Value;
 use syndic_node_core::config::OidcConfig;
+use syndic_service::access::caller::{Role, Scope};
 
 fn claim<'a>(claims: &'a Value, name: &str) -> Option<&'a Value> {
     // A claim's own name may have dots, as in `https://bank.example/role`.

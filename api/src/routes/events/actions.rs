@@ -1,10 +1,10 @@
 //! What a transaction's instructions mean for one account. They show no more than that account may read.
 
-use crate::access::caller::Scope;
 use syndic_api_schema::event::AccountAction;
 use syndic_api_schema::instruction::{InstructionFields, summary};
 use syndic_api_schema::lookup::Lookup;
 use syndic_api_schema::text::AccountText;
+use syndic_service::access::caller::Scope;
 use syndic_types::account::AccountId;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::receipt::{Outcome, Posting, Receipt};

@@ -3,11 +3,11 @@
 //! The ledger forgets old proposals. A value that a forgotten one may have set is unknown.
 
 use super::{NUMBERS_PER_PAGE_MAX, parameters, stake_that_counts};
-use crate::server::error::Failure;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use syndic_node_core::chain::members::MemberList;
 use syndic_node_core::context::NodeContext;
+use syndic_service::failure::Failure;
 use syndic_storage::StateSnapshot;
 use syndic_types::genesis::Parameters;
 use syndic_types::governance::{Change, ProposalNumber};

@@ -1,12 +1,12 @@
 //! The status of one transaction, with the reason why this node cannot learn its outcome.
 
-use crate::query::Api;
-use crate::query::outcome::Asked;
-use crate::server::error::Failure;
+use crate::context::Api;
 use serde::Serialize;
 use syndic_api_schema::coverage::{MISSING_HISTORY_HINT, MissingHistory, NO_INDEXES_HINT};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::transaction::{TransactionState, TransactionStatus};
+use syndic_service::failure::Failure;
+use syndic_service::history::outcome::Asked;
 
 /// A status with the fields that the released struct cannot take.
 #[derive(Debug, Serialize)]

@@ -1,8 +1,8 @@
 //! The public listener's rate limits on payment codes: an account's grants, and a visitor's attempts to pay with one.
 
 use crate::access::allowances::Visitor;
-use crate::query::Api;
-use crate::server::error::Failure;
+use crate::context::Api;
+use syndic_service::failure::Failure;
 use syndic_types::account::AccountId;
 use syndic_types::families::restricted_key::{self, Key, Permission};
 use syndic_types::instruction::{Actor, Instruction};

@@ -15,7 +15,7 @@ mod waiting;
 use super::*;
 use crate::access::credentials::{self, Credential, Proof};
 use crate::access::{Access, Listener, Role, real_time};
-use crate::query::Api;
+use crate::context::Api;
 use crate::routes::router_for;
 use crate::server::connection_limit::PeerAddress;
 use crate::server::guard::Hosts;

@@ -1,7 +1,7 @@
 //! What an audit of the history says where the node's own files are not as they were.
 
 use super::*;
-use crate::query::Api;
+use crate::context::Api;
 use std::sync::Arc;
 
 const WITH_HISTORY: &str = "/v1/audit?history=true";

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::access::Listener;
-use crate::query::Api;
+use crate::context::Api;
 use crate::routes::router_for;
 use crate::server::guard::Hosts;
 use serde_json::{Value, json};

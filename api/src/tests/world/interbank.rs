@@ -3,11 +3,11 @@
 use super::access::{Doors, ask};
 use super::authority::execute;
 use super::*;
-use crate::access::caller::Role;
 use serde_json::{Value, json};
 use syndic_api_schema::families::interbank::views::{BUNDLES, BundlePage, CHANNELS, ChannelPage};
 use syndic_api_schema::families::restricted_key::{KeyPermission, RESTRICTED_KEYS, RestrictedKeyPage};
 use syndic_api_schema::fees::{FeePage, Offer};
+use syndic_service::access::caller::Role;
 use syndic_types::genesis::GenesisAccount;
 
 fn settlement_account(bank: &str) -> AccountId {

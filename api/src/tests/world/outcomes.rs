@@ -1,12 +1,12 @@
 //! What is told of transactions that are repeated late, and of those that moved very much.
 
 use super::*;
-use crate::query::Api;
-use crate::routes::accounts::read_place;
+use crate::context::Api;
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_api_schema::order::{OrderQuery, OrderState, OrdersAnswer, OrdersRequest};
 use syndic_api_schema::transaction::BatchItem;
+use syndic_service::objects::accounts::read_place;
 use syndic_types::instruction::{Share, SplitPart};
 
 impl World {

@@ -1,8 +1,8 @@
 //! What a node says that keeps less than everything.
 
 use super::*;
-use crate::query::Api;
-use crate::query::search::amount_term;
+use crate::context::Api;
+use syndic_service::history::terms::amount_term;
 use syndic_types::numbers::Height;
 use syndic_types::validator_set::ValidatorSetContent;
 

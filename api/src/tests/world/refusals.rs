@@ -1,14 +1,14 @@
 //! What is refused at the entry: at once where the node knows the newest state, after a moment where it does not.
 
 use super::*;
-use crate::query::SINGLES_MAX;
-use crate::server::error::Failure;
 use futures::FutureExt;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use syndic_api_schema::auction::{Auction as ShownAuction, AuctionStatus};
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_node_core::process::status::PeerReport;
+use syndic_service::failure::Failure;
+use syndic_service::limits::SINGLES_MAX;
 use syndic_testkit::assert_timing;
 use syndic_types::asset::AssetCode;
 use syndic_types::auction::{Auction, AuctionKind, sealed};

@@ -22,9 +22,22 @@ const IMPORTS: &[(&str, &[&str])] = &[
     ("node/core", &["types", "consensus", "ledger", "storage", "network", "api-schema"]),
     ("web", &[]),
     ("api/grpc", &[]),
+    ("banking/service", &["types", "consensus", "ledger", "storage", "api-schema", "node-core", "bank-store"]),
     (
         "api",
-        &["types", "consensus", "ledger", "storage", "network", "api-schema", "node-core", "bank-store", "web", "grpc"],
+        &[
+            "types",
+            "consensus",
+            "ledger",
+            "storage",
+            "network",
+            "api-schema",
+            "node-core",
+            "bank-store",
+            "service",
+            "web",
+            "grpc",
+        ],
     ),
     (
         "node",
@@ -214,13 +227,14 @@ const REAL_TIME: &[&str] = &[
     "node/src/steps/execute/pipelined.rs",
     "node/core/src/process/log_queue.rs",
     "api/src/access/log.rs",
-    "api/src/query/search.rs",
+    "banking/service/src/search_index.rs",
 ];
 
 #[test]
 fn a_running_node_uses_only_clocks_and_threads_that_work_in_virtual_time() {
     for (name, text) in sources() {
-        let is_node = (name.starts_with("node/") || name.starts_with("api/src/")) && !name.contains("/test");
+        let is_node = ["node/", "api/src/", "banking/service/"].iter().any(|folder| name.starts_with(folder))
+            && !name.contains("/test");
         if is_node && !REAL_TIME.iter().any(|exempt| name.starts_with(exempt)) {
             let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
             let is_real = code.contains("Instant::now")

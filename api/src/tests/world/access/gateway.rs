@@ -151,7 +151,7 @@ async fn without_a_usable_gateway_the_other_banks_are_listed_and_no_payment_is_d
 async fn a_private_ledger_names_the_shared_chain_that_its_gateway_recorded() {
     use super::pages::{OPERATOR, apply};
     let mut doors = node_with("").await;
-    let (position, chain) = (account(crate::query::other_banks::POSITION_NUMBER), "5c".repeat(32));
+    let (position, chain) = (account(syndic_service::statuses::other_banks::POSITION_NUMBER), "5c".repeat(32));
     let keys = KeySet::single(key(9).public());
     let open = Instruction::AccountOpen { account: position, keys, label: "position".parse().unwrap() };
     apply(&mut doors.world, &[OPERATOR], vec![open]).await;
@@ -176,7 +176,7 @@ async fn no_account_of_the_gateway_gets_a_security_or_its_distribution() {
         api.check_gateway_accounts(&content).err().map(|failure| failure.0.detail.clone()).unwrap_or_default()
     };
     let at = |code: &str| AccountId { institution: code.parse().unwrap(), ..account(1) }.to_string();
-    let (holder, position) = (at("AA"), account(crate::query::other_banks::POSITION_NUMBER).to_string());
+    let (holder, position) = (at("AA"), account(syndic_service::statuses::other_banks::POSITION_NUMBER).to_string());
     let mint = |asset: &str, to: &str| json!({"kind": "asset-mint", "asset": asset, "to": to, "amount": "1"});
     let pay =
         |asset: &str, to: &str| json!({"kind": "transfer", "from": holder, "to": to, "asset": asset, "amount": "1"});
@@ -206,7 +206,7 @@ async fn a_repayment_after_a_restore_needs_the_signature_of_the_operator() {
     use super::pages::{OPERATOR, apply};
     const PAYER: u8 = 30;
     let mut doors = node_with("").await;
-    let (payer, position) = (account(30), account(crate::query::other_banks::POSITION_NUMBER));
+    let (payer, position) = (account(30), account(syndic_service::statuses::other_banks::POSITION_NUMBER));
     let open = |account: AccountId, seed: u8| Instruction::AccountOpen {
         account,
         keys: KeySet::single(key(seed).public()),

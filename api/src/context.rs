@@ -1,0 +1,90 @@
+//! What the handlers share: the banking service, and the credentials that protect it.
+
+use crate::access::Access;
+use crate::server::answers::Rejection;
+use axum::extract::{FromRef, FromRequestParts};
+use axum::http::request::Parts;
+use std::ops::Deref;
+use std::sync::Arc;
+use syndic_node_core::context::NodeContext;
+use syndic_service::Service;
+use syndic_service::access::caller::{Caller, forbidden};
+use syndic_service::failure::Failure;
+
+/// The service behind one listener.
+pub(crate) struct Api {
+    pub(crate) service: Arc<Service>,
+    pub(crate) access: Arc<Access>,
+}
+
+impl Deref for Api {
+    type Target = Arc<Service>;
+
+    fn deref(&self) -> &Arc<Service> {
+        &self.service
+    }
+}
+
+impl Api {
+    pub(crate) fn new(shared: Arc<NodeContext>, access: Arc<Access>) -> Self {
+        let bank_store = access.bank_store.store(&shared.data, shared.institution, shared.chain);
+        let service = Service::new(shared, Arc::new(bank_store), access.gateways.clone());
+        Self { service: Arc::new(service), access }
+    }
+
+    /// The same node for the public listener, with queues and caches of its own.
+    pub(crate) fn for_visitors(&self) -> Self {
+        Self { service: Arc::new(self.service.with_own_queues()), access: self.access.clone() }
+    }
+
+    /// [`Service::scan`] for work that also needs this crate's methods.
+    pub(crate) async fn scan<T: Send + 'static>(
+        self: &Arc<Self>,
+        work: impl FnOnce(&Self) -> Result<T, Failure> + Send + 'static,
+    ) -> Result<T, Failure> {
+        let api = Arc::clone(self);
+        self.service.scan(move |_| work(&api)).await
+    }
+
+    /// [`Service::long_read`] for work that also needs this crate's methods.
+    pub(crate) async fn long_read<T: Send + 'static>(
+        self: &Arc<Self>,
+        work: impl FnOnce(&Self) -> Result<T, Failure> + Send + 'static,
+    ) -> Result<T, Failure> {
+        let api = Arc::clone(self);
+        self.service.long_read(move |_| work(&api)).await
+    }
+
+    /// [`Service::with_bank_store`] for work that also needs this crate's methods.
+    pub(crate) async fn with_bank_store<T: Send + 'static>(
+        self: &Arc<Self>,
+        work: impl FnOnce(&Self, &syndic_bank_store::Store) -> Result<T, Failure> + Send + 'static,
+    ) -> Result<T, Failure> {
+        let api = Arc::clone(self);
+        self.service.with_bank_store(move |_, store| work(&api, store)).await
+    }
+}
+
+/// The router's state. A handler extracts the [`Api`] from it, or only the [`Service`].
+#[derive(Clone)]
+pub(crate) struct RouterState(pub(crate) Arc<Api>);
+
+impl FromRef<RouterState> for Arc<Api> {
+    fn from_ref(state: &RouterState) -> Self {
+        state.0.clone()
+    }
+}
+
+impl FromRef<RouterState> for Arc<Service> {
+    fn from_ref(state: &RouterState) -> Self {
+        state.0.service.clone()
+    }
+}
+
+impl FromRequestParts<RouterState> for Caller {
+    type Rejection = Rejection;
+
+    async fn from_request_parts(parts: &mut Parts, _: &RouterState) -> Result<Self, Rejection> {
+        Ok(parts.extensions.get().cloned().ok_or_else(|| forbidden("the request was not authenticated"))?)
+    }
+}

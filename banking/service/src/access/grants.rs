@@ -1,0 +1,37 @@
+//! The restricted keys that an account has granted.
+
+use crate::failure::{Failure, unreadable};
+use syndic_node_core::context::NodeContext;
+use syndic_node_core::process::clock;
+use syndic_types::account::AccountId;
+use syndic_types::families::restricted_key::{Key, Permission};
+use syndic_types::hash::Digest;
+use syndic_types::instruction::Actor;
+use syndic_types::signature::PublicKey;
+use syndic_types::state::{StateKey, StateValue};
+
+/// Whether a key is a valid restricted key of the account with this permission.
+pub fn is_granted(
+    shared: &NodeContext,
+    account: AccountId,
+    key: PublicKey,
+    permission: Permission,
+) -> Result<bool, Failure> {
+    let owner = Actor::Account(account);
+    let Some(StateValue::RestrictedKey(granted)) = shared.store.state(&StateKey::RestrictedKey(Key { owner, key }))?
+    else {
+        return Ok(false);
+    };
+    let moment = shared.epoch().moment(clock::now());
+    Ok(Some(granted.granted_by) == keys_digest(shared, owner)?
+        && moment.now < granted.terms.until
+        && !shared
+            .store
+            .with_state(|state| syndic_ledger::is_dismissed(state, moment, Key { owner, key }))
+            .map_err(unreadable)?
+        && granted.terms.permissions.contains(&permission))
+}
+
+pub fn keys_digest(shared: &NodeContext, actor: Actor) -> Result<Option<Digest>, Failure> {
+    shared.store.with_state(|state| syndic_ledger::keys_digest(state, actor)).map_err(unreadable)
+}

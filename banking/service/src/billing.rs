@@ -1,0 +1,4 @@
+//! Shops' fees and bills, calculated from the payment record.
+
+pub mod fees;
+pub mod listing;

@@ -1,0 +1,9 @@
+//! The duplicate check, and the keys under which payments were made.
+
+pub mod checks;
+pub(crate) mod debtors;
+pub(crate) mod gathering;
+pub(crate) mod key_checks;
+pub mod order_keys;
+pub(crate) mod recent_payments;
+pub(crate) mod same_request;

@@ -1,0 +1,62 @@
+//! Reading an account, and the cursors of its history.
+
+use crate::Service as Api;
+use crate::failure::{Failure, parsed};
+use syndic_api_schema::account::{Account, AccountStatus, FreezeGrade};
+use syndic_api_schema::instruction::weighted_keys;
+use syndic_api_schema::number::Whole;
+use syndic_types::account::AccountId;
+use syndic_types::numbers::Height;
+use syndic_types::state;
+use syndic_types::state::{AccountState, StateKey, StateValue};
+
+/// Before which block a page ends, or before which position in a block.
+pub type Before = (Height, Option<u32>);
+
+/// Reads what [`place_text`] wrote.
+pub fn read_place(text: &str) -> Result<Before, Failure> {
+    let (height, position) = text.split_once(':').map_or((text, None), |(height, position)| (height, Some(position)));
+    let height = Height::new(parsed::<Whole>("before", height)?.0);
+    Ok((height, position.map(|position| parsed("before", position)).transpose()?))
+}
+
+impl Api {
+    pub fn account_state(&self, account: AccountId) -> Result<AccountState, Failure> {
+        match self.shared.store.state(&StateKey::Account(account))? {
+            Some(StateValue::Account(state)) => Ok(state),
+            _ => Err(Failure::not_found(format!("there is no account {account}")).with_instance(account)),
+        }
+    }
+
+    /// The name of an account, if it has one.
+    pub fn label_of(&self, account: AccountId) -> Result<Option<String>, Failure> {
+        Ok(match self.shared.store.state(&StateKey::Account(account))? {
+            Some(StateValue::Account(state)) => Some(state.label.to_string()).filter(|label| !label.is_empty()),
+            _ => None,
+        })
+    }
+
+    pub fn account(&self, account: AccountId) -> Result<Account, Failure> {
+        let state = self.account_state(account)?;
+        let (status, freeze) = match state.status {
+            state::AccountStatus::Active => (AccountStatus::Active, None),
+            state::AccountStatus::Frozen { grade, reason } => {
+                (AccountStatus::Frozen, Some((FreezeGrade::from(grade), reason.to_string())))
+            }
+            state::AccountStatus::Closed => (AccountStatus::Closed, None),
+        };
+        let (freeze_grade, freeze_reason) = freeze.unzip();
+        Ok(Account {
+            account: account.to_string(),
+            institution: account.institution.to_string(),
+            label: state.label.to_string(),
+            status,
+            freeze_grade,
+            freeze_reason,
+            opened: Whole(state.opened.get()),
+            threshold: state.keys.threshold,
+            keys: weighted_keys(&state.keys),
+            holdings: state.holdings,
+        })
+    }
+}
