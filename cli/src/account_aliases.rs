@@ -3,15 +3,15 @@
 //! An argument takes an alias if its type is `AccountId` or `Actor`, or if it is a text with one of [`VALUE_NAMES`]. A
 //! command line without an alias is parsed once, and causes no request.
 
-use crate::back_office::pay_file::naming::{check_spelling, is_like_iban};
 use crate::context::GlobalArguments;
-use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, ArgMatches, Command, FromArgMatches};
 use std::any::TypeId;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::pay_file::naming::{check_spelling, is_like_iban};
 use syndic_client::api::account::{AccountsAnswer, AccountsRequest};
 use syndic_client::api::families::alias::{ALIASES_QUERY, AliasOwners, Aliases};
 use syndic_client::api::instruction::parse_actor;

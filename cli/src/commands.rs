@@ -75,8 +75,8 @@ pub(crate) mod watch;
 
 use crate::context::GlobalArguments;
 use crate::submission::retrying::was_overtaken;
-use crate::terminal::failure::{Exit, Failure};
 use clap::{Parser, Subcommand};
+use syndic_back_office::failure::{Exit, Failure};
 
 /// The command line.
 #[derive(Debug, Parser)]
@@ -287,7 +287,7 @@ pub(crate) enum Command {
 
 /// Runs the command of a command line.
 pub(crate) async fn run(line: CommandLine) -> Result<(), Failure> {
-    line.global.chain_time.into_iter().for_each(crate::clock::follow);
+    line.global.chain_time.into_iter().for_each(syndic_back_office::clock::follow);
     let attempt = || Box::pin(run_command(&line.global, &line.command));
     match attempt().await {
         // The key is used, so nothing can be executed twice. A real conflict keeps the status of its refusal in a block.

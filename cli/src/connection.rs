@@ -3,13 +3,13 @@
 //! With a profile, the environment's nodes and credentials are ignored: they are for another node.
 
 use crate::signing::key_file;
-use crate::terminal::failure::Failure;
 use clap::parser::ValueSource;
 use clap::{ArgMatches, Args};
 use std::path::PathBuf;
 use std::sync::Arc;
+use syndic_back_office::failure::Failure;
 use syndic_client::client::{Client, CoverageRecorder};
-use syndic_client::profile::{Profile, ProfileError};
+use syndic_client::profile::Profile;
 use syndic_types::account::AccountId;
 
 /// A client for `--private-profile` or `--private-node`. It never gets the credentials for the shared ledger.
@@ -67,15 +67,6 @@ fn account_and_key(text: &str) -> Result<(AccountId, PathBuf), String> {
     let (account, key) =
         text.split_once('=').ok_or("expected an account, = and a key file, such as AB11-1001=alice.key")?;
     Ok((account.parse().map_err(|reason| format!("{account}: {reason}"))?, key.into()))
-}
-
-impl From<ProfileError> for Failure {
-    fn from(error: ProfileError) -> Self {
-        match error {
-            ProfileError::Unknown(_) => Self::usage(error).hint("`syndic profile list` lists the profiles"),
-            other => Self::usage(other),
-        }
-    }
 }
 
 impl Connection {

@@ -1,21 +1,14 @@
 //! What every command is given: which nodes, and how to answer.
 
 use crate::connection::Connection;
-use crate::terminal::failure::{Failure, OLD_NODE_HINT};
 use crate::terminal::output;
 use clap::Args;
 use serde::Serialize;
-use std::collections::BTreeMap;
 use std::io;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
-use syndic_client::api::instruction::describe;
+use syndic_back_office::failure::{Failure, OLD_NODE_HINT};
 use syndic_client::client::Client;
 use syndic_client::time_text::ChainTime;
-use syndic_types::asset::AssetCode;
-use syndic_types::families::refusal::Money;
-use syndic_types::genesis::Genesis;
-use syndic_types::instruction::Instruction;
-use syndic_types::numbers::Amount;
 
 /// The node that a command asks unless it is told another.
 pub(crate) const DEFAULT_NODE: &str = "http://127.0.0.1:7100";
@@ -97,7 +90,7 @@ impl GlobalArguments {
             let _ = self.lost.set(error.to_string());
             false
         });
-        let notes = crate::coverage::notes(&self.connection.coverage.get());
+        let notes = syndic_back_office::coverage::notes(&self.connection.coverage.get());
         if !notes.is_empty() && self.coverage_told.set(()).is_ok() {
             notes.into_iter().for_each(output::note);
         }
@@ -144,90 +137,6 @@ fn with_field(json: String, name: &str, value: &serde_json::Value) -> String {
     match json.strip_suffix('}') {
         Some(fields) => format!("{fields}{}\"{name}\":{value}}}", if fields == "{" { "" } else { "," }),
         None => json,
-    }
-}
-
-/// The decimals of all assets.
-#[derive(Debug, Clone, Default)]
-pub(crate) struct AssetBook {
-    decimals: BTreeMap<String, u8>,
-    /// The asset of amounts that the command's instruction names without one.
-    pays_in: Option<AssetCode>,
-}
-
-impl AssetBook {
-    /// Asks the node for all assets.
-    pub(crate) async fn load(client: &Client) -> Result<Self, Failure> {
-        let list = client.assets().await?;
-        Ok(Self {
-            decimals: list.assets.into_iter().map(|asset| (asset.asset, asset.decimals)).collect(),
-            pays_in: None,
-        })
-    }
-
-    /// Those that a genesis founds, for whoever has no node to ask.
-    pub(crate) fn of(genesis: &Genesis) -> Self {
-        Self {
-            decimals: genesis.assets.iter().map(|founding| (founding.asset.to_string(), founding.decimals)).collect(),
-            pays_in: None,
-        }
-    }
-
-    /// Adds an asset whose decimals the user stated.
-    pub(crate) fn add(&mut self, asset: AssetCode, decimals: u8) {
-        self.decimals.entry(asset.to_string()).or_insert(decimals);
-    }
-
-    /// The decimals of an asset.
-    pub(crate) fn decimals(&self, asset: &str) -> Result<u8, Failure> {
-        self.decimals.get(asset).copied().ok_or_else(|| {
-            Failure::usage(format!("unknown asset {asset}")).hint("`syndic asset list` lists all assets")
-        })
-    }
-
-    /// Reads an amount of an asset as people write it.
-    pub(crate) fn amount(&self, text: &str, asset: &str) -> Result<Amount, Failure> {
-        let decimals = self.decimals(asset)?;
-        Amount::from_decimal(text, decimals, '.').map_err(|reason| Failure::usage(format!("amount {text:?}: {reason}")))
-    }
-
-    /// Writes an amount of an asset as people write it.
-    pub(crate) fn text(&self, units: u64, asset: &str) -> String {
-        match self.decimals.get(asset) {
-            Some(decimals) => format!("{} {asset}", Amount::new(units).to_decimal(*decimals)),
-            None => format!("{units} minor units of {asset}"),
-        }
-    }
-
-    /// The same for an instruction that pays in an asset without naming it.
-    pub(crate) fn paying_in(&self, asset: &str) -> Self {
-        Self { pays_in: asset.parse().ok(), ..self.clone() }
-    }
-
-    /// Those of some assets.
-    pub(crate) fn with(assets: &BTreeMap<AssetCode, u8>) -> Self {
-        Self {
-            decimals: assets.iter().map(|(asset, decimals)| (asset.to_string(), *decimals)).collect(),
-            pays_in: None,
-        }
-    }
-
-    /// Writes something with amounts in it.
-    pub(crate) fn writing<T>(&self, write: impl FnOnce(&Money<'_>) -> T) -> T {
-        write(&Money::new(&|asset| self.known_decimals(asset.as_str())))
-    }
-
-    /// An instruction in words.
-    pub(crate) fn describe(&self, instruction: &Instruction) -> String {
-        let decimals_of = |asset: AssetCode| self.known_decimals(asset.as_str());
-        let mut money = Money::new(&decimals_of);
-        money.pays_in = self.pays_in;
-        describe(instruction, &money)
-    }
-
-    /// The decimals, where they are known.
-    pub(crate) fn known_decimals(&self, asset: &str) -> Option<u8> {
-        self.decimals.get(asset).copied()
     }
 }
 

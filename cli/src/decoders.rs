@@ -1,17 +1,17 @@
 //! Every reader of the files and links that this program is given, for tests that feed them garbage. What a reader accepts it
 //! gives back as it would be written, where it is ever written.
 
-use crate::back_office::pay_file::input::Reading;
-use crate::back_office::pay_file::journal::Noted;
-use crate::back_office::pay_file::layout::Layout;
-use crate::back_office::pay_file::naming::Directory;
-use crate::back_office::pay_file::orders::{self, Known};
-use crate::back_office::tables::decoding::decode;
-use crate::back_office::tables::rows;
-use crate::back_office::tables::source::readings;
 use crate::commands::{genesis, gift};
 use crate::signing::key_file::{KeyFile, Protection, Secrets, identity_of};
 use age::secrecy::SecretString;
+use syndic_back_office::pay_file::input::Reading;
+use syndic_back_office::pay_file::journal::Noted;
+use syndic_back_office::pay_file::layout::Layout;
+use syndic_back_office::pay_file::naming::Directory;
+use syndic_back_office::pay_file::orders::{self, Known};
+use syndic_back_office::tables::decoding::decode;
+use syndic_back_office::tables::rows;
+use syndic_back_office::tables::source::readings;
 use syndic_types::signature::SecretKey;
 
 /// The most work that a sealed key file may ask of a test: 2^n steps.

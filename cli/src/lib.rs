@@ -5,15 +5,11 @@
 //! - the exit status says what became of it: see [`failure::Exit`].
 
 mod account_aliases;
-mod back_office;
-mod clock;
 mod commands;
 mod connection;
 mod context;
-mod coverage;
-mod search_index;
+mod options;
 mod signing;
-mod statuses;
 mod submission;
 mod terminal;
 mod terms;
@@ -27,10 +23,13 @@ use clap::{CommandFactory, FromArgMatches};
 use commands::CommandLine;
 use std::pin::Pin;
 use std::process::ExitCode;
-use terminal::{arguments, failure};
+use syndic_back_office::{failure, feedback};
+use terminal::errors::report;
+use terminal::{arguments, progress};
 
 /// Does what the command line says.
 pub fn run() -> ExitCode {
+    feedback::install(&progress::StandardError);
     let typed: Vec<_> = std::env::args_os().collect();
     let parsed = account_aliases::parse(CommandLine::command, &typed).and_then(|matches| {
         let mut line = CommandLine::from_arg_matches(&matches).map_err(Unusable::Syntax)?;
@@ -40,19 +39,19 @@ pub fn run() -> ExitCode {
     let line = match parsed {
         Ok(line) => line,
         Err(Unusable::Syntax(error)) => return arguments::refuse(&commands::help::arranged(error), typed.into_iter()),
-        Err(Unusable::Alias { failure, is_json }) => return failure.report(is_json),
+        Err(Unusable::Alias { failure, is_json }) => return report(&failure, is_json),
     };
     let is_json = line.global.json;
     let runtime = match tokio::runtime::Builder::new_multi_thread().enable_all().build() {
         Ok(runtime) => runtime,
         Err(error) => {
-            return failure::Failure::usage(format!("cannot start the worker threads: {error}")).report(is_json);
+            return report(&failure::Failure::usage(format!("cannot start the worker threads: {error}")), is_json);
         }
     };
     // Boxed as a trait object: otherwise `block_on` compiles the code of all commands several times.
     let command: Pin<Box<dyn Future<Output = _>>> = Box::pin(commands::run(line));
     match runtime.block_on(command) {
         Ok(()) => ExitCode::SUCCESS,
-        Err(failure) => failure.report(is_json),
+        Err(failure) => report(&failure, is_json),
     }
 }

@@ -3,6 +3,6 @@
 pub(crate) mod command;
 pub(crate) mod encodings;
 pub(crate) mod key_file;
+pub(crate) mod key_store;
 pub(crate) mod pkcs11;
 pub(crate) mod sealing;
-pub(crate) mod signing_key;

@@ -2,15 +2,11 @@
 
 pub(crate) mod acting;
 pub(crate) mod approving;
-mod claims;
-pub(crate) mod duplicates;
 pub(crate) mod funding;
-pub(crate) mod ordering;
-pub(crate) mod outbound;
-pub(crate) mod outcomes;
 pub(crate) mod paying;
 mod reach;
 pub(crate) mod reference;
 pub(crate) mod retrying;
 pub(crate) mod sending;
+pub(crate) mod similar;
 pub(crate) mod unsigned;

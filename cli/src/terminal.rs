@@ -2,9 +2,8 @@
 
 pub(crate) mod arguments;
 pub(crate) mod display_names;
-pub(crate) mod failure;
+pub(crate) mod errors;
+pub(crate) mod export;
 pub(crate) mod output;
 pub(crate) mod progress;
-pub(crate) mod quoting;
-pub(crate) mod reading;
 pub(crate) mod showing;

@@ -19,10 +19,10 @@ pub(crate) mod traffic;
 pub use bootstrap::{Bootstrap, NodePlan};
 pub use programs::{ProgramError, Programs};
 
-use crate::terminal::failure::{Exit, Failure};
 use std::fmt::Display;
 use std::path::Path;
 use std::time::{Duration, Instant};
+use syndic_back_office::failure::{Exit, Failure};
 
 /// The pause between two checks of a condition.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);

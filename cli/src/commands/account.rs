@@ -3,12 +3,15 @@
 mod closing;
 pub(super) mod consents;
 
-use crate::context::{AssetBook, GlobalArguments};
-use crate::submission::acting::{SigningArguments, act, parse};
+use crate::context::GlobalArguments;
+use crate::submission::acting::{SigningArguments, act};
 use crate::terminal::display_names::normalised;
-use crate::terminal::failure::Failure;
-use crate::terminal::showing::{key_text, table, text};
+use crate::terminal::showing::key_text;
 use clap::{Args, Subcommand, ValueEnum};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::account::{self, AccountStatus, AccountsQuery};
 use syndic_client::api::families::key_recovery::{KEY_RECOVERY, KeyRecovery};
 use syndic_client::api::routes;

@@ -4,13 +4,8 @@ mod extending;
 mod file;
 mod simulating;
 
-use crate::context::{AssetBook, GlobalArguments};
-use crate::coverage;
-use crate::signing::signing_key::random;
+use crate::context::GlobalArguments;
 use crate::submission::acting::{SigningArguments, act, with_reference};
-use crate::submission::outcomes::{decision_text, word};
-use crate::terminal::failure::Failure;
-use crate::terminal::showing::{table, text};
 use crate::terms::signed_terms::{self, SignArguments, stage_text};
 use crate::terms::terms_file::{self, Names, fault};
 use clap::{Args, Subcommand, ValueEnum};
@@ -18,6 +13,12 @@ use file::File;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::coverage;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::outcomes::{decision_text, word};
+use syndic_back_office::signing_key::random;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::agreement::{
     AGREEMENTS, AWARDS, Agreement, AgreementPage, Award, Awards, AwardsQuery, ClauseOutcome, Wording,
 };
@@ -174,7 +175,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &AgreementCommand) ->
             let names = Names {
                 accounts: &content.accounts,
                 book: &AssetBook::with(&assets),
-                now: whole_second(crate::clock::now()),
+                now: whole_second(syndic_back_office::clock::now()),
             };
             let terms = content.terms(&names).map_err(|reason| fault(file, reason))?;
             return simulating::simulate(global, &names, (&terms, &sentences(&names, &terms)), &assets, fulfil);

@@ -1,15 +1,16 @@
 //! `syndic alias`: the BICs of institutions, and the IBANs and domestic numbers of accounts.
 
-use crate::back_office::pay_file::naming::check_spelling;
-use crate::back_office::tables::read_pairs;
-use crate::context::{AssetBook, GlobalArguments};
+use crate::context::GlobalArguments;
 use crate::submission::acting::{SigningArguments, act};
-use crate::submission::approving::send_all;
-use crate::terminal::failure::Failure;
-use crate::terminal::progress::Progress;
 use clap::{Args, Subcommand};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::feedback::Progress;
+use syndic_back_office::pay_file::naming::check_spelling;
+use syndic_back_office::sending::send_all;
+use syndic_back_office::tables::read_pairs;
 use syndic_client::api::families::alias::{ALIASES, ALIASES_QUERY, AliasOwners, Aliases, AliasesQuery};
 use syndic_client::api::instruction::parse_actor;
 use syndic_client::client::Client;

@@ -1,18 +1,11 @@
 //! `syndic approval`: transactions and payment files that wait for the keys of an account or institution.
 
-use crate::back_office::calendar::paying_zone;
-use crate::back_office::stored_files::{self, FileSummary};
-use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
-use crate::coverage;
+use crate::context::{GlobalArguments, has_protocol_4};
 use crate::signing::key_file;
-use crate::signing::signing_key::SigningKey;
 use crate::submission::acting::{Signed, SigningArguments, act_signed};
 use crate::submission::approving::{self, Shown};
-use crate::submission::duplicates::{Checker, single};
-use crate::submission::outbound::{Listed, Outbound};
-use crate::terminal::failure::{Exit, Failure};
+use crate::submission::similar;
 use crate::terminal::output;
-use crate::terminal::showing::{table, text};
 use crate::terms::signed_terms::confirm;
 use clap::{Args, Subcommand};
 use jiff::tz::TimeZone;
@@ -20,6 +13,15 @@ use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::calendar::paying_zone;
+use syndic_back_office::coverage;
+use syndic_back_office::duplicates::Checker;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::outbound::{Listed, Outbound};
+use syndic_back_office::pay_file::stored_files::{self, FileSummary};
+use syndic_back_office::signing_key::SigningKey;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::approvals::{ApprovalStatus, ApprovalsQuery};
 use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus, StoredLine};
 use syndic_client::api::text::PublicKeyText;
@@ -236,7 +238,10 @@ impl Session<'_> {
         if let Some(file) = self.files(&shown).await?.iter().find(|file| !file.status.is_live()) {
             let status = FileSummary::of(file, &self.book, &TimeZone::UTC).status();
             return Err(Failure::usage(format!("stored file {} is {status}; nothing was approved", file.payout.0))
-                .hint(format!("end the request with `{} --key FILE`", approving::command("reject", &shown.terms))));
+                .hint(format!(
+                    "end the request with `{} --key FILE`",
+                    syndic_back_office::approvals::command("reject", &shown.terms)
+                )));
         }
         if !signing.allow_similar {
             self.check_similar(&shown, signing).await?;
@@ -290,7 +295,7 @@ impl Session<'_> {
             patience: Duration::from_secs(signing.timeout),
             accepts_gaps: signing.unsigned.is_some(),
         };
-        single::check_request(
+        similar::check_request(
             self.global,
             checker,
             &self.book,
@@ -378,7 +383,7 @@ impl Session<'_> {
     /// Fails if the request was executed, and a line of its file was refused or a payment to another bank is pending or returned.
     async fn answer_approved(&self, done: &str, shown: &Shown, signing: &SigningArguments) -> Result<(), Failure> {
         let (terms, timeout, zone) =
-            (&shown.terms, Duration::from_secs(signing.timeout), crate::back_office::calendar::paying_zone());
+            (&shown.terms, Duration::from_secs(signing.timeout), syndic_back_office::calendar::paying_zone());
         let (outbound, files) = (self.outbound(shown, timeout).await?, self.files_after_running(shown, timeout).await?);
         let answer = Answer {
             request: shown,

@@ -1,9 +1,10 @@
 //! `syndic attestation`: facts that an institution states once, for agreements and contracts.
 
-use crate::context::{AssetBook, GlobalArguments};
+use crate::context::GlobalArguments;
 use crate::submission::acting::{SigningArguments, act};
-use crate::terminal::failure::Failure;
 use clap::Subcommand;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
 use syndic_client::api::families::attestation::{ATTESTATIONS, Attestation, AttestationQuery};
 use syndic_client::api::text::InstitutionText;
 use syndic_client::api::text::TopicText;

@@ -1,16 +1,18 @@
 //! `syndic auction`: sell to whoever bids most.
 
 use crate::commands::offer::leg;
-use crate::context::{AssetBook, GlobalArguments, amount_text};
+use crate::context::{GlobalArguments, amount_text};
 use crate::submission::acting::{
-    Secret, Signed, SigningArguments, act, act_for_id, act_signed, may_take_effect, parse, with_reference,
+    Secret, Signed, SigningArguments, act, act_for_id, act_signed, may_take_effect, with_reference,
 };
 use crate::submission::retrying::place_in;
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
-use crate::terminal::quoting;
-use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand, ValueEnum};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::quoting;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::auction::{Auction, AuctionKind as ListedKind, AuctionStatus};
 use syndic_client::api::number::Whole;
 use syndic_client::api::offer::parse_id;

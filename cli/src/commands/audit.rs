@@ -1,11 +1,11 @@
 //! `syndic audit`: have the node add up its whole state, and read its whole history again.
 
 use crate::context::GlobalArguments;
-use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
-use crate::terminal::showing::{table, text};
 use clap::Args;
 use std::time::{Duration, Instant};
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::audit::Audit;
 use syndic_types::numbers::Amount;
 

@@ -1,12 +1,13 @@
 //! `syndic balance`: what an account holds.
 
 use super::account::status_text;
-use crate::context::{AssetBook, GlobalArguments};
-use crate::submission::acting::parse;
-use crate::terminal::failure::Failure;
-use crate::terminal::showing::{table, text};
+use crate::context::GlobalArguments;
 use clap::Args;
 use serde::Serialize;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::account::{Account, AccountStatus, Balances, FreezeGrade};
 use syndic_types::account::AccountId;
 use syndic_types::numbers::Amount;

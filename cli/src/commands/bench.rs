@@ -5,12 +5,8 @@
 
 mod measuring;
 
-use crate::clock::valid_for;
 use crate::context::GlobalArguments;
 use crate::signing::key_file;
-use crate::signing::signing_key::SigningKey;
-use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::progress::Progress;
 use clap::Args;
 use futures::StreamExt;
 use serde::Serialize;
@@ -18,6 +14,10 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
+use syndic_back_office::clock::valid_for;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::feedback::Progress;
+use syndic_back_office::signing_key::SigningKey;
 use syndic_client::api::event::EventsQuery;
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::client::{Client, ClientError};
@@ -112,7 +112,7 @@ pub(crate) async fn run(global: &GlobalArguments, bench: &Bench) -> Result<(), F
     let chain = client.chain().await?;
     let operator = key_file::load_all(&[&bench.operator_key])?.into_iter().next();
     let operator = operator.ok_or_else(|| Failure::usage("--operator-key contains no key"))?;
-    let institution: InstitutionCode = crate::submission::acting::parse("--institution", &bench.institution)?;
+    let institution: InstitutionCode = syndic_back_office::failure::parse("--institution", &bench.institution)?;
     let asset = prepare_asset(&client, institution, &operator).await?;
     let accounts = bench.prepare_accounts(&client, institution, asset, &operator).await?;
     let transfers = bench.sign_transfers(chain, asset, &accounts)?;
@@ -134,7 +134,7 @@ async fn act(client: &Client, operator: &SigningKey, instructions: Vec<Instructi
 }
 
 async fn prepare_asset(client: &Client, issuer: InstitutionCode, operator: &SigningKey) -> Result<AssetCode, Failure> {
-    let asset: AssetCode = crate::submission::acting::parse("asset", &format!("BN{issuer}"))?;
+    let asset: AssetCode = syndic_back_office::failure::parse("asset", &format!("BN{issuer}"))?;
     match client.asset(asset.as_str()).await {
         Ok(_) => return Ok(asset),
         Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => {}

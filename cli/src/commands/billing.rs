@@ -5,13 +5,10 @@ mod report;
 mod settling;
 mod tariffs;
 
-use crate::back_office::bookings::Export;
-use crate::back_office::calendar::date;
-use crate::back_office::tables::selection::ColumnArguments;
-use crate::context::{AssetBook, GlobalArguments};
-use crate::search_index::when_indexed;
+use crate::context::GlobalArguments;
+use crate::options::{ColumnOptions, Parsed};
 use crate::signing::key_file;
-use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::export::Export;
 use clap::Args;
 use collecting::Collector;
 use futures::StreamExt;
@@ -20,6 +17,10 @@ use report::{Bill, Report, ShopError, Unbilled};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::time::Duration;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::calendar::date;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::search_index::when_indexed;
 use syndic_client::api::account::AccountStatus;
 use syndic_client::api::families::mandate::{MANDATES, MandatePage, MandatesQuery};
 use syndic_client::api::fees::{FEES, FeeBill, FeeBillStatus, FeeOffer, FeePage, FeesQuery, MANDATE_PREFIX};
@@ -58,7 +59,7 @@ pub(crate) struct Billing {
     #[arg(long, value_name = "FILE")]
     csv: Option<PathBuf>,
     #[command(flatten)]
-    columns: ColumnArguments,
+    columns: Parsed<ColumnOptions>,
     /// Collect the bills that are due, and pay negative ones. Repeating this is safe
     #[arg(long, requires = "key")]
     collect: bool,

@@ -1,8 +1,8 @@
 //! `syndic block`: a block and its transactions.
 
 use crate::context::GlobalArguments;
-use crate::terminal::failure::Failure;
 use clap::Args;
+use syndic_back_office::failure::Failure;
 use syndic_client::api::block::BlockDetail;
 use syndic_client::api::transaction::TransactionState;
 use syndic_client::time_text::utc;

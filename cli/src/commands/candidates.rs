@@ -1,9 +1,9 @@
 //! `syndic candidates`: who stands for election, by whose stake, and why somebody would not be elected now.
 
 use crate::context::GlobalArguments;
-use crate::terminal::failure::Failure;
-use crate::terminal::showing::{table, text};
 use serde::Serialize;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::election::{ElectionQuery, LeftOut, TrialElection};
 use syndic_client::api::institution::{Institution, InstitutionStatus};
 use syndic_client::api::number::Whole;

@@ -1,14 +1,14 @@
 //! `syndic card`: gift cards that pay without an account.
 
 use super::gift::{key_of, secret_of};
-use crate::context::{AssetBook, GlobalArguments, amount_text, pages_url, require_protocol_5};
-use crate::submission::acting::{
-    Secret, Signed, SigningArguments, act, act_signed, may_take_effect, parse, with_reference,
-};
-use crate::terminal::failure::Failure;
+use crate::context::{GlobalArguments, amount_text, pages_url, require_protocol_5};
+use crate::submission::acting::{Secret, Signed, SigningArguments, act, act_signed, may_take_effect, with_reference};
 use crate::terminal::output;
-use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::card::{CARD, CARDS, Card, CardPage, CardStatus, CardsQuery};
 use syndic_client::client::Client;
 use syndic_client::time_text::utc;

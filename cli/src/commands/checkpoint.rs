@@ -2,11 +2,11 @@
 
 use crate::commands::verify::{read_checkpoint, read_genesis};
 use crate::context::GlobalArguments;
-use crate::terminal::failure::{Exit, Failure};
 use clap::Args;
 use serde::Serialize;
 use std::fs;
 use std::path::PathBuf;
+use syndic_back_office::failure::{Exit, Failure};
 use syndic_client::api::number::Whole;
 use syndic_client::checkpoint::Checkpoint;
 use syndic_client::client::FollowError;

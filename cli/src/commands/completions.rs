@@ -1,10 +1,10 @@
 //! `syndic completions`: completions for a shell; and the manual pages.
 
 use crate::commands::CommandLine;
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use clap::{Args, CommandFactory};
 use clap_complete::Shell;
+use syndic_back_office::failure::Failure;
 
 /// Print a shell completion script
 #[derive(Debug, Args)]

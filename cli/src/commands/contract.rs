@@ -5,12 +5,8 @@ mod project;
 mod testing;
 
 use super::agreement::whole_second;
-use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
-use crate::coverage;
+use crate::context::{GlobalArguments, has_protocol_4};
 use crate::submission::acting::{SigningArguments, act, with_reference};
-use crate::submission::outcomes::word;
-use crate::terminal::failure::Failure;
-use crate::terminal::showing::{table, text};
 use crate::terms::signed_terms::{self, SignArguments, stage_text};
 use crate::terms::terms_file::{self, Names, bounded, fault};
 use clap::{Args, Subcommand};
@@ -18,6 +14,11 @@ use file::File;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::coverage;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::outcomes::word;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::approval::Stage;
 use syndic_client::api::families::contract::{
     CONTRACTS, Contract, ContractModule, ContractPage, ContractRecord, MODULES, ModuleQuery, RECORDS, RecordQuery,

@@ -1,11 +1,13 @@
 //! `syndic delegate`: say which candidates an institution's stake elects.
 
-use crate::context::{AssetBook, GlobalArguments};
-use crate::submission::acting::{SigningArguments, act, parse};
-use crate::terminal::failure::Failure;
+use crate::context::GlobalArguments;
+use crate::submission::acting::{SigningArguments, act};
 use crate::terminal::output;
 use clap::Args;
 use std::collections::BTreeSet;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
 use syndic_client::api::election::ElectionQuery;
 use syndic_types::codec::List;
 use syndic_types::institution::InstitutionCode;

@@ -1,12 +1,13 @@
 //! `syndic directory`: where each bank keeps its customers, and how they are addressed.
 
 use crate::connection::private_client;
-use crate::context::{AssetBook, GlobalArguments};
+use crate::context::GlobalArguments;
 use crate::submission::acting::{SigningArguments, act};
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
-use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand, ValueEnum};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::directory::describe_profile;
 use syndic_client::client::Client;
 use syndic_types::families::alias::Alias;

@@ -2,14 +2,16 @@
 
 mod claims;
 
-use crate::context::{AssetBook, GlobalArguments, amount_text, has_protocol_4, needs_protocol_4};
-use crate::submission::acting::{SigningArguments, act, parse, with_reference};
-use crate::terminal::failure::Failure;
+use crate::context::{GlobalArguments, amount_text, has_protocol_4, needs_protocol_4};
+use crate::submission::acting::{SigningArguments, act, with_reference};
 use crate::terminal::output;
 use crate::terms::terms_file::time_or_duration;
 use clap::ArgGroup;
 use clap::{Args, Subcommand};
 use serde::Serialize;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
 use syndic_client::api::families::distribution::{DISTRIBUTIONS, Distribution, DistributionQuery, terms_text};
 use syndic_client::api::families::entitlement::{DISTRIBUTION_FUNDING, Funding};
 use syndic_client::api::mirror::Read;

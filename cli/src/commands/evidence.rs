@@ -1,13 +1,13 @@
 //! `syndic evidence`: whose validators contradicted themselves, and how; and what an invalid batch proves.
 
 use crate::context::GlobalArguments;
-use crate::submission::acting::parse;
-use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::reading;
 use clap::Subcommand;
 use serde::Serialize;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
+use syndic_back_office::failure::parse;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::reading;
 use syndic_client::api::instruction::meaning;
 use syndic_types::batch::Batch;
 use syndic_types::genesis::ChainId;

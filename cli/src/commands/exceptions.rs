@@ -1,12 +1,14 @@
 //! `syndic exceptions`: everything about an account's or an institution's payments that needs a person.
 
-use crate::back_office::bookings::Period;
-use crate::back_office::exceptions::Inquiry;
-use crate::context::{AssetBook, GlobalArguments};
+use crate::context::GlobalArguments;
+use crate::options::{Parsed, PeriodOptions};
 use crate::signing::sealing::load_opener;
-use crate::terminal::failure::Failure;
 use clap::Args;
 use std::path::PathBuf;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::bookings::Period;
+use syndic_back_office::exceptions::Inquiry;
+use syndic_back_office::failure::Failure;
 use syndic_client::api::instruction::parse_actor;
 use syndic_types::instruction::Actor;
 
@@ -24,7 +26,7 @@ pub(crate) struct Exceptions {
     #[arg(long, value_name = "FILE")]
     sealing_key: Vec<PathBuf>,
     #[command(flatten)]
-    period: Period,
+    period: Parsed<PeriodOptions>,
 }
 
 fn owner(text: &str) -> Result<Actor, &'static str> {
@@ -52,7 +54,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Exceptions) -> Resul
         book: &book,
         openers: &openers,
         owner: command.owner,
-        period: Period { from: Some(first), ..given.clone() },
+        period: Period { from: Some(first), ..Period::clone(given) },
         now: status.block_time.0,
         protocol: status.protocol.in_force,
     };

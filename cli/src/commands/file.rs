@@ -1,22 +1,23 @@
 //! `syndic file inspect`: what a payment file says, without a network.
 
-use crate::back_office::calendar;
-use crate::back_office::pay_file::columns::{Columns, Doubts, Fault};
-use crate::back_office::pay_file::input::{self, FileArguments};
-use crate::back_office::pay_file::naming::{check_spelling, is_rounded};
-use crate::back_office::tables::excerpt;
-use crate::back_office::tables::rows::Row;
-use crate::back_office::tables::unused::is_same_account;
-use crate::clock::now;
 use crate::context::GlobalArguments;
-use crate::terminal::failure::{Failure, Report};
+use crate::options::{FileOptions, Parsed};
 use crate::terminal::output;
-use crate::terminal::progress::Progress;
 use clap::Subcommand;
 use jiff::tz::TimeZone;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
+use syndic_back_office::calendar;
+use syndic_back_office::clock::now;
+use syndic_back_office::failure::{Failure, Report};
+use syndic_back_office::feedback::Progress;
+use syndic_back_office::pay_file::columns::{Columns, Doubts, Fault};
+use syndic_back_office::pay_file::input::{self};
+use syndic_back_office::pay_file::naming::{check_spelling, is_rounded};
+use syndic_back_office::tables::excerpt;
+use syndic_back_office::tables::rows::Row;
+use syndic_back_office::tables::unused::is_same_account;
 use syndic_iso20022::Decimal;
 
 const FAULTS_SHOWN: usize = 20;
@@ -33,7 +34,7 @@ pub(crate) enum FileCommand {
     /// Show the format, the number of orders and the totals of a payment file; needs no network
     Inspect {
         #[command(flatten)]
-        input: FileArguments,
+        input: Parsed<FileOptions>,
         /// Save the recognised layout to this file, for --layout
         #[arg(long, value_name = "FILE", conflicts_with = "layout")]
         save_layout: Option<PathBuf>,

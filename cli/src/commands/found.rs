@@ -10,9 +10,7 @@ use super::genesis::volume::{Sizes, Volume};
 use super::genesis::{check_founding, describe, make};
 use crate::context::GlobalArguments;
 use crate::signing::key_file;
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
-use crate::terminal::reading;
 use crate::testnet::Programs;
 use channel::Invitation;
 use clap::{Args, Subcommand};
@@ -23,6 +21,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::reading;
 use syndic_client::genesis_file::{self, GenesisFile, InstitutionEntry};
 use syndic_types::genesis::Genesis;
 use syndic_types::institution::InstitutionCode;
@@ -226,7 +226,7 @@ impl Own {
         }
         let mut peers = Vec::new();
         for (code, given) in addresses.iter().filter(|(code, _)| *code != self.institution.as_str()) {
-            let code: InstitutionCode = crate::submission::acting::parse("a member's code", code)?;
+            let code: InstitutionCode = syndic_back_office::failure::parse("a member's code", code)?;
             peers.push(format!(
                 "{code}={}",
                 address(given).map_err(|reason| Failure::usage(format!("address of {code}: {reason}")))?

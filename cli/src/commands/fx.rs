@@ -3,16 +3,18 @@
 mod routing;
 
 use super::agreement::basis_points;
-use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::coverage;
-use crate::submission::acting::{SigningArguments, act, parse, with_reference};
-use crate::terminal::failure::Failure;
+use crate::context::{GlobalArguments, amount_text};
+use crate::submission::acting::{SigningArguments, act, with_reference};
 use crate::terminal::output;
-use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
 use routing::{Funds, Paying};
 use serde_json::json;
 use std::cmp::Reverse;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::coverage;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::firm_quote::{QUOTE_STATUS, QuoteStatus, QuoteStatusQuery};
 use syndic_client::api::families::fx::{ListedQuote, ProviderQuotesQuery, QUOTES, QuotePage};
 use syndic_client::api::mirror::Read;

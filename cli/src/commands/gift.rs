@@ -1,15 +1,15 @@
 //! `syndic gift`: give to whoever has a link.
 
 use super::other_ledger;
-use crate::context::{AssetBook, GlobalArguments, amount_text, pages_url};
-use crate::submission::acting::{
-    Secret, Signed, SigningArguments, act, act_signed, may_take_effect, parse, with_reference,
-};
-use crate::terminal::failure::Failure;
+use crate::context::{GlobalArguments, amount_text, pages_url};
+use crate::submission::acting::{Secret, Signed, SigningArguments, act, act_signed, may_take_effect, with_reference};
 use crate::terminal::output;
 use clap::{Args, Subcommand};
 use qrcode::QrCode;
 use qrcode::render::unicode::Dense1x2;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
 use syndic_client::api::gift::{Gift, GiftStatus};
 use syndic_client::client::Client;
 use syndic_client::time_text::{self, duration};

@@ -1,11 +1,12 @@
 //! `syndic history`: what touched an account, newest first.
 
-use crate::context::{AssetBook, GlobalArguments};
-use crate::coverage;
-use crate::submission::acting::parse;
-use crate::terminal::failure::Failure;
-use crate::terminal::showing::{table, text};
+use crate::context::GlobalArguments;
 use clap::Args;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::coverage;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::account::HistoryEntry;
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::families::{EventDetail, standing_order};

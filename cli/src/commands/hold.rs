@@ -3,14 +3,15 @@
 //! Every command can be run again: one that finds its work done says so and succeeds, and one that finds something else done
 //! under the same name fails.
 
-use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::submission::acting::parse;
+use crate::context::{GlobalArguments, amount_text};
 use crate::submission::acting::{SigningArguments, act};
-use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
 use std::time::Duration;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::parse;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::hold::{HOLD, HOLDS, Hold, HoldDetails, HoldPage, HoldQuery, HoldStatus, HoldsQuery};
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::text::AccountText;

@@ -4,16 +4,19 @@
 //! - another vote key is not registered just before an epoch ends: its node could not say any more that it is ready, and the
 //!   validator would have no seat in the next.
 
-use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
-use crate::submission::acting::{SigningArguments, act, parse};
-use crate::terminal::failure::Failure;
+use crate::context::{GlobalArguments, has_protocol_4};
+use crate::submission::acting::{SigningArguments, act};
 use crate::terminal::output;
-use crate::terminal::reading;
-use crate::terminal::showing::{key_text, table, text};
+use crate::terminal::showing::key_text;
 use clap::{Args, Subcommand};
 use serde::Serialize;
 use std::path::PathBuf;
 use std::time::Duration;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::reading;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::election::{ElectionQuery, TrialElection};
 use syndic_client::api::families::authority::{SUCCESSORS, Successors};
 use syndic_client::api::families::standby::{STANDBYS, StandbyFile, Standbys};

@@ -3,15 +3,14 @@
 mod audit;
 mod direct;
 mod held;
-mod history;
 mod open;
 pub(crate) mod proof;
 mod recalls;
 mod status;
 
 use crate::context::GlobalArguments;
-use crate::terminal::failure::Failure;
 use clap::Subcommand;
+use syndic_back_office::failure::Failure;
 
 /// The commands.
 #[derive(Debug, Subcommand)]

@@ -1,15 +1,17 @@
 //! `syndic journal`: every booking of an institution's accounts, for its general ledger.
 
-use crate::back_office::bookings::{self, Entry, Export, Period, note_default_format};
-use crate::back_office::tables::selection::ColumnArguments;
-use crate::back_office::tables::workbook::WorkbookWriter;
-use crate::context::{AssetBook, GlobalArguments};
-use crate::terminal::failure::Failure;
+use crate::context::GlobalArguments;
+use crate::options::{ColumnOptions, Parsed, PeriodOptions};
+use crate::terminal::export::{Export, note_default_format};
 use clap::{Args, ValueEnum};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::io;
 use std::path::PathBuf;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::bookings::{self, Entry};
+use syndic_back_office::failure::Failure;
+use syndic_back_office::tables::workbook::WorkbookWriter;
 use syndic_client::api::booking::{Booking, BookingsQuery};
 use syndic_client::client::Client;
 use syndic_iso20022::Decimal;
@@ -21,7 +23,7 @@ pub(crate) struct Journal {
     /// Institution code
     institution: InstitutionCode,
     #[command(flatten)]
-    period: Period,
+    period: Parsed<PeriodOptions>,
     /// Output format [default: json with --json, and otherwise csv]
     #[arg(long, value_enum)]
     format: Option<Format>,
@@ -29,7 +31,7 @@ pub(crate) struct Journal {
     #[arg(long = "out", short, visible_alias = "output", value_name = "FILE")]
     output: Option<PathBuf>,
     #[command(flatten)]
-    columns: ColumnArguments,
+    columns: Parsed<ColumnOptions>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]

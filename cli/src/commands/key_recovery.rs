@@ -3,16 +3,17 @@
 use super::account::Holder;
 use super::account::consents::Suspension;
 use super::shop::{granted_keys, other_grants, revocation};
-use crate::context::{AssetBook, GlobalArguments, require_protocol_5};
+use crate::context::{GlobalArguments, require_protocol_5};
 use crate::signing::key_file;
 use crate::submission::acting::{Signed, SigningArguments, act, act_signed};
-use crate::submission::outcomes;
 use crate::submission::retrying::first_request;
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::showing::key_text;
 use clap::{Args, Subcommand};
 use std::path::{Path, PathBuf};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::outcomes;
 use syndic_client::api::account::AccountsQuery;
 use syndic_client::api::families::key_recovery::{KEY_RECOVERY, KeyRecovery};
 use syndic_client::api::families::rights::{

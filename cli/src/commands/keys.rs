@@ -5,11 +5,12 @@ use crate::signing::command::{SigningCommand, TIMEOUT_SECONDS_MAX};
 use crate::signing::encodings;
 use crate::signing::key_file::{self, KeyFile, Protection};
 use crate::signing::pkcs11::Uri;
-use crate::terminal::failure::Failure;
-use crate::terminal::{output, reading};
+use crate::terminal::output;
 use clap::Subcommand;
 use serde::Serialize;
 use std::path::{Path, PathBuf};
+use syndic_back_office::failure::Failure;
+use syndic_back_office::reading;
 use syndic_types::scheme::{FullKey, Scheme};
 
 /// Create and inspect key files.

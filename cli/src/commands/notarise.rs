@@ -1,13 +1,14 @@
 //! `syndic notarise`: record a document's hash with time and author, or check one.
 
-use crate::context::{AssetBook, GlobalArguments};
+use crate::context::GlobalArguments;
 use crate::submission::acting::{SigningArguments, act};
 use crate::submission::approving::RequestArguments;
-use crate::terminal::failure::{Exit, Failure};
 use clap::Args;
 use std::fs::File;
 use std::os::unix::fs::FileTypeExt;
 use std::path::{Path, PathBuf};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::{Exit, Failure};
 use syndic_client::api::instruction::{document_text, parse_actor, parse_document};
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::time_text::utc;
@@ -76,7 +77,7 @@ pub(crate) async fn run(global: &GlobalArguments, notarise: &Notarise) -> Result
     let instruction = Instruction::RecordPut {
         by,
         document,
-        topic: crate::submission::acting::parse("--topic", &notarise.topic)?,
+        topic: syndic_back_office::failure::parse("--topic", &notarise.topic)?,
         supersedes: supersedes.map_err(|error| Failure::usage(format!("--supersedes: {error}")))?,
     };
     let signing = SigningArguments {

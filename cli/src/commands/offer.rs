@@ -1,13 +1,15 @@
 //! `syndic offer`: swap assets, or exchange them at a rate.
 
-use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::coverage;
-use crate::submission::acting::{SigningArguments, act, act_for_id, parse, with_reference};
+use crate::context::{GlobalArguments, amount_text};
+use crate::submission::acting::{SigningArguments, act, act_for_id, with_reference};
 use crate::submission::retrying::place_in;
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
-use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::coverage;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::offer::{Leg, Offer, OfferStatus, parse_id};
 use syndic_client::client::Client;
 use syndic_client::time_text::{self, duration};

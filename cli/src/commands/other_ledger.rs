@@ -1,12 +1,14 @@
 //! Paying a request and claiming a gift whose link leads to another ledger of the consortium.
 
-use crate::context::{AssetBook, GlobalArguments};
-use crate::signing::signing_key::random;
-use crate::submission::acting::{SigningArguments, parse};
+use crate::context::GlobalArguments;
+use crate::submission::acting::SigningArguments;
 use crate::submission::paying;
-use crate::terminal::failure::{Exit, Failure};
 use serde_json::json;
 use std::time::Duration;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::parse;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::signing_key::random;
 use syndic_client::api::families::direct::views::DepositState;
 use syndic_client::api::families::notice::GIFT_CLAIMANTS;
 use syndic_client::api::gateway::PayeeAnswer;

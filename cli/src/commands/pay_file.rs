@@ -1,5 +1,6 @@
 //! `syndic pay-file`: pay a file of orders, each exactly once. `docs/integrate/payment-files.md` says all about it.
 
+mod asking;
 mod checking;
 mod deciding;
 mod judging;
@@ -7,26 +8,10 @@ mod rejection;
 mod sealed;
 mod stored;
 
-use crate::back_office::names::{PayeeCheckArguments, check_payees};
-use crate::back_office::pay_file::accounts::{Accounts, no_operator, payers_of};
-use crate::back_office::pay_file::columns::Fault;
-use crate::back_office::pay_file::forecast::{Forecast, funding_stages, lacking_funds};
-use crate::back_office::pay_file::input::{FileArguments, Input};
-use crate::back_office::pay_file::journal::{Journal, Noted};
-use crate::back_office::pay_file::orders::Order;
-use crate::back_office::pay_file::outcome::Outcome;
-use crate::back_office::pay_file::paid::Payments;
-use crate::back_office::pay_file::report::{self, ResultFile, Summary, beside};
-use crate::back_office::pay_file::sending::{CHUNK_ORDERS, Placed, Sender};
-use crate::back_office::pay_file::status_report::Results;
-use crate::back_office::pay_file::{other_banks, outputs, payouts};
-use crate::back_office::tables::selection::ColumnArguments;
-use crate::context::{AssetBook, GlobalArguments};
+use crate::context::GlobalArguments;
+use crate::options::{ColumnOptions, FileOptions, Parsed, PayeeCheckOptions};
 use crate::signing::key_file;
-use crate::signing::signing_key::SigningKey;
-use crate::terminal::failure::{Exit, Failure, NEW_ID_HINT, Report};
 use crate::terminal::output;
-use crate::terminal::progress::Progress;
 use checking::Checked;
 use clap::Args;
 use judging::{EarlierRows, Judged};
@@ -35,6 +20,23 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::{Exit, Failure, NEW_ID_HINT, Report};
+use syndic_back_office::feedback::Progress;
+use syndic_back_office::names::check_payees;
+use syndic_back_office::pay_file::accounts::{Accounts, no_operator, payers_of};
+use syndic_back_office::pay_file::columns::Fault;
+use syndic_back_office::pay_file::forecast::{Forecast, funding_stages, lacking_funds};
+use syndic_back_office::pay_file::input::Input;
+use syndic_back_office::pay_file::journal::{Journal, Noted};
+use syndic_back_office::pay_file::orders::Order;
+use syndic_back_office::pay_file::outcome::Outcome;
+use syndic_back_office::pay_file::paid::Payments;
+use syndic_back_office::pay_file::report::{self, ResultFile, Summary, beside};
+use syndic_back_office::pay_file::sending::{CHUNK_ORDERS, Placed, Sender};
+use syndic_back_office::pay_file::status_report::Results;
+use syndic_back_office::pay_file::{other_banks, outputs, payouts};
+use syndic_back_office::signing_key::SigningKey;
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -50,7 +52,7 @@ const FAULTS_SHOWN: usize = 20;
 #[derive(Debug, Args)]
 pub(crate) struct PayFile {
     #[command(flatten)]
-    input: FileArguments,
+    input: Parsed<FileOptions>,
     /// Label of the payment run, such as 2026-11. The label and each order id form an idempotency key, so repeating a
     /// run never pays an order twice [default for ISO 20022: the message id]
     #[arg(long, value_name = "LABEL")]
@@ -77,7 +79,7 @@ pub(crate) struct PayFile {
     #[arg(long, value_name = "FILE")]
     result: Option<PathBuf>,
     #[command(flatten)]
-    columns: ColumnArguments,
+    columns: Parsed<ColumnOptions>,
     /// Continue even if rows were edited after they were sent; completed payments are not changed
     #[arg(long)]
     accept_changes: bool,
@@ -109,7 +111,7 @@ pub(crate) struct PayFile {
     #[arg(long, value_name = "SECONDS", default_value_t = 120)]
     timeout: u64,
     #[command(flatten)]
-    payee_check: PayeeCheckArguments,
+    payee_check: Parsed<PayeeCheckOptions>,
     #[arg(skip)]
     rejection: rejection::Rejection,
     #[command(flatten)]
@@ -295,7 +297,7 @@ fn run_label(text: &str) -> Result<Text<RUN_LABEL_BYTES_MAX>, Failure> {
         let needed = "expected a label such as 2026-11, without leading or trailing spaces";
         return Err(Failure::usage(format!("--run {text:?}: {needed}")));
     }
-    crate::submission::acting::parse("--run", text)
+    syndic_back_office::failure::parse("--run", text)
 }
 
 /// The summary, and what is wrong, in one object.
@@ -488,7 +490,7 @@ impl PayFile {
                 Failure::usage(format!("--operator-key {text:?}: expected CODE=FILE, such as YZ=yz.key"))
             })?;
             let key = key_file::load(Path::new(path), &mut unprotected)?;
-            operators.insert(crate::submission::acting::parse("--operator-key", code)?, key);
+            operators.insert(syndic_back_office::failure::parse("--operator-key", code)?, key);
         }
         key_file::note_unprotected(unprotected);
         let payers = payers_of(to_send.iter().map(|(_, order)| *order));

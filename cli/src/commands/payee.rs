@@ -1,10 +1,10 @@
 //! `syndic payee`: the customers of other banks who are paid from a private ledger.
 
 use crate::context::GlobalArguments;
-use crate::terminal::failure::{Exit, Failure, Report};
 use clap::{Args, Subcommand};
 use serde::Serialize;
 use std::time::Duration;
+use syndic_back_office::failure::{Exit, Failure, Report};
 use syndic_client::api::gateway::PayeeAnswer;
 use syndic_client::api::name::{NAME_CHARACTERS_MAX, NameMatch};
 use syndic_client::interbank::Reason;

@@ -1,25 +1,26 @@
 //! `syndic return` and `syndic recall`: give any payment back, or ask for that.
 
 use super::payments::records;
-use crate::back_office::returns::Exchanged;
-use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::coverage;
-use crate::signing::signing_key::SigningKey;
-use crate::statuses::{self, is_unknown_route};
-use crate::submission::acting::{SigningArguments, act_for_id, parse};
+use crate::context::{GlobalArguments, amount_text};
+use crate::submission::acting::{SigningArguments, act_for_id};
 use crate::submission::retrying::first_request;
-use crate::submission::retrying::instructions_of;
-use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use clap::Args;
 use std::time::Duration;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::coverage;
+use syndic_back_office::failure::parse;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::returns::Exchanged;
+use syndic_back_office::sending::instructions_of;
+use syndic_back_office::signing_key::SigningKey;
+use syndic_back_office::statuses::{self, is_unknown_route};
 use syndic_client::api::bank_records::{BankCase, CASES};
 use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery};
 use syndic_client::api::gateway::OutboundId;
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage, PaymentRecord};
 use syndic_client::api::payment_status::PaymentStatus;
-use syndic_client::api::reason::Reason;
 use syndic_client::api::text::{AccountText, DigestText};
 use syndic_client::client::Client;
 use syndic_client::outbound::Delivery;
@@ -101,7 +102,7 @@ impl Candidate {
             ..BookingsQuery::default()
         };
         // This waits until the node has built its search index.
-        crate::search_index::each_booking(client, query.clone(), |_| false).await?;
+        syndic_back_office::search_index::each_booking(client, query.clone(), |_| false).await?;
         Ok(Exchanged(records(client, query).await?))
     }
 
@@ -125,18 +126,6 @@ impl Candidate {
         let Original { payer, payee, .. } = self.original;
         let is_foreign = client.gateway_for(&[(payee, payer)]).await?.is_some_and(|gateway| gateway.is_proxy(payer));
         if is_foreign { self.exchanged(client).await } else { Ok(Exchanged(Vec::new())) }
-    }
-
-    /// The refund to return, if a return with this amount and number repeats one that failed. Number 0 stands for any.
-    fn refund_to_return(&self, all: &Exchanged, asked: Option<Amount>, sequence: u32) -> Option<Original> {
-        let mut left = self.original.amount.get();
-        (1..=u32::MAX).zip(self.returns(all)).find_map(|(number, first)| {
-            let amount = asked.map_or(left, Amount::get);
-            left = left.saturating_sub(first.amount.0);
-            let refund = all.refund_of(all.attempts(first).pop()?)?;
-            let is_duplicate = refund.reason_code.as_deref() == Some(Reason::AM05.as_str());
-            refund.original().filter(|_| [0, number].contains(&sequence) && refund.amount.0 == amount && !is_duplicate)
-        })
     }
 
     /// The hint for a refused return, if an earlier one has not reached the other bank.
@@ -215,7 +204,7 @@ impl Reasoned {
                     booked.push(booking);
                     true
                 };
-                crate::search_index::each_booking(client, query, take).await?;
+                syndic_back_office::search_index::each_booking(client, query, take).await?;
                 let meant = from_bookings(&self.payment, &booked, |each| is_named(each.id, None, Some(each.payee)))?;
                 return Ok((meant.clone(), meant));
             }
@@ -234,7 +223,7 @@ impl Reasoned {
                 all.extend(booking.original().map(|original| Candidate { original, part: None, is_repeat: false }));
                 true
             };
-            crate::search_index::each_booking(client, query, take).await?;
+            syndic_back_office::search_index::each_booking(client, query, take).await?;
         }
         let mut meant = all.clone();
         meant.retain(|each| is_named(each.original.id, each.part, Some(each.original.payee)));
@@ -458,7 +447,7 @@ impl Return {
             self.amount.as_ref().map(|amount| book.amount(amount, chosen.original.asset.as_str())).transpose()?;
         let first = first_request(client, signing).await?;
         let Some(syndic_types::instruction::Instruction::PaymentReturn(first)) = first.first() else {
-            return Ok(chosen.refund_to_return(&all, asked, self.sequence));
+            return Ok(all.refund_to_return(&made, chosen.original.amount, asked, self.sequence));
         };
         // An idempotency key stays with the attempt that used it.
         let attempts = made.into_iter().flat_map(|own| all.attempts(own));
@@ -570,19 +559,5 @@ mod tests {
         assert!(payers(&[1]).unwrap_err().error.contains("cannot tell who paid"));
         assert!(payers(&[0, 1]).unwrap_err().error.contains("cannot tell who paid"));
         assert!(payers(&[2]).unwrap_err().error.contains("knows no payment"));
-    }
-
-    #[test]
-    fn the_same_return_is_sent_again_only_after_it_has_failed() {
-        let again = |links: &[(u8, u64)], asked: Option<u64>, sequence| {
-            let all = crate::back_office::returns::tests::chain(links);
-            let paid = Candidate { original: all.0[0].original().unwrap(), part: Some(0), is_repeat: false };
-            let refund = paid.refund_to_return(&all, asked.map(Amount::new), sequence);
-            all.0.iter().position(|own| own.original() == refund)
-        };
-        let links = [(2, 7), (0, 2), (1, 2), (0, 2), (1, 2)];
-        assert_eq!([2, 3, 4, 5].map(|count| again(&links[..count], Some(2), 1)), [None, Some(2), None, Some(4)]);
-        assert_eq!([again(&links, None, 1), again(&links, Some(3), 1), again(&links, Some(2), 2)], [None; 3]);
-        assert_eq!(again(&[(2, 7), (0, 7), (1, 7)], None, 0), Some(2));
     }
 }

@@ -1,17 +1,19 @@
 //! `syndic payments`: search for payments.
 
-use crate::back_office::bookings::{Entry, Period};
-use crate::back_office::outstanding::tracked;
-use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::coverage;
-use crate::statuses::{self, Statuses};
-use crate::submission::outcomes::word;
-use crate::terminal::failure::Failure;
+use crate::context::{GlobalArguments, amount_text};
+use crate::options::{Parsed, PeriodOptions};
 use crate::terminal::output;
-use crate::terminal::showing::{table, text};
 use clap::Args;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::bookings::{Entry, Period};
+use syndic_back_office::coverage;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::outcomes::word;
+use syndic_back_office::outstanding::tracked;
+use syndic_back_office::statuses::{self, Statuses};
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, Booking, BookingKind, BookingsQuery};
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::number::Whole;
@@ -51,7 +53,7 @@ pub(crate) struct Payments {
     #[arg(long, value_name = "CODE")]
     asset: Option<AssetCode>,
     #[command(flatten)]
-    period: Period,
+    period: Parsed<PeriodOptions>,
     /// Maximum number of payments
     #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     limit: u32,
@@ -357,7 +359,7 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
         booked.extend((!has_more).then_some(booking));
         !has_more
     };
-    let gap = crate::search_index::each_booking(&client, query.clone(), take).await?.filter(|_| !has_more);
+    let gap = syndic_back_office::search_index::each_booking(&client, query.clone(), take).await?.filter(|_| !has_more);
     let (not_made, has_more_unpaid) = unpaid(&client, &query, (&book, &search.period), search.limit as usize).await?;
     if let Some(height) = gap {
         let missing = coverage::missing_through(&client, height);

@@ -1,11 +1,11 @@
 //! `syndic profile`: save the nodes and credentials of a connection under a name.
 
 use crate::context::GlobalArguments;
-use crate::terminal::failure::Failure;
-use crate::terminal::quoting;
-use crate::terminal::showing::{table, text};
 use clap::Subcommand;
 use serde_json::json;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::quoting;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::profile::{self, Profile, ProfileError};
 
 /// Save nodes and credentials under a name, for --profile

@@ -2,12 +2,12 @@
 
 use crate::commands::verify::read_checkpoint;
 use crate::context::GlobalArguments;
-use crate::submission::acting::parse;
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use clap::Subcommand;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
 use syndic_client::api::families::payout::{LineProofQuery, PROOF_LINE};
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::proof::ProofDocument;

@@ -1,16 +1,18 @@
 //! `syndic proposal`: change the consortium together.
 
 use super::genesis::check_reveal;
-use crate::context::{AssetBook, GlobalArguments};
-use crate::submission::acting::{SigningArguments, act, act_for_id, parse};
+use crate::context::GlobalArguments;
+use crate::submission::acting::{SigningArguments, act, act_for_id};
 use crate::terminal::display_names::{self, note_look_alikes};
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
-use crate::terminal::reading;
-use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::reading;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::governance::{ChangeKind, Proposal, ProposalStatus, Tally, TrialRequest};
 use syndic_client::client::{Client, ClientError};
 use syndic_client::genesis_file::InstitutionEntry;

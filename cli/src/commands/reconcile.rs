@@ -1,24 +1,27 @@
 //! `syndic reconcile`: match an institution's own records against the ledger.
 
-use crate::back_office::bookings::{Export, Period};
-use crate::back_office::pay_file::outputs;
-use crate::back_office::reconcile::Record;
-use crate::back_office::reconcile::balances::{self, Balance, Comparison, History, Moment};
-use crate::back_office::reconcile::books::{Books, BooksArguments};
-use crate::back_office::reconcile::claims::{self, Claim};
-use crate::back_office::reconcile::ledger::{Ledger, Request, Side};
-use crate::back_office::reconcile::matching::{self, Rules};
-use crate::back_office::reconcile::parties::{self, Party};
-use crate::back_office::reconcile::report::{Report, Style};
-use crate::context::{AssetBook, GlobalArguments};
-use crate::submission::acting::parse;
-use crate::terminal::failure::{Exit, Failure};
+use crate::context::GlobalArguments;
+use crate::options::{BooksOptions, Parsed, PeriodOptions};
+use crate::terminal::export::Export;
 use crate::terminal::output;
 use clap::{Args, ValueEnum};
 use jiff::ToSpan;
 use jiff::civil::Date;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::bookings::Period;
+use syndic_back_office::failure::parse;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::pay_file::outputs;
+use syndic_back_office::reconcile::Record;
+use syndic_back_office::reconcile::balances::{self, Balance, Comparison, History, Moment};
+use syndic_back_office::reconcile::books::Books;
+use syndic_back_office::reconcile::claims::{self, Claim};
+use syndic_back_office::reconcile::ledger::{Ledger, Request, Side};
+use syndic_back_office::reconcile::matching::{self, Rules};
+use syndic_back_office::reconcile::parties::{self, Party};
+use syndic_back_office::reconcile::report::{Report, Style};
 use syndic_client::api::instruction::parse_actor;
 use syndic_client::client::Client;
 use syndic_iso20022::Decimal;
@@ -29,7 +32,7 @@ use syndic_types::instruction::Actor;
 #[derive(Debug, Args)]
 pub(crate) struct Reconcile {
     #[command(flatten)]
-    books: BooksArguments,
+    books: Parsed<BooksOptions>,
     /// Account to reconcile, or an institution code for all of its accounts
     #[arg(long, value_name = "ACCOUNT|CODE", value_parser = |text: &str| parse_actor(text).map_err(|reason| reason.to_string()))]
     account: Actor,
@@ -37,7 +40,7 @@ pub(crate) struct Reconcile {
     #[arg(long, value_name = "CODE")]
     asset: Option<AssetCode>,
     #[command(flatten)]
-    period: Period,
+    period: Parsed<PeriodOptions>,
     /// Days by which the dates of matching records may differ
     #[arg(long, value_name = "DAYS", default_value_t = 3, value_parser = clap::value_parser!(i32).range(0..=366))]
     date_tolerance: i32,

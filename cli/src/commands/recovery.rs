@@ -1,15 +1,15 @@
 //! `syndic recovery`: go on though a quorum of the validators is lost for good.
 
-use crate::clock::now;
 use crate::context::GlobalArguments;
 use crate::signing::key_file;
-use crate::submission::acting::parse;
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
-use crate::terminal::showing::{table, text};
-use crate::terminal::{quoting, reading};
 use clap::{Args, Subcommand};
 use std::path::{Path, PathBuf};
+use syndic_back_office::clock::now;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::tables::text::{table, text};
+use syndic_back_office::{quoting, reading};
 use syndic_client::api::institution::{Institution, InstitutionStatus};
 use syndic_client::client::Client;
 use syndic_client::recovery_file::RecoveryFile;

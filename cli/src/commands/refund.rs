@@ -1,12 +1,14 @@
 //! `syndic refund`: give back a payment or a part of it.
 
 use super::payment_return::{self, Reasoned, Return};
-use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::coverage;
-use crate::submission::acting::{SigningArguments, act, parse};
-use crate::terminal::failure::Failure;
+use crate::context::{GlobalArguments, amount_text};
+use crate::submission::acting::{SigningArguments, act};
 use clap::Args;
 use std::time::Duration;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::coverage;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
 use syndic_client::api::instruction::InstructionKind;
 use syndic_types::instruction::{Instruction, PaymentId};
 

@@ -3,15 +3,17 @@
 mod checkout;
 
 use super::other_ledger;
-use crate::context::{AssetBook, GlobalArguments, amount_text, pages_url};
-use crate::submission::acting::{SigningArguments, act, act_for_id, parse, with_reference};
+use crate::context::{GlobalArguments, amount_text, pages_url};
+use crate::submission::acting::{SigningArguments, act, act_for_id, with_reference};
 use crate::submission::retrying::place_in;
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
-use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
 use qrcode::QrCode;
 use qrcode::render::unicode::Dense1x2;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::offer::parse_id;
 use syndic_client::api::request::{PaymentRequest, RequestStatus};
 use syndic_client::client::Client;

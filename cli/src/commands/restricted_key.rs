@@ -1,15 +1,18 @@
 //! `syndic restricted-key`: further keys that may do only some things, such as a till's.
 
 use super::offer::leg;
-use crate::context::{AssetBook, GlobalArguments};
+use crate::context::GlobalArguments;
 use crate::signing::key_file;
-use crate::submission::acting::{SigningArguments, act, parse, with_reference};
+use crate::submission::acting::{SigningArguments, act, with_reference};
 use crate::terminal::display_names::normalised;
-use crate::terminal::failure::Failure;
-use crate::terminal::showing::{key_text, table, text};
+use crate::terminal::showing::key_text;
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::restricted_key::{
     AssetPrefixText, DailyAmount, KeyLabelText, KeyPermission, KeyTerms, RESTRICTED_KEYS, RestrictedKey,
     RestrictedKeyPage, RestrictedKeysQuery,

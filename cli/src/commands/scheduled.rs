@@ -1,13 +1,14 @@
 //! `syndic scheduled`: payment files that wait in the ledger for approval or for their date.
 
-use crate::back_office::calendar::paying_zone;
-use crate::back_office::stored_files::{self, FileSummary};
-use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
+use crate::context::{GlobalArguments, has_protocol_4};
 use crate::submission::acting::{Signed, SigningArguments, act_signed};
-use crate::submission::outbound::Listed;
-use crate::terminal::failure::{Exit, Failure};
 use clap::{Args, Subcommand};
 use serde::Serialize;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::calendar::paying_zone;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::outbound::Listed;
+use syndic_back_office::pay_file::stored_files::{self, FileSummary};
 use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus, StoredLine};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;

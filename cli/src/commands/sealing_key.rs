@@ -1,13 +1,14 @@
 //! `syndic sealing-key`: the keys to which payment details and customer documents are encrypted.
 
-use crate::context::{AssetBook, GlobalArguments};
+use crate::context::GlobalArguments;
 use crate::signing::sealing::load_opener;
 use crate::submission::acting::{SigningArguments, act};
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
-use crate::terminal::showing::{table, text};
 use clap::Subcommand;
 use std::path::PathBuf;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::sealed::{SEALING_KEYS, SealingKeyList};
 use syndic_client::sealing::published_keys;
 use syndic_types::families::sealed::{Instruction, SealingKey};

@@ -5,13 +5,15 @@ mod file;
 mod simulating;
 mod views;
 
-use crate::context::{AssetBook, GlobalArguments, amount_text};
+use crate::context::{GlobalArguments, amount_text};
 use crate::submission::acting::{Signed, act_signed};
-use crate::submission::acting::{SigningArguments, act, parse};
-use crate::terminal::failure::Failure;
+use crate::submission::acting::{SigningArguments, act};
 use crate::terms::terms_file::{bounded, fault, money_parts, value};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
 use syndic_client::api::families::settlement::views::{
     Clearing, PointTariff, SETTLEMENT, SettlementQuery, TARIFFS, TariffQuery,
 };

@@ -1,18 +1,21 @@
 //! `syndic shop`: a bank's grants of public names, and of rights to issue vouchers and points.
 
-use crate::context::{AssetBook, GlobalArguments, require_protocol_5};
-use crate::submission::acting::{SigningArguments, act, parse, with_reference};
+use crate::context::{GlobalArguments, require_protocol_5};
+use crate::submission::acting::{SigningArguments, act, with_reference};
 use crate::submission::approving::owner;
-use crate::submission::retrying::is_unavailable;
 use crate::terminal::display_names::normalised;
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
-use crate::terminal::showing::{key_text, table, text};
+use crate::terminal::showing::key_text;
 use clap::{Args, Subcommand};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::campaign::{CAMPAIGNS, Campaigns, CampaignsQuery};
 use syndic_client::api::families::rights::{SHOP_GRANTS, ShopGrant, ShopGrantPage, ShopGrantsQuery};
 use syndic_client::api::text::AccountText;
 use syndic_client::client::{Client, ClientError};
+use syndic_client::tasks::keys::is_unavailable;
 use syndic_client::time_text::{duration, utc};
 use syndic_types::account::AccountId;
 use syndic_types::families::staff::shop_prefix;

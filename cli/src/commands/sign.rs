@@ -1,13 +1,14 @@
 //! `syndic sign`: show and sign a transaction file. It needs no network.
 
 use super::verify::read_genesis;
-use crate::context::{AssetBook, GlobalArguments};
+use crate::context::GlobalArguments;
 use crate::signing::key_file;
 use crate::submission::unsigned::{self, Summary};
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use clap::Args;
 use std::path::PathBuf;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
 use syndic_client::transaction_file::TransactionFile;
 use syndic_types::asset::{AssetCode, DECIMALS_MAX};
 
@@ -41,7 +42,7 @@ fn asset_decimals(text: &str) -> Result<(AssetCode, u8), &'static str> {
 pub(crate) fn run(global: &GlobalArguments, sign: &Sign) -> Result<(), Failure> {
     let mut file = unsigned::read(&sign.file, &[] as &[PathBuf])?;
     let known = sign.check(&file)?;
-    let has_expired = file.content().valid_until < crate::clock::now();
+    let has_expired = file.content().valid_until < syndic_back_office::clock::now();
     let notes = if has_expired { "warning: by this machine's clock, the transaction has expired\n" } else { "" };
     let shown = Summary::of(&sign.file, &file, &known);
     if sign.key.is_empty() {

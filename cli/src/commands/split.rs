@@ -1,9 +1,11 @@
 //! `syndic split`: pay several accounts at once.
 
-use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::submission::acting::{SigningArguments, act, parse};
-use crate::terminal::failure::Failure;
+use crate::context::{GlobalArguments, amount_text};
+use crate::submission::acting::{SigningArguments, act};
 use clap::Args;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
 use syndic_types::codec::List;
 use syndic_types::instruction::{Instruction, Share, SplitPart};
 use syndic_types::numbers::Amount;

@@ -3,16 +3,19 @@
 //! A staff key is a restricted key of the institution. An officer's is also one of the bank's cash account.
 
 use super::restricted_key::{daily_limits, spent_text};
-use crate::context::{AssetBook, GlobalArguments, require_protocol_5};
+use crate::context::{GlobalArguments, require_protocol_5};
 use crate::signing::key_file;
-use crate::submission::acting::{SigningArguments, act, parse, with_reference};
+use crate::submission::acting::{SigningArguments, act, with_reference};
 use crate::submission::retrying::first_request;
 use crate::terminal::display_names::normalised;
-use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
-use crate::terminal::showing::{key_text, table, text};
+use crate::terminal::showing::key_text;
 use clap::{Args, Subcommand, ValueEnum};
 use std::path::PathBuf;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::parse;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::account::{Account, AccountStatus, WeightedKey};
 use syndic_client::api::bank::cash_account;
 use syndic_client::api::families::restricted_key::{

@@ -2,13 +2,15 @@
 //!
 //! Peers admit the second machine only by its link key, so no command drops that key unasked while the machine is the candidate.
 
-use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
-use crate::submission::acting::{SigningArguments, act, parse};
-use crate::terminal::failure::Failure;
-use crate::terminal::reading;
-use crate::terminal::showing::{table, text};
+use crate::context::{GlobalArguments, has_protocol_4};
+use crate::submission::acting::{SigningArguments, act};
 use clap::{Args, Subcommand};
 use std::path::{Path, PathBuf};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::reading;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::standby::{STANDBYS, Standby, StandbyFile, Standbys};
 use syndic_client::client::Client;
 use syndic_client::genesis_file::InstitutionEntry;

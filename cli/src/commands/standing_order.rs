@@ -3,13 +3,15 @@
 mod creating;
 
 use super::account::consents::note_suspended;
-use crate::back_office::bookings::Zone;
-use crate::back_office::calendar;
-use crate::context::{AssetBook, GlobalArguments};
-use crate::submission::acting::{SigningArguments, act, parse};
-use crate::terminal::failure::Failure;
-use crate::terminal::showing::{table, text};
+use crate::context::GlobalArguments;
+use crate::submission::acting::{SigningArguments, act};
 use clap::{Args, Subcommand};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::bookings::Zone;
+use syndic_back_office::calendar;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::authority::ConsentKind;
 use syndic_client::api::families::standing_order::{STANDING_ORDERS, StandingOrderPage, StandingOrdersQuery};
 use syndic_client::api::text::AccountText;

@@ -1,18 +1,18 @@
 //! `syndic statement`: an account's entries and balances for a period.
 
-use crate::back_office::bookings::{Export, Period, note_default_format};
-use crate::back_office::names::{NameArguments, Names};
-use crate::back_office::statement::fetching::Request;
-use crate::back_office::statement::presenting::{Background, Presented};
-use crate::back_office::statement::{Statement, formats, verifying};
-use crate::back_office::tables::selection::ColumnArguments;
 use crate::context::GlobalArguments;
+use crate::options::{ColumnOptions, NameOptions, Parsed, PeriodOptions};
 use crate::signing::sealing::load_opener;
-use crate::statuses;
-use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::export::{Export, note_default_format};
 use crate::terminal::output;
 use clap::{Args, ValueEnum};
 use std::path::PathBuf;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::names::Names;
+use syndic_back_office::statement::fetching::Request;
+use syndic_back_office::statement::presenting::{Background, Presented};
+use syndic_back_office::statement::{Statement, formats, verifying};
+use syndic_back_office::statuses;
 use syndic_client::api::booking::BookingKind;
 use syndic_client::api::families::alias::{ALIASES, Aliases, AliasesQuery};
 use syndic_client::client::Client;
@@ -27,7 +27,7 @@ pub(crate) struct StatementCommand {
     /// Account id
     account: AccountId,
     #[command(flatten)]
-    period: Period,
+    period: Parsed<PeriodOptions>,
     /// Only this asset [default: each one that the account holds, or that moved in the period]
     #[arg(long, value_name = "CODE")]
     asset: Option<AssetCode>,
@@ -38,7 +38,7 @@ pub(crate) struct StatementCommand {
     #[arg(long = "out", short, visible_alias = "output", value_name = "FILE")]
     output: Option<PathBuf>,
     #[command(flatten)]
-    columns: ColumnArguments,
+    columns: Parsed<ColumnOptions>,
     /// Leave the evidence out of JSON. It lets `syndic verify` check the statement, but shows the counterparties' balances
     #[arg(long)]
     no_evidence: bool,
@@ -46,7 +46,7 @@ pub(crate) struct StatementCommand {
     #[arg(long, value_name = "FILE", value_delimiter = ',')]
     sealing_key: Vec<PathBuf>,
     #[command(flatten)]
-    names: NameArguments,
+    names: Parsed<NameOptions>,
     /// Sequence number in camt, MT940 and BAI2 [default: derived from the period]
     #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(u32).range(1..=99_999))]
     sequence: Option<u32>,

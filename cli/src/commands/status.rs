@@ -3,12 +3,12 @@
 pub(crate) mod if_stopped;
 
 use crate::context::GlobalArguments;
-use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::showing::{table, text};
 use clap::Args;
 use if_stopped::IfStopped;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::history::{HISTORY_RANGE, HistoryRange};
 use syndic_client::api::node::{Membership, NODE, NodeInfo, NodeRole};
 use syndic_client::api::number::Whole;

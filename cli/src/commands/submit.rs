@@ -1,13 +1,14 @@
 //! `syndic submit`: combine the signatures in transaction files, and send the transaction.
 
-use crate::context::{AssetBook, GlobalArguments};
+use crate::context::GlobalArguments;
 use crate::submission::acting::SigningArguments;
-use crate::submission::outbound::Proxies;
 use crate::submission::{sending, unsigned};
-use crate::terminal::failure::{Exit, Failure};
 use clap::Args;
 use std::path::PathBuf;
 use std::time::Duration;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::outbound::Proxies;
 use syndic_client::api::problem::ProblemKind;
 
 /// Send a signed transaction file; sending it again never executes it twice

@@ -4,10 +4,7 @@
 
 use crate::commands::status::if_stopped::IfStopped;
 use crate::context::GlobalArguments;
-use crate::submission::acting::parse;
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
-use crate::terminal::quoting;
 use crate::testnet::directory::{DEFAULT_DIRECTORY, Members, Node, Testnet, default_codes};
 use crate::testnet::first_payment::{self, FirstPayment};
 use crate::testnet::membership::Change;
@@ -20,6 +17,9 @@ use std::collections::BTreeSet;
 use std::io::IsTerminal;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::quoting;
 use syndic_client::api::test_network::start_line;
 use syndic_types::institution::InstitutionCode;
 

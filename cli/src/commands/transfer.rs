@@ -1,14 +1,16 @@
 //! `syndic transfer`: pay one account.
 
-use crate::clock::valid_for;
-use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::signing::sealing::{Details, keys_of};
-use crate::submission::acting::{Signed, SigningArguments, act_signed, parse, with_reference};
+use crate::context::{GlobalArguments, amount_text};
+use crate::submission::acting::{Signed, SigningArguments, act_signed, with_reference};
 use crate::submission::paying;
-use crate::terminal::failure::Failure;
 use clap::Args;
 use std::collections::BTreeSet;
 use std::time::Duration;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::clock::valid_for;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::sealing::{Details, keys_of};
 use syndic_client::api::payment_details::PaymentDetails;
 use syndic_client::client::Client;
 use syndic_types::codec::Text;

@@ -1,15 +1,16 @@
 //! `syndic tx`: what became of a transaction.
 
 use super::history::moved;
-use crate::context::{AssetBook, GlobalArguments};
-use crate::statuses;
-use crate::submission::acting::parse;
-use crate::submission::outbound::{Listed, Outbound};
-use crate::terminal::failure::{Exit, Failure};
+use crate::context::GlobalArguments;
 use crate::terminal::output;
 use clap::Args;
 use serde::Serialize;
 use std::time::Duration;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::parse;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::outbound::{Listed, Outbound};
+use syndic_back_office::statuses;
 use syndic_client::api::coverage::{MISSING_HISTORY_HINT, NO_INDEXES_HINT};
 use syndic_client::api::history::{HISTORY_RANGE, HistoryRange};
 use syndic_client::api::payment_status::PaymentStatus;

@@ -1,8 +1,8 @@
 //! `syndic validators`: the validators of the present epoch: by whose stake, who leads next, and who missed its turns.
 
 use crate::context::GlobalArguments;
-use crate::terminal::failure::Failure;
-use crate::terminal::showing::{table, text};
+use syndic_back_office::failure::Failure;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::number::Whole;
 use syndic_client::api::validator::{StakeShare, Validator, ValidatorList};
 

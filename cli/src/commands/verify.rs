@@ -2,16 +2,17 @@
 
 use super::history::moved;
 use super::interbank;
-use crate::back_office::statement::Statement;
-use crate::back_office::statement::verifying::{self, TrustAnchors, Unproven};
-use crate::context::{AssetBook, GlobalArguments};
-use crate::submission::outcomes::told;
-use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::reading;
+use crate::context::GlobalArguments;
 use clap::Args;
 use serde::Serialize;
 use std::fs;
 use std::path::{Path, PathBuf};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::outcomes::told;
+use syndic_back_office::reading;
+use syndic_back_office::statement::Statement;
+use syndic_back_office::statement::verifying::{self, TrustAnchors, Unproven};
 use syndic_client::api::account::FreezeGrade;
 use syndic_client::api::number::Whole;
 use syndic_client::api::proof::{ProofDocument, ProofSubject};

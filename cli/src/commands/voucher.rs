@@ -1,16 +1,18 @@
 //! `syndic voucher`: issue vouchers, and redeem them.
 
 use crate::commands::offer::leg;
-use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::coverage;
-use crate::submission::acting::{Secret, Signed, SigningArguments, act, act_signed, parse, with_reference};
+use crate::context::{GlobalArguments, amount_text};
+use crate::submission::acting::{Secret, Signed, SigningArguments, act, act_signed, with_reference};
 use crate::terminal::display_names::{normalised, note_similar_assets};
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
-use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
 use qrcode::QrCode;
 use qrcode::render::unicode::Dense1x2;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::coverage;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::voucher::{ShownStatus, ShownVoucher, VoucherTerms};
 use syndic_client::client::Client;
 use syndic_client::time_text::{self, duration, time};

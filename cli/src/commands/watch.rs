@@ -1,10 +1,10 @@
 //! `syndic watch`: follow blocks, and transactions if wanted, as they become final.
 
 use crate::context::GlobalArguments;
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use clap::Args;
 use std::time::Duration;
+use syndic_back_office::failure::Failure;
 use syndic_client::api::event::{Event, EventKind, EventsQuery};
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::transaction::TransactionState;

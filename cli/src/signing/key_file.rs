@@ -6,11 +6,9 @@
 //! - a file whose key may sign differently each time has a random derivation secret, for gift links and sealing keys.
 
 use crate::signing::command::{SigningCommand, directory_of};
+use crate::signing::key_store::KeyStore;
 use crate::signing::pkcs11::{TRIAL_MESSAGE, Token, Uri};
-use crate::signing::signing_key::{Derivation, KeyStore, SigningKey, random};
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
-use crate::terminal::reading;
 use age::secrecy::{ExposeSecret, SecretString};
 use icu_normalizer::{ComposingNormalizerBorrowed, DecomposingNormalizerBorrowed};
 use std::fmt;
@@ -18,6 +16,9 @@ use std::fs;
 use std::io::Write;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::reading;
+use syndic_back_office::signing_key::{Derivation, SigningKey, random};
 use syndic_types::hash::parse_hex;
 use syndic_types::scheme::{AnySecretKey, FullKey, Scheme, SchemeError};
 use syndic_types::signature::{PublicKey, SecretKey};
@@ -348,7 +349,7 @@ pub(crate) fn load(path: &Path, unprotected: &mut usize) -> Result<SigningKey, F
             let path = path.to_owned();
             Box::new(move || derivation_secret(&digits, || passphrase(&path)))
         });
-        SigningKey::new(file.public, store, derivation)
+        store.into_key(file.public, derivation)
     };
     let opened = match file.protection {
         Protection::None => {
@@ -372,7 +373,7 @@ pub(crate) fn load(path: &Path, unprotected: &mut usize) -> Result<SigningKey, F
     };
     let Secrets { key, derivation } = opened.map_err(|error| fault(&error))?;
     let derivation = derivation.map(|seed| -> Derivation { Box::new(move || Ok(seed)) });
-    Ok(SigningKey::new(file.public, KeyStore::Memory(Box::new(key)), derivation))
+    Ok(KeyStore::Memory(Box::new(key)).into_key(file.public, derivation))
 }
 
 /// The text of an argument that is a public key instead of a file's name.

@@ -1,18 +1,15 @@
 //! Acting on the ledger: the options of a command that signs, and the transaction that follows from them.
 
-use crate::clock::{now, valid_for};
-use crate::context::{AssetBook, GlobalArguments};
+pub(crate) use crate::submission::unsigned::Secret;
+
+use crate::context::GlobalArguments;
 use crate::signing::key_file;
-use crate::signing::signing_key::{SigningKey, random};
 use crate::submission::approving::RequestArguments;
-use crate::submission::duplicates::single;
-use crate::submission::outbound::Proxies;
 use crate::submission::reference::{fits, fresh, is_tied};
 use crate::submission::retrying::first_reference;
 use crate::submission::sending::submit;
+use crate::submission::similar;
 use crate::submission::unsigned;
-pub(crate) use crate::submission::unsigned::Secret;
-use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use clap::Args;
 use std::collections::BTreeSet;
@@ -20,6 +17,11 @@ use std::fmt;
 use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::clock::{now, valid_for};
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::outbound::Proxies;
+use syndic_back_office::signing_key::{SigningKey, random};
 use syndic_client::api::instruction::parse_actor;
 use syndic_client::client::Client;
 use syndic_client::signer::Signer;
@@ -161,9 +163,9 @@ pub(crate) async fn act_signed(
 ) -> Result<String, Failure> {
     let Signed { signing, keys, secret } = signed;
     if !signing.pays_bank {
-        super::funding::check(client, &instructions).await?;
+        syndic_back_office::funding::check(client, &instructions).await?;
     }
-    single::check(global, client, assets, signing, &instructions).await?;
+    similar::check(global, client, assets, signing, &instructions).await?;
     if let Some(key) = signing.idempotency_key.clone() {
         attach(&mut instructions, key);
     }
@@ -177,7 +179,7 @@ pub(crate) async fn act_signed(
         super::reach::check(client, &instructions, &Vec::from_iter(keys.iter().map(SigningKey::public))).await?;
     }
     if signing.unsigned.is_some() {
-        super::outbound::check_payees(client, &instructions).await?;
+        syndic_back_office::outbound::check_payees(client, &instructions).await?;
     }
     let proxies = Proxies::of(client, &instructions).await?;
     proxies.open(client, Duration::from_secs(signing.timeout)).await?;
@@ -185,7 +187,13 @@ pub(crate) async fn act_signed(
     if let Some(name) = &signing.for_approval {
         let request = signing.approval.request(client, (name.as_str(), signing.begun()), &keys, &instructions).await?;
         if signing.unsigned.is_none() {
-            request.submit_and_answer((global, client, assets), Duration::from_secs(signing.timeout), *secret).await?;
+            crate::submission::approving::submit_and_answer(
+                &request,
+                (global, client, assets),
+                Duration::from_secs(signing.timeout),
+                *secret,
+            )
+            .await?;
             return Err(Failure::reported(Exit::Deferred));
         }
         instructions = vec![request.instruction()];
@@ -205,7 +213,7 @@ pub(crate) async fn act_signed(
         failure.exit == Exit::Usage && failure.code.is_some() && failure.payment_transaction.is_none()
     };
     if outcome.as_ref().is_err_and(is_unrecorded) {
-        single::record_refusal(client, &keys, &transaction.content.instructions, Duration::from_secs(signing.timeout))
+        similar::record_refusal(client, &keys, &transaction.content.instructions, Duration::from_secs(signing.timeout))
             .await;
     }
     outcome
@@ -392,11 +400,6 @@ fn reference(signing: &SigningArguments) -> Result<[u8; 16], Failure> {
         return Err(fault());
     }
     Ok(reference)
-}
-
-/// Reads an argument that is one of the ledger's values.
-pub(crate) fn parse<T: std::str::FromStr<Err: std::fmt::Display>>(name: &str, text: &str) -> Result<T, Failure> {
-    text.parse().map_err(|reason| Failure::new(Exit::Usage, format!("{name} {text:?}: {reason}")))
 }
 
 #[cfg(test)]

@@ -1,31 +1,29 @@
 //! Approval requests: submitting instructions as one instead of executing them, and showing one.
 
-use crate::clock::valid_for;
-use crate::context::{AssetBook, GlobalArguments, has_protocol_4, needs_protocol_4};
-use crate::signing::signing_key::SigningKey;
-use crate::submission::outcomes;
+use crate::context::{GlobalArguments, has_protocol_4, needs_protocol_4};
 use crate::submission::unsigned::Secret;
-use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::quoting::word;
 use crate::terminal::showing::key_text;
 use clap::Args;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::time::Duration;
-use syndic_client::api::account::WeightedKey;
+use syndic_back_office::approvals::LIFETIME_DEFAULT;
+use syndic_back_office::approvals::Request;
+use syndic_back_office::approvals::among;
+pub(crate) use syndic_back_office::approvals::command;
+use syndic_back_office::approvals::horizon;
+use syndic_back_office::approvals::key_of;
+use syndic_back_office::approvals::no_key_of;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::outcomes;
+use syndic_back_office::signing_key::SigningKey;
 use syndic_client::api::approval_request::ApprovalRequest;
 use syndic_client::api::families::approvals::ApprovalStatus;
-use syndic_client::api::families::idempotency::ActorText;
-use syndic_client::api::families::restricted_key::{RESTRICTED_KEYS, RestrictedKeyPage, RestrictedKeysQuery};
 use syndic_client::api::instruction::parse_actor;
-use syndic_client::api::transaction::TransactionStatus;
-use syndic_client::client::{Client, ClientError};
-use syndic_client::signer::Signer;
-use syndic_client::submission::{VALIDITY_DEFAULT, fresh_reference};
+use syndic_client::client::Client;
 use syndic_client::time_text::{duration, utc};
-use syndic_types::calendar::DAY;
-use syndic_types::codec::Text;
-use syndic_types::families::approvals::{self, INSTRUCTIONS_BYTES_MAX, INSTRUCTIONS_MAX, Reference, Terms};
+use syndic_types::families::approvals::{self, Reference, Terms};
 use syndic_types::families::{agreement, contract};
 use syndic_types::families::{key_recovery, staff};
 use syndic_types::instruction::{Actor, Instruction};
@@ -33,9 +31,6 @@ use syndic_types::numbers::Timestamp;
 use syndic_types::parties::NamesParties;
 use syndic_types::payment_record::PaymentKind;
 use syndic_types::signature::PublicKey;
-
-/// How long a request waits for its approvals by default, in milliseconds.
-pub(crate) const LIFETIME_DEFAULT: u64 = 14 * DAY;
 
 /// The options that go with `--for-approval`.
 #[derive(Debug, Clone, Default, Args)]
@@ -63,13 +58,6 @@ pub(crate) fn reference(text: &str) -> Result<Reference, String> {
         return Err("a reference cannot begin with a hyphen".to_owned());
     }
     text.parse::<Reference>().map_err(|reason| reason.to_string())
-}
-
-/// A request that is about to be submitted.
-pub(crate) struct Request {
-    pub(crate) terms: Terms,
-    /// The key that submits it.
-    pub(crate) key: SigningKey,
 }
 
 impl RequestArguments {
@@ -163,72 +151,25 @@ async fn act_for(client: &Client, owner: Actor, instructions: &mut [Instruction]
     Ok(deadline)
 }
 
-/// How far ahead a deadline can lie. The ledger accepts none beyond its retention, and this machine's clock may be ahead.
-pub(crate) fn horizon(retention: u64) -> u64 {
-    retention.saturating_sub((retention / 4).min(DAY))
-}
-
-impl Request {
-    pub(crate) fn new(
-        (owner, reference): (Actor, Reference),
-        instructions: &[Instruction],
-        expires: Timestamp,
-        key: SigningKey,
-    ) -> Result<Self, Failure> {
-        let instructions = Terms::encode_instructions(instructions).ok_or_else(|| {
-            Failure::usage(format!(
-                "--for-approval: a request has at most {INSTRUCTIONS_MAX} instructions and {} KiB, and cannot approve or \
-                 reject another request; nothing was sent",
-                INSTRUCTIONS_BYTES_MAX / 1024
-            ))
-            .hint("collect the signatures with --unsigned FILE instead")
-        })?;
-        Ok(Self { terms: Terms { owner, reference, note: Text::default(), instructions, expires }, key })
-    }
-
-    pub(crate) fn instruction(&self) -> Instruction {
-        approvals::Instruction::Submit { terms: self.terms.clone(), by: self.key.public() }.into()
-    }
-
-    /// Submits it, unless the same instructions wait or were executed under its reference. Says whether it is new.
-    pub(crate) async fn submit(&self, client: &Client, patience: Duration) -> Result<bool, Failure> {
-        let Err(failure) = send(client, std::slice::from_ref(&self.key), self.instruction(), patience).await else {
-            return Ok(true);
+/// Submits a request, and says what happens next.
+pub(crate) async fn submit_and_answer(
+    request: &Request,
+    (global, client, assets): (&GlobalArguments, &Client, &AssetBook),
+    patience: Duration,
+    secret: Option<Secret<'_>>,
+) -> Result<(), Failure> {
+    let is_new = request.submit(client, patience).await?;
+    let shown = Shown::fetch(client, assets, request.terms.owner, &request.terms.reference).await?;
+    let answer = Submitted { is_new, request: &shown, secret: secret.filter(|_| is_new) };
+    global.answer_done(&answer, || {
+        let head = if is_new { "submitted for approval; nothing was executed" } else { "already submitted" };
+        let code = match answer.secret {
+            Some(Secret::VoucherCode(code)) => format!("code:  {code}\n"),
+            _ => String::new(),
         };
-        let show = command("show", &self.terms);
-        match failure.code.as_deref() {
-            Some("approval_repeated" | "approval_executed") => Ok(false),
-            Some("approval_conflict") => Err(failure.hint(format!(
-                "`{show}` shows that request. If this one replaces it, reject that one before choosing another reference"
-            ))),
-            Some("approval_rejected" | "approval_expired" | "approval_void") => {
-                Err(failure.hint("that request can no longer execute, and a reference serves once: choose another"))
-            }
-            _ if failure.exit == Exit::Unknown => Err(failure.hint("run the same command again, which is idempotent")),
-            _ => Err(failure),
-        }
-    }
-
-    /// Submits it, and says what happens next.
-    pub(crate) async fn submit_and_answer(
-        &self,
-        (global, client, assets): (&GlobalArguments, &Client, &AssetBook),
-        patience: Duration,
-        secret: Option<Secret<'_>>,
-    ) -> Result<(), Failure> {
-        let is_new = self.submit(client, patience).await?;
-        let shown = Shown::fetch(client, assets, self.terms.owner, &self.terms.reference).await?;
-        let answer = Submitted { is_new, request: &shown, secret: secret.filter(|_| is_new) };
-        global.answer_done(&answer, || {
-            let head = if is_new { "submitted for approval; nothing was executed" } else { "already submitted" };
-            let code = match answer.secret {
-                Some(Secret::VoucherCode(code)) => format!("code:  {code}\n"),
-                _ => String::new(),
-            };
-            format!("{head}\n{}\n{code}{}", shown.text(), shown.next_step())
-        });
-        Ok(())
-    }
+        format!("{head}\n{}\n{code}{}", shown.text(), shown.next_step())
+    });
+    Ok(())
 }
 
 #[derive(Serialize)]
@@ -238,71 +179,6 @@ struct Submitted<'a> {
     request: &'a Shown,
     #[serde(flatten)]
     secret: Option<Secret<'a>>,
-}
-
-/// Signs one instruction and waits for its outcome, without printing anything.
-pub(crate) async fn send(
-    client: &Client,
-    keys: &[SigningKey],
-    instruction: Instruction,
-    patience: Duration,
-) -> Result<TransactionStatus, Failure> {
-    send_all(client, keys, vec![instruction], patience).await
-}
-
-/// The same for several instructions in one transaction.
-pub(crate) async fn send_all(
-    client: &Client,
-    keys: &[SigningKey],
-    instructions: Vec<Instruction>,
-    patience: Duration,
-) -> Result<TransactionStatus, Failure> {
-    let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
-    let until = valid_for(VALIDITY_DEFAULT);
-    let signed = client.build_and_sign(instructions, &signers, fresh_reference(until), until).await?;
-    let status = client.submit(&signed, patience).await?;
-    client.require_height(status.height.unwrap_or_default().0);
-    Ok(status)
-}
-
-/// An answer, or none if its subject or route does not exist, or is outside the scope of the credential or listener.
-pub(crate) fn visible<T>(answer: Result<T, ClientError>) -> Result<Option<T>, Failure> {
-    match answer {
-        Err(error) if error.problem().is_some_and(|problem| matches!(problem.status, 403 | 404)) => Ok(None),
-        other => Ok(Some(other?)),
-    }
-}
-
-fn among(keys: &[SigningKey], listed: &[WeightedKey]) -> Option<SigningKey> {
-    keys.iter().find(|key| listed.iter().any(|known| known.key == key.public().to_string())).cloned()
-}
-
-/// The first of some keys that is one of an owner's own, or else a restricted key of it.
-pub(crate) async fn key_of(client: &Client, owner: Actor, keys: &[SigningKey]) -> Result<Option<SigningKey>, Failure> {
-    let own = match owner {
-        Actor::Account(account) => visible(client.account(&account.to_string()).await)?.map(|found| found.keys),
-        Actor::Institution(code) => {
-            let all = client.institutions().await?.institutions;
-            all.into_iter().find(|found| found.code == code.as_str()).map(|found| found.operator_keys)
-        }
-    };
-    let Some(own) = own else { return Ok(None) };
-    if let Some(key) = among(keys, &own) {
-        return Ok(Some(key));
-    }
-    let query = RestrictedKeysQuery { owner: owner.into(), after: None };
-    let granted = visible(client.pages::<RestrictedKeyPage>(RESTRICTED_KEYS, &query).all().await)?;
-    let granted: Vec<PublicKey> = granted.iter().flat_map(|page| &page.keys).map(|each| each.key.0).collect();
-    Ok(keys.iter().find(|key| granted.contains(&key.public())).cloned())
-}
-
-pub(crate) fn no_key_of(owner: Actor) -> Failure {
-    Failure::usage(format!("none of the given keys is a key or a restricted key of {owner}; nothing was sent")).hint(
-        format!(
-            "use one of its keys, or have it grant this one with `syndic restricted-key grant {}`",
-            ActorText::from(owner).0
-        ),
-    )
 }
 
 /// The one institution, or party of the instructions, to which some of the keys belong.
@@ -349,16 +225,6 @@ async fn only_owner(
     };
     Err(Failure::usage(format!("--for-approval: {reason}; nothing was sent"))
         .hint("add --approval-owner with the account or institution whose keys must approve"))
-}
-
-/// The command that shows, approves or rejects a request.
-pub(crate) fn command(verb: &str, terms: &Terms) -> String {
-    command_for(verb, terms.owner, terms.reference.as_str())
-}
-
-/// The same for a request of which only the name is known.
-pub(crate) fn command_for(verb: &str, owner: Actor, reference: &str) -> String {
-    format!("syndic approval {verb} {} {}", ActorText::from(owner).0, word(reference))
 }
 
 /// A request as the commands show it.

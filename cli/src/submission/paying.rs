@@ -1,29 +1,16 @@
 //! Paying one account, on this ledger or in any bank's own books.
 
-use crate::context::{AssetBook, GlobalArguments};
-use crate::signing::signing_key::{SigningKey, random};
+use crate::context::GlobalArguments;
 use crate::submission::acting::{SigningArguments, act_for_id};
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::signing_key::random;
+use syndic_back_office::signing_key::secret_of;
 use syndic_client::api::payment_details::PaymentDetails;
 use syndic_client::client::Client;
-use syndic_client::routing::{PayerSecret, Route, RouteError};
+use syndic_client::routing::{PayerSecret, Route};
 use syndic_types::instruction::Transfer;
-
-impl From<RouteError> for Failure {
-    fn from(error: RouteError) -> Self {
-        match error {
-            RouteError::Client(error) => error.into(),
-            other => Self::usage(format!("{other}; nothing was sent")),
-        }
-    }
-}
-
-/// The secret with which some signers seal deposits, whatever their order.
-pub(crate) fn secret_of(keys: &[SigningKey]) -> Result<Option<PayerSecret>, Failure> {
-    let key = keys.iter().min_by_key(|key| (key.public().is_fingerprint(), key.public()));
-    key.map(|key| Ok(PayerSecret::of(&key.derive(PayerSecret::challenge().as_bytes())?))).transpose()
-}
 
 /// Makes a transfer by its payee's route, waits until it is settled or returned, and gives the transaction's id.
 pub(crate) async fn pay(

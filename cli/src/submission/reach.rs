@@ -1,7 +1,7 @@
 //! Refuses, before signing, an instruction that cannot reach an account on another ledger.
 
-use crate::terminal::failure::Failure;
 use std::collections::BTreeSet;
+use syndic_back_office::failure::Failure;
 use syndic_client::api::location::{AccountLocation, LOCATION};
 use syndic_client::api::payment_details::PaymentDetails;
 use syndic_client::api::prepare::PrepareRequest;

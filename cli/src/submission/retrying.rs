@@ -1,14 +1,15 @@
 //! What the ledger knows about the idempotency key or the order key of a command that may have run before.
 
-use crate::submission::acting::{SigningArguments, parse};
-use crate::terminal::failure::{Failure, Unsaid};
+use crate::submission::acting::SigningArguments;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
+use syndic_back_office::failure::parse;
+use syndic_back_office::failure::{Failure, Unsaid};
+use syndic_back_office::sending::instructions_of;
 use syndic_client::api::families::idempotency::CONFLICT;
 use syndic_client::client::Client;
 use syndic_client::submission::valid_until_of;
 use syndic_client::tasks::keys;
-pub(crate) use syndic_client::tasks::keys::is_unavailable;
 use syndic_types::families::idempotency;
 use syndic_types::hash::parse_hex;
 use syndic_types::instruction::Instruction;
@@ -32,11 +33,6 @@ pub(crate) async fn first_use(
     let first = keys::first_use(client, claim).await?;
     WAS_FREE.fetch_or(first.is_none(), Ordering::Relaxed);
     Ok(first)
-}
-
-/// The instructions of a transaction; none if the node no longer has them.
-pub(crate) async fn instructions_of(client: &Client, transaction: TransactionId) -> Result<Vec<Instruction>, Failure> {
-    Ok(keys::instructions_in(&client.transaction(transaction, None, Duration::ZERO).await?))
 }
 
 /// The instructions that used the command's idempotency key; none if it is free.

@@ -1,15 +1,16 @@
 //! Sending a signed transaction: submit it, recognise a repeat, wait for the outcome, and report it.
 
-use crate::context::{AssetBook, GlobalArguments};
+use crate::context::GlobalArguments;
 use crate::submission::acting::{SigningArguments, is_applied_once, note_new, ordered};
-use crate::submission::ordering::{Payment, Repeated};
-use crate::submission::outbound::{Listed, Proxies};
-use crate::submission::outcomes::{Made, short_meaning, told, word};
 use crate::submission::unsigned::Secret;
-use crate::terminal::failure::{Exit, Failure, NEW_ID_HINT};
-use crate::terminal::quoting;
 use serde::Serialize;
 use std::time::{Duration, Instant};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::{Exit, Failure, NEW_ID_HINT};
+use syndic_back_office::ordering::{Payment, Repeated};
+use syndic_back_office::outbound::{Listed, Proxies};
+use syndic_back_office::outcomes::{Made, short_meaning, told, word};
+use syndic_back_office::quoting;
 use syndic_client::api::families::ReceiptEvent;
 use syndic_client::api::families::idempotency::{CONFLICT, REPEATED};
 use syndic_client::api::number::Whole;

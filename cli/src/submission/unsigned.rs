@@ -1,15 +1,16 @@
 //! Transaction files: writing one instead of sending, reading one, and showing what it would do.
 
-use crate::context::{AssetBook, GlobalArguments};
-use crate::signing::signing_key::SigningKey;
-use crate::terminal::failure::Failure;
-use crate::terminal::quoting;
+use crate::context::GlobalArguments;
 use serde::Serialize;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{Read, Write};
 use std::path::Path;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::quoting;
+use syndic_back_office::signing_key::SigningKey;
 use syndic_client::api::instruction::{InstructionFields, describe};
 use syndic_client::api::number::Whole;
 use syndic_client::time_text::utc;

@@ -1,9 +1,10 @@
 //! Shared argument parsers, and the error for a command line that does not parse.
 
-use crate::terminal::failure::Failure;
+use crate::terminal::errors::report;
 use clap::error::ErrorKind;
 use std::ffi::OsString;
 use std::process::ExitCode;
+use syndic_back_office::failure::Failure;
 use syndic_types::instruction::PaymentId;
 
 /// Parses the id of an instruction with one payment, with or without the `.0` that `syndic payments` prints.
@@ -25,7 +26,7 @@ pub(crate) fn refuse(error: &clap::Error, arguments: impl Iterator<Item = OsStri
         _ => text.split("\n\n").next().unwrap_or_default().trim_start_matches("error: "),
     };
     let said: Vec<&str> = said.split_whitespace().collect();
-    Failure::usage(said.join(" ")).hint("run the command with --help to see its usage").said().report(is_json)
+    report(&Failure::usage(said.join(" ")).hint("run the command with --help to see its usage").said(), is_json)
 }
 
 #[cfg(test)]

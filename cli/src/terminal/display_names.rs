@@ -5,9 +5,9 @@
 //! - a name that looks like another one (Unicode Technical Standard 39) gets a note;
 //! - names that a chain already has are never checked, so every chain keeps opening.
 
-use super::failure::Failure;
 use super::output;
 use std::collections::BTreeMap;
+use syndic_back_office::failure::Failure;
 use syndic_client::api::asset::Asset;
 use syndic_client::display_name;
 

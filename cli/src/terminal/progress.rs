@@ -5,6 +5,7 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressState, ProgressStyle};
 use std::io::IsTerminal;
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
+use syndic_back_office::feedback::{Display, Meter};
 
 /// How often a plain line is written.
 const LINE_INTERVAL: Duration = Duration::from_secs(5);
@@ -37,9 +38,11 @@ impl Progress {
         let now = Instant::now();
         Self { bar, is_terminal, what, started: now, last_line: Mutex::new(now) }
     }
+}
 
+impl Meter for Progress {
     /// So many more are done.
-    pub(crate) fn advance(&self, count: u64) {
+    fn advance(&self, count: u64) {
         self.bar.inc(count);
         if self.is_terminal {
             return;
@@ -60,7 +63,20 @@ impl Progress {
     }
 
     /// Ends it.
-    pub(crate) fn finish(&self) {
+    fn finish(&self) {
         self.bar.finish_and_clear();
+    }
+}
+
+/// Shows the back office's notes and progress on standard error.
+pub(crate) struct StandardError;
+
+impl Display for StandardError {
+    fn note(&self, line: &str) {
+        output::note(line);
+    }
+
+    fn start(&self, total: u64, what: &'static str) -> Box<dyn Meter> {
+        Box::new(Progress::start(total, what))
     }
 }

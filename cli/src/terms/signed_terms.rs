@@ -1,14 +1,15 @@
 //! What the commands of agreements and contracts share: finding them, and signing their terms knowingly.
 
-use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
+use crate::context::{GlobalArguments, has_protocol_4};
 use crate::submission::acting::SigningArguments;
 use crate::submission::acting::{Signed, act_signed};
-use crate::submission::outcomes::word;
-use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use clap::Args;
 use std::collections::BTreeSet;
 use std::io::IsTerminal;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::outcomes::word;
 use syndic_client::api::families::approval::{PartySignature, SignedTermsQuery, Stage};
 use syndic_client::api::text::{AccountText, DigestText};
 use syndic_client::client::{Client, Page};

@@ -1,11 +1,11 @@
 //! What the TOML files of agreements and contracts share: named accounts, amounts with their assets, and times.
 
-use crate::context::AssetBook;
-use crate::terminal::failure::Failure;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 use std::io::Read as _;
 use std::path::Path;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
 use syndic_client::time_text;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;

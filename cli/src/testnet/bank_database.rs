@@ -5,11 +5,11 @@
 
 use super::directory::{Node, Testnet};
 use super::{file_error, private};
-use crate::terminal::failure::Failure;
 use std::fs::File;
 use std::io::Write;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
+use syndic_back_office::failure::Failure;
 
 const FILE: &str = "bank-database";
 const KEY: &str = "bank_database";

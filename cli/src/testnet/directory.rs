@@ -6,13 +6,13 @@
 
 use super::programs::Programs;
 use super::{Bootstrap, NodePlan, failed, file_error};
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
-use crate::terminal::quoting;
 use std::fs::{File, TryLockError};
 use std::net::SocketAddr;
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
+use syndic_back_office::failure::Failure;
+use syndic_back_office::quoting;
 use syndic_client::api::test_network::NAME;
 
 const MARKER: &str = ".syndic-testnet";

@@ -5,8 +5,8 @@
 use super::directory::{Members, Testnet};
 use super::programs::{Programs, run};
 use super::{failed, file_error};
-use crate::terminal::failure::Failure;
 use std::path::{Path, PathBuf};
+use syndic_back_office::failure::Failure;
 use syndic_client::test_network::first_payment::{ASSET, ASSET_NAME, MINTED, ORDER, PAID, PAYEE, PAYER, RUN};
 use syndic_types::account::AccountId;
 

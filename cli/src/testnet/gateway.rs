@@ -4,13 +4,13 @@ use super::directory::{API_PORT_OFFSET, Testnet};
 use super::process::{self, Process};
 use super::programs::{Programs, run};
 use super::{failed, file_error, poll};
-use crate::terminal::failure::Failure;
 use rustix::process::Signal;
 use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
+use syndic_back_office::failure::Failure;
 
 /// The numbers of a private ledger's gateways.
 pub(super) const NUMBERS: [u16; 2] = [1, 2];

@@ -4,7 +4,6 @@
 use super::directory::{Node, Testnet};
 use super::programs::Programs;
 use super::{bank_database, failed, file_error, poll};
-use crate::terminal::failure::Failure;
 use rustix::process::{Pid, Signal};
 use std::ffi::OsStr;
 use std::fs::File;
@@ -15,6 +14,7 @@ use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
+use syndic_back_office::failure::Failure;
 use syndic_client::api::test_network::START_KEY_VARIABLE;
 
 /// How long a node may take to exit after a signal.

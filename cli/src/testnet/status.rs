@@ -3,10 +3,10 @@
 use super::directory::{Members, Node, Testnet};
 use super::private::{self, PrivateLedger};
 use super::{poll, process};
-use crate::terminal::failure::Failure;
 use serde::Serialize;
 use std::fmt;
 use std::time::Duration;
+use syndic_back_office::failure::Failure;
 use syndic_client::api::number::Whole;
 use syndic_client::api::status::{Status, VotingState};
 use syndic_client::client::{Client, ClientError};

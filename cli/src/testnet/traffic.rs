@@ -3,11 +3,11 @@
 use super::directory::{Members, Testnet};
 use super::programs::{Programs, run};
 use super::{failed, status};
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use serde::Deserialize;
 use std::process::Command;
 use std::time::{Duration, Instant};
+use syndic_back_office::failure::Failure;
 
 /// One round is this many payments, at `RATE` a second.
 const PAYMENTS: u64 = 250;

@@ -49,7 +49,7 @@ pub(crate) const FAULTS: [(Mutation, Check); 5] = [
             name: "false-statement",
             why: "a statement names a bank in place of its customer",
             changes: &[(
-                "cli/src/back_office/statement/details.rs",
+                "banking/back-office/src/statement/details.rs",
                 "booking.counterparty = Some(AccountText(party.account));",
                 "",
             )],
@@ -61,7 +61,7 @@ pub(crate) const FAULTS: [(Mutation, Check); 5] = [
             name: "unlisted",
             why: "an unanswered deposit is no exception",
             changes: &[(
-                "cli/src/back_office/exceptions/payments.rs",
+                "banking/back-office/src/exceptions/payments.rs",
                 "outgoing::open_deposits(self.client, is_own).await?",
                 "outgoing::open_deposits(self.client, |_| false).await?",
             )],

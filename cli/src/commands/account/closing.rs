@@ -1,15 +1,17 @@
 //! `syndic account close`, and abandoning what the account still holds.
 
 use super::consents::tell;
-use crate::back_office::outgoing;
-use crate::back_office::outstanding::{groups, is_authorised};
-use crate::context::{AssetBook, GlobalArguments, has_protocol_4, needs_protocol_4};
-use crate::submission::acting::{SigningArguments, act, parse};
-use crate::terminal::failure::{Exit, Failure};
+use crate::context::{GlobalArguments, has_protocol_4, needs_protocol_4};
+use crate::submission::acting::{SigningArguments, act};
 use crate::terminal::output;
 use crate::terms::signed_terms::confirm;
 use clap::Args;
 use std::io::IsTerminal;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::parse;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::outgoing;
+use syndic_back_office::outstanding::{groups, is_authorised};
 use syndic_client::api::asset::AssetKind;
 use syndic_client::api::booking::BookingsQuery;
 use syndic_client::api::families::entitlement::{CLAIMS, ClaimPage, ClaimsQuery};

@@ -1,17 +1,18 @@
 //! What outlives a change of an account's keys: listing it, and deciding whether to suspend it.
 
-use crate::back_office::outstanding::{groups, is_authorised, sender};
 use crate::commands::shop::granted_keys;
-use crate::context::{AssetBook, GlobalArguments, has_protocol_4, needs_protocol_4};
-use crate::terminal::failure::Failure;
+use crate::context::{GlobalArguments, has_protocol_4, needs_protocol_4};
 use crate::terminal::output;
-use crate::terminal::showing::{table, text};
 use crate::terms::signed_terms::confirm;
 use clap::Args;
 use futures::future::join3;
 use serde::Deserialize;
 use std::io::IsTerminal;
 use std::time::Duration;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::outstanding::{groups, is_authorised, sender};
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::authority::{CONSENTS, Consent, ConsentKind, ConsentPage, ConsentsQuery};
 use syndic_client::api::families::restricted_key::{RESTRICTED_KEYS, RestrictedKeyPage, RestrictedKeysQuery};
 use syndic_client::api::outstanding::OutstandingQuery;

@@ -1,15 +1,16 @@
 //! `syndic agreement extend`: one transaction cancels an escrow and signs the same terms with a later deadline.
 
 use super::{all, find, whole_second};
-use crate::context::{AssetBook, GlobalArguments};
-use crate::signing::signing_key::SigningKey;
+use crate::context::GlobalArguments;
 use crate::submission::acting::{Signed, SigningArguments, act_signed};
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terms::terms_file::bounded;
 use clap::Args;
 use serde_json::json;
 use std::collections::BTreeSet;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::signing_key::SigningKey;
 use syndic_client::api::families::agreement::{Agreement, ClauseOutcome};
 use syndic_client::api::families::approval::Stage;
 use syndic_client::client::Client;

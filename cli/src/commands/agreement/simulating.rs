@@ -1,11 +1,11 @@
 //! `syndic agreement simulate`: the ledger's own rules run the terms in memory, with and without their conditions.
 
 use crate::context::GlobalArguments;
-use crate::terminal::failure::Failure;
 use crate::terms::rehearsal::{Rehearsal, transfer};
 use crate::terms::terms_file::Names;
 use serde_json::json;
 use std::collections::BTreeMap;
+use syndic_back_office::failure::Failure;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::List;

@@ -1,11 +1,13 @@
 //! `syndic asset claw-back`: takes units from a holder, and ends the reservations that stand in the way.
 
-use crate::context::{AssetBook, GlobalArguments, amount_text, has_protocol_4};
-use crate::submission::acting::{Signed, SigningArguments, act_signed, parse, with_reference};
-use crate::terminal::failure::Failure;
+use crate::context::{GlobalArguments, amount_text, has_protocol_4};
+use crate::submission::acting::{Signed, SigningArguments, act_signed, with_reference};
 use crate::terminal::output;
 use clap::Args;
 use std::cmp::Reverse;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
 use syndic_client::api::families::policy::{RESERVATIONS, ReservationPage, ReservationsQuery, ReservedUnits};
 use syndic_client::api::text::{AccountText, AssetText};
 use syndic_client::client::Client;

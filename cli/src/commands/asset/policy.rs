@@ -2,11 +2,12 @@
 
 use super::Kind;
 use super::claw_back::ClawBack;
-use crate::context::{AssetBook, GlobalArguments};
+use crate::context::GlobalArguments;
 use crate::submission::acting::{SigningArguments, act};
-use crate::terminal::failure::Failure;
 use crate::terms::terms_file::money_parts;
 use clap::{Args, Subcommand, ValueEnum};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
 use syndic_client::api::families::policy::{HOLDERS, Holder, HolderQuery};
 use syndic_client::api::text::{AccountText, AssetText};
 use syndic_client::client::Client;

@@ -1,12 +1,12 @@
 //! Watching blocks become final on every node, and what that sums to.
 
 use super::{Bench, Report, Sendings};
-use crate::terminal::failure::Failure;
-use crate::terminal::progress::Progress;
 use hdrhistogram::Histogram;
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
+use syndic_back_office::failure::Failure;
+use syndic_back_office::feedback::Progress;
 use syndic_client::api::block::BlockDetail;
 use syndic_client::api::event::EventKind;
 use syndic_client::api::transaction::TransactionState;

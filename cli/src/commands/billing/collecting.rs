@@ -8,11 +8,11 @@
 
 use super::report::Bill;
 use super::{Shop, bills_of};
-use crate::clock::valid_for;
-use crate::signing::signing_key::SigningKey;
-use crate::submission::acting::parse;
-use crate::terminal::failure::{Exit, Failure};
 use std::time::{Duration, Instant};
+use syndic_back_office::clock::valid_for;
+use syndic_back_office::failure::parse;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::signing_key::SigningKey;
 use syndic_client::api::families::idempotency::{CONFLICT, REPEATED};
 use syndic_client::api::fees::{FeeBillStatus, SET_OFF_PREFIX, bill_order};
 use syndic_client::api::number::Whole;

@@ -1,12 +1,12 @@
 //! What `syndic billing` prints, and its itemised CSV file.
 
-use crate::back_office::tables::formulas::guard;
-use crate::back_office::tables::selection::Selection;
-use crate::context::AssetBook;
-use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::showing::{table, text};
 use serde::Serialize;
 use std::io::{self, Write};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::tables::formulas::guard;
+use syndic_back_office::tables::selection::Selection;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::fees::{FeeBill, FeeBillStatus, FeeFault, FeePage, FeeSettlement};
 use syndic_client::api::text::{AccountText, AssetText, DigestText};
 use syndic_types::account::AccountId;

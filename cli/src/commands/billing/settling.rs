@@ -3,12 +3,14 @@
 use super::collecting::claim;
 use super::tariffs::offers;
 use super::{bills_of, start_of};
-use crate::back_office::calendar::date;
-use crate::context::{AssetBook, GlobalArguments};
-use crate::submission::acting::{SigningArguments, act, act_for_id, parse};
-use crate::terminal::failure::Failure;
+use crate::context::GlobalArguments;
+use crate::submission::acting::{SigningArguments, act, act_for_id};
 use clap::Args;
 use jiff::civil::Date;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::calendar::date;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
 use syndic_client::api::fees::{FeeBillStatus, FeeSettlement};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;

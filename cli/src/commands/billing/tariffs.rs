@@ -1,13 +1,14 @@
 //! `syndic billing offer` and `syndic billing accept`.
 
 use super::settling::Settle;
-use crate::back_office::bookings::Zone;
-use crate::clock::now;
-use crate::context::{AssetBook, GlobalArguments, amount_text};
+use crate::context::{GlobalArguments, amount_text};
 use crate::submission::acting::{SigningArguments, act, act_for_id};
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use clap::{Args, Subcommand};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::bookings::Zone;
+use syndic_back_office::clock::now;
+use syndic_back_office::failure::Failure;
 use syndic_client::api::account::AccountStatus;
 use syndic_client::api::fees::{FEE_TARIFFS, FeeOffer, FeeOffers, FeeTariff, FeeTariffsQuery, OFFERS_MAX, Offer};
 use syndic_client::client::Client;

@@ -2,7 +2,6 @@
 
 use super::file::{File, read_module};
 use crate::context::GlobalArguments;
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terms::terms_file::{self, fault};
 use clap::ValueEnum;
@@ -10,6 +9,7 @@ use serde_json::json;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::SystemTime;
+use syndic_back_office::failure::Failure;
 use syndic_types::families::contract::{Code, code_hash};
 
 const TARGET: &str = "wasm32-unknown-unknown";
@@ -122,7 +122,7 @@ pub(super) fn new(global: &GlobalArguments, directory: &Path, example: Example) 
             .and_then(|()| std::fs::write(&path, content))
             .map_err(|error| fault(&path, error))?;
     }
-    let shown = crate::terminal::quoting::path(directory);
+    let shown = syndic_back_office::quoting::path(directory);
     global.answer(&json!({"directory": directory}), || {
         format!("wrote {shown}: the {name} example, with its code in src/lib.rs and its terms and tests in contract.toml\nnext: syndic contract test {shown}; after changing the code, syndic contract build {shown}")
     });

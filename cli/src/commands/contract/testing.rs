@@ -3,13 +3,14 @@
 use super::file::{File, Test, TestStep};
 use super::project::module_of;
 use crate::commands::agreement::whole_second;
-use crate::context::{AssetBook, GlobalArguments};
-use crate::terminal::failure::{Exit, Failure};
+use crate::context::GlobalArguments;
 use crate::terms::rehearsal::{Rehearsal, transfer};
 use crate::terms::terms_file::{self, Names, bounded, fault, time_or_duration, value};
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::path::Path;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::{Exit, Failure};
 use syndic_types::families::attestation;
 use syndic_types::families::contract::{self, Call, Code, Deposit, Instruction, Refusal, Terms};
 use syndic_types::hash::Digest;
@@ -98,8 +99,11 @@ fn test(run: &mut Rehearsal<'_>, names: &Names<'_>, (terms, code): (&Terms, &Cod
 
 pub(super) fn run(global: &GlobalArguments, path: &Path, is_verbose: bool) -> Result<(), Failure> {
     let (file, assets): (File, _) = terms_file::read(path)?;
-    let names =
-        Names { accounts: &file.accounts, book: &AssetBook::with(&assets), now: whole_second(crate::clock::now()) };
+    let names = Names {
+        accounts: &file.accounts,
+        book: &AssetBook::with(&assets),
+        now: whole_second(syndic_back_office::clock::now()),
+    };
     let code = module_of(&file, path)?;
     let terms = file.terms(&names, &code).map_err(|reason| fault(path, reason))?;
     let named = file

@@ -1,11 +1,12 @@
 //! `syndic distribution claims` and `claim`: coupons and principal that a holder has not been paid.
 
-use crate::context::{AssetBook, GlobalArguments};
+use crate::context::GlobalArguments;
 use crate::submission::acting::{SigningArguments, act};
-use crate::terminal::failure::Failure;
-use crate::terminal::showing::{table, text};
 use clap::Args;
 use serde::Serialize;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::entitlement::{CLAIMS, ClaimName, ClaimPage, ClaimsQuery, UnpaidClaim};
 use syndic_client::api::mirror::Written;
 use syndic_client::api::text::AccountText;

@@ -4,13 +4,16 @@
 //! attempts have the same reference or the same idempotency key.
 
 use super::{Exchange, Route};
-use crate::context::{AssetBook, GlobalArguments};
-use crate::submission::acting::{Signed, SigningArguments, act_signed, parse, with_reference};
-use crate::submission::retrying::{first_use, instructions_of};
-use crate::terminal::failure::Failure;
+use crate::context::GlobalArguments;
+use crate::submission::acting::{Signed, SigningArguments, act_signed, with_reference};
+use crate::submission::retrying::first_use;
 use crate::terminal::output;
 use std::collections::BTreeMap;
 use std::time::Duration;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::sending::instructions_of;
 use syndic_client::api::families::firm_quote::{QUOTE_STATUS, QuoteStatus, QuoteStatusQuery};
 use syndic_client::api::text::{AccountText, AssetText};
 use syndic_client::api::transaction::TransactionState;

@@ -5,12 +5,12 @@
 
 use super::{Description, changed_parameters};
 use crate::context::GlobalArguments;
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use clap::Args;
 use serde::Serialize;
 use std::fmt;
 use std::io::{IsTerminal, stderr, stdin, stdout};
+use syndic_back_office::failure::Failure;
 use syndic_client::genesis_file::ParametersEntry;
 use syndic_types::genesis::Parameters;
 

@@ -3,24 +3,19 @@
 //! - it reads the shared ledger first, so every line that it sees has its order on a private node that is up to date;
 //! - if it cannot read everything in its period, it fails instead of reporting on a part.
 
-mod books;
-mod direct;
-mod matching;
-mod report;
-mod shared;
-#[cfg(test)]
-mod tests;
-
-use super::history::load_keys;
-use crate::clock;
 use crate::connection::private_client;
-use crate::context::{AssetBook, GlobalArguments};
-use crate::terminal::failure::{Exit, Failure};
+use crate::context::GlobalArguments;
+use crate::signing::sealing::load_keys;
 use clap::Args;
-use matching::{Matching, Period};
-use report::Report;
 use std::path::PathBuf;
 use std::time::Duration;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::clock;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::interbank::matching::check_since;
+use syndic_back_office::interbank::matching::{Matching, Period};
+use syndic_back_office::interbank::report::Report;
+use syndic_back_office::interbank::{books, shared};
 use syndic_client::api::number::Whole;
 use syndic_client::time_text;
 use syndic_types::account::AccountId;
@@ -55,14 +50,6 @@ pub(crate) struct Audit {
     /// Require the settlement balance, less the bank's net obligations, to cover all customers' balances
     #[arg(long, requires = "private")]
     full_backing: bool,
-}
-
-/// A period without any payment would be sound whatever the books say.
-fn check_since(since: Timestamp, now: Timestamp) -> Result<(), Failure> {
-    if since <= now {
-        return Ok(());
-    }
-    Err(Failure::usage(format!("--since {} is in the future, so nothing would be checked", time_text::utc(since))))
 }
 
 pub(super) async fn run(global: &GlobalArguments, command: &Audit) -> Result<(), Failure> {

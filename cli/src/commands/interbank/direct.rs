@@ -1,12 +1,14 @@
 //! `syndic interbank direct`: decrypt a payment between an account of the shared ledger and a bank's customer.
 
-use super::history::load_keys;
-use crate::context::{AssetBook, GlobalArguments};
-use crate::terminal::failure::{Exit, Failure};
+use crate::context::GlobalArguments;
+use crate::signing::sealing::load_keys;
 use clap::Args;
 use serde_json::json;
 use std::path::PathBuf;
 use std::time::Duration;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::interbank::direct::{not_a_reader, not_shown, sealed_at};
 use syndic_client::api::families::direct::views::{DepositState, DepositStatus};
 use syndic_client::client::Client;
 use syndic_client::interbank::direct::{OpenDeposit, open_credit};
@@ -22,23 +24,6 @@ pub(crate) struct Direct {
     /// Key file of a sealing key of either bank or of its auditor; repeat for earlier keys. Without one, only the outcome is shown
     #[arg(long, value_name = "FILE")]
     sealing_key: Vec<PathBuf>,
-}
-
-/// The instruction that has a direct payment's line.
-pub(super) async fn sealed_at(client: &Client, id: PaymentId) -> Result<Instruction, Failure> {
-    let all = client.direct_instructions(id.transaction).await?.unwrap_or_default();
-    all.into_iter().find(|(index, _)| *index == id.instruction).map(|(_, own)| own).ok_or_else(|| not_shown(id))
-}
-
-fn not_shown(id: PaymentId) -> Failure {
-    Failure::usage(format!("the node shows no deposit or direct credit {id}"))
-        .hint("use a node of the shared ledger with the full history, and a credential whose scope includes a party")
-}
-
-pub(super) fn not_a_reader(id: PaymentId) -> Failure {
-    Failure::usage(format!("payment {id} is sealed to none of these keys"))
-        .hint("add the key that was published when it was sent, with --sealing-key")
-        .code("not_a_reader")
 }
 
 /// The state of a credit, and its reason code.

@@ -1,9 +1,10 @@
 //! `syndic interbank held`: the payments that screening holds, and the decision about one.
 
-use crate::context::{AssetBook, GlobalArguments};
-use crate::terminal::failure::Failure;
-use crate::terminal::showing::{table, text};
+use crate::context::GlobalArguments;
 use clap::Args;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::held::{HeldDecision, HeldParty, HeldPayment, HeldStatus};
 use syndic_client::time_text::utc;
 use syndic_types::numbers::Timestamp;

@@ -1,12 +1,14 @@
 //! `syndic interbank open`: decrypt one bundle, and show what became of each line.
 
-use super::history::{Bundle, History, load_keys, settlement_account};
-use crate::context::{AssetBook, GlobalArguments};
-use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::showing::{table, text};
+use crate::context::GlobalArguments;
+use crate::signing::sealing::load_keys;
 use clap::Args;
 use serde::Serialize;
 use std::path::PathBuf;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::interbank::history::{Bundle, History, settlement_account};
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::name::NameMatch;
 use syndic_client::api::number::Whole;
 use syndic_client::client::Client;

@@ -2,16 +2,18 @@
 //!
 //! A customer of a private ledger asks its bank's gateway. A bank or an auditor makes the proof from the shared ledger.
 
-use super::history::{Bundle, History, load_keys, settlement_account};
 use crate::commands::verify::read_checkpoint;
-use crate::context::{AssetBook, GlobalArguments};
-use crate::submission::acting::parse;
-use crate::submission::outbound::with_id_hint;
-use crate::terminal::failure::Failure;
+use crate::context::GlobalArguments;
+use crate::signing::sealing::load_keys;
 use crate::terminal::output;
 use clap::Args;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::interbank::history::{Bundle, History, settlement_account};
+use syndic_back_office::outbound::with_id_hint;
 use syndic_client::api::gateway::OutboundId;
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::client::{Client, ClientError};

@@ -1,13 +1,15 @@
 //! `syndic interbank recalls` and `syndic interbank refuse`: see the recalls between banks, and decline one.
 
-use crate::back_office::returns::uetr_of;
 use crate::commands::payment_return::await_notice;
-use crate::context::{AssetBook, GlobalArguments};
-use crate::coverage::{missing_through, not_in_history};
-use crate::submission::acting::{SigningArguments, act, act_for_id, parse};
-use crate::terminal::failure::Failure;
-use crate::terminal::showing::{table, text};
+use crate::context::GlobalArguments;
+use crate::submission::acting::{SigningArguments, act, act_for_id};
 use clap::Args;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::coverage::{missing_through, not_in_history};
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::returns::uetr_of;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::booking::{Booking, BookingsQuery};
 use syndic_client::api::families::notice::{NOTICES, NoticeKind, NoticePage};
 use syndic_client::api::number::Whole;
@@ -84,7 +86,7 @@ pub(super) async fn refuse(global: &GlobalArguments, command: &Refuse) -> Result
         booked.extend((booking.payment.0 == id).then_some(booking));
         true
     };
-    crate::search_index::each_booking(&client, query, take).await?;
+    syndic_back_office::search_index::each_booking(&client, query, take).await?;
     let unknown = || {
         Failure::usage(format!("this node knows no payment {id} from a customer of another bank; nothing was sent"))
             .hint("`syndic payments` finds a payment's id")

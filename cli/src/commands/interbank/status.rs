@@ -1,11 +1,12 @@
 //! `syndic interbank status`: channels and open bundles on the shared ledger, or payments of a private ledger.
 
-use crate::context::{AssetBook, GlobalArguments};
-use crate::coverage::none_visible;
-use crate::submission::outbound::with_id_hint;
-use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::showing::{table, text};
+use crate::context::GlobalArguments;
 use clap::Args;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::coverage::none_visible;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::outbound::with_id_hint;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::interbank::views::{ChannelStatus, InterbankQuery, OpenBundle};
 use syndic_client::api::gateway::{OutboundId, OutboundPayment, OutboundRequest, OutboundState};
 use syndic_client::api::text::InstitutionText;

@@ -1,7 +1,5 @@
 //! A customer's documents with the salt of their hash, as a file; and the same, sealed for another institution.
 
-use crate::signing::signing_key::random;
-use crate::terminal::failure::Failure;
 use crate::terms::terms_file::{fault, read_bytes};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -9,6 +7,8 @@ use std::collections::BTreeMap;
 use std::io::Write;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
+use syndic_back_office::failure::Failure;
+use syndic_back_office::signing_key::random;
 use syndic_client::api::text::AccountText;
 use syndic_client::api::text::{Hex, HexText};
 use syndic_types::hash::Digest;

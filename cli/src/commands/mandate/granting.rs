@@ -1,12 +1,13 @@
 //! The terms and limits of a mandate, from the command line.
 
 use super::{Name, moment};
-use crate::back_office::bookings::Zone;
-use crate::back_office::calendar::ZONE_VARIABLE;
-use crate::context::{AssetBook, amount_text};
-use crate::submission::acting::parse;
-use crate::terminal::failure::Failure;
+use crate::context::amount_text;
 use clap::{Args, ValueEnum};
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::bookings::Zone;
+use syndic_back_office::calendar::ZONE_VARIABLE;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
 use syndic_client::api::families::mandate::DORMANT_AFTER_DEFAULT;
 use syndic_client::time_text::duration;
 use syndic_types::account::AccountId;

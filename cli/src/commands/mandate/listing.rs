@@ -1,10 +1,11 @@
 //! `syndic mandate list`: who may collect how much, what is left, and what is announced.
 
 use crate::commands::account::consents::note_suspended;
-use crate::context::{AssetBook, GlobalArguments};
-use crate::terminal::failure::Failure;
-use crate::terminal::showing::{table, text};
+use crate::context::GlobalArguments;
 use clap::Args;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::authority::ConsentKind;
 use syndic_client::api::families::mandate::{LimitUsage, MANDATES, MandatePage, MandateStatus, MandatesQuery};
 use syndic_client::api::text::AccountText;

@@ -1,16 +1,16 @@
 //! `syndic mandate owed`: the refunds that a bank's guarantee account has paid and not got back.
 
 use crate::commands::other_ledger::is_missing;
-use crate::context::{AssetBook, GlobalArguments};
-use crate::search_index::when_indexed;
-use crate::submission::acting::parse;
-use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::showing::{table, text};
+use crate::context::GlobalArguments;
 use serde::Serialize;
 use serde_json::json;
-use std::collections::BTreeMap;
 use std::time::Duration;
-use syndic_client::api::booked::Parked;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::parse;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::returns::{repaid_by, repayments};
+use syndic_back_office::search_index::when_indexed;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_client::api::families::notice::{NOTICES, NoticeKind, NoticePage};
 use syndic_client::api::gateway::{OutboundId, OutboundState};
@@ -20,7 +20,6 @@ use syndic_client::api::text::{AccountText, AssetText, DigestText};
 use syndic_client::client::Client;
 use syndic_client::interbank::Uetr;
 use syndic_client::time_text::utc;
-use syndic_types::asset::AssetCode;
 use syndic_types::families::mandate::guarantee_account;
 use syndic_types::numbers::Timestamp;
 
@@ -53,26 +52,6 @@ async fn payments(client: &Client, filter: BookingsQuery) -> Result<Vec<PaymentR
             .hint("use a node with the full history"));
     }
     Ok(page.payments)
-}
-
-/// The collection that a credit of the guarantee account repays: as the creditor's return, or by its end-to-end id.
-fn repaid_by(credit: &PaymentRecord) -> Option<Uetr> {
-    let returned = credit.remittance.as_deref().and_then(Parked::read).and_then(|text| text.returns);
-    returned.map(|(original, _)| original).or_else(|| credit.end_to_end_id.as_deref()?.parse().ok())
-}
-
-/// What the guarantee account has kept of the repayments of each collection. `all` are its payments, oldest first.
-fn repayments(all: &[PaymentRecord], account: Option<&AccountText>) -> BTreeMap<(Uetr, AssetCode), u64> {
-    let (mut subjects, mut kept) = (BTreeMap::<&str, Uetr>::new(), BTreeMap::new());
-    for own in all {
-        let is_credit = own.beneficiary.as_ref() == account;
-        let returned = own.returns.as_deref().and_then(|id| subjects.get(id.split('.').next()?).copied());
-        let Some(uetr) = returned.or_else(|| repaid_by(own).filter(|_| is_credit)) else { continue };
-        subjects.extend(own.id.split('.').next().map(|id| (id, uetr)));
-        let sum = kept.entry((uetr, own.asset.0)).or_insert(0u64);
-        *sum = if is_credit { sum.saturating_add(own.amount.0) } else { sum.saturating_sub(own.amount.0) };
-    }
-    kept
 }
 
 async fn state_of(client: &Client, collection: OutboundId, refund: OutboundId) -> Result<&'static str, Failure> {
@@ -169,17 +148,4 @@ pub(super) async fn run(global: &GlobalArguments, client: &Client, book: &AssetB
         std::iter::once(claims).chain(excesses).collect::<Vec<_>>().join("\n")
     });
     Ok(())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_repayment_counts_until_it_has_gone_back() {
-        let mut all = crate::back_office::returns::tests::chain(&[(2, 7), (0, 2), (1, 2)]).0;
-        all[0].end_to_end_id = Some("78c0608e-d1da-406d-ab3e-92bf4680b0b9".to_owned());
-        let kept = |count: usize| repayments(&all[..count], all[0].beneficiary.as_ref()).values().sum::<u64>();
-        assert_eq!([1, 2, 3].map(kept), [7, 5, 7]);
-    }
 }

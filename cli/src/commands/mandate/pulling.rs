@@ -3,14 +3,16 @@
 //! An attempt is a payment request and a pull that names it. Both claim idempotency keys that follow from the collection, so
 //! a repeated command finds them, and makes a new attempt only after the last one has ended unpaid.
 
-use crate::clock::now;
 use crate::commands::other_ledger::{POLL_INTERVAL, is_missing, line_between, sealed};
-use crate::context::{AssetBook, GlobalArguments};
-use crate::submission::acting::{SigningArguments, parse};
-use crate::submission::paying::secret_of;
-use crate::terminal::failure::{Exit, Failure};
+use crate::context::GlobalArguments;
+use crate::submission::acting::SigningArguments;
 use serde_json::json;
 use std::time::Duration;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::clock::now;
+use syndic_back_office::failure::parse;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::signing_key::secret_of;
 use syndic_client::api::families::notice::{PULL, PullStatus};
 use syndic_client::api::request::RequestStatus;
 use syndic_client::api::routes::path;

@@ -3,16 +3,16 @@
 //! A rejection is written only if nothing was sent, and never replaces a report of the same message's payments.
 
 use super::{PayFile, run_label};
-use crate::back_office::pay_file::report::beside;
-use crate::back_office::tables::source::{self, Source};
-use crate::clock::now;
-use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
+use syndic_back_office::clock::now;
+use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::pay_file::report::beside;
+use syndic_back_office::tables::source::{self, Source};
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::time_text::utc;
 use syndic_iso20022::initiation::message_id;

@@ -3,15 +3,15 @@
 //! - another key continues a run only if the journal has each of its deposits unchanged;
 //! - where tags differ, only a person decides that a row is an earlier payment, or a new one.
 
-use crate::back_office::pay_file::orders::Order;
-use crate::back_office::pay_file::outcome::Outcome;
-use crate::back_office::pay_file::paid::{Found, Payments};
-use crate::statuses::Unreceived;
-use crate::submission::duplicates::rows::Findings;
-use crate::submission::retrying::instructions_of;
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use std::collections::BTreeMap;
+use syndic_back_office::duplicates::rows::Findings;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::pay_file::orders::Order;
+use syndic_back_office::pay_file::outcome::Outcome;
+use syndic_back_office::pay_file::paid::{Found, Payments};
+use syndic_back_office::sending::instructions_of;
+use syndic_back_office::statuses::Unreceived;
 use syndic_client::api::duplicates::{PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status};
 use syndic_client::api::payment_details::SEALED_TEXT;
 use syndic_types::instruction::Instruction;

@@ -1,26 +1,27 @@
 //! The rows of a payment file that are not paid now: when each is due, and storing them for approval or for their date.
 
 use super::{PayFile, Purpose};
-use crate::back_office::calendar::{self, CalendarArguments, local_text};
-use crate::back_office::pay_file::accounts::Accounts;
-use crate::back_office::pay_file::input::Input;
-use crate::back_office::pay_file::orders::{Execution, Order};
-use crate::back_office::pay_file::outcome::Outcome;
-use crate::back_office::pay_file::paid::Payments;
-use crate::back_office::pay_file::sending::Placed;
-use crate::back_office::stored_files::comparing::{Row, Wanted};
-pub(super) use crate::back_office::stored_files::storing::Stored;
-use crate::back_office::stored_files::storing::Storer;
-use crate::clock::now;
 use crate::context::needs_protocol_4;
-use crate::signing::signing_key::SigningKey;
-use crate::terminal::failure::Failure;
+use crate::options::{CalendarOptions, Parsed};
 use crate::terminal::output;
 use clap::Args;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
 use std::time::Duration;
+use syndic_back_office::calendar::{self, CalendarArguments, local_text};
+use syndic_back_office::clock::now;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::pay_file::accounts::Accounts;
+use syndic_back_office::pay_file::input::Input;
+use syndic_back_office::pay_file::orders::{Execution, Order};
+use syndic_back_office::pay_file::outcome::Outcome;
+use syndic_back_office::pay_file::paid::Payments;
+use syndic_back_office::pay_file::sending::Placed;
+use syndic_back_office::pay_file::stored_files::comparing::{Row, Wanted};
+pub(super) use syndic_back_office::pay_file::stored_files::storing::Stored;
+use syndic_back_office::pay_file::stored_files::storing::Storer;
+use syndic_back_office::signing_key::SigningKey;
 use syndic_client::api::families::payout::stored::{StoredFileStatus, StoredLineStatus};
 use syndic_client::api::text::RunText;
 use syndic_types::account::AccountId;
@@ -54,7 +55,7 @@ pub(super) struct StoredArguments {
     #[arg(env = calendar::ZONE_VARIABLE, allow_hyphen_values = true, value_parser = calendar::time_zone)]
     pub(super) timezone: Option<TimeZone>,
     #[command(flatten)]
-    business_days: CalendarArguments,
+    business_days: Parsed<CalendarOptions>,
 }
 
 fn execution(text: &str) -> Result<Execution, &'static str> {
@@ -337,13 +338,15 @@ impl PayFile {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::back_office::calendar::{Calendar, Roll};
+    use syndic_back_office::calendar::{Calendar, Roll};
 
     /// When a request is due in Berlin, on Friday 1 January 2027 at noon.
     fn check(requested: &str, calendar: Option<&str>) -> String {
         let zone = calendar::time_zone("Europe/Berlin").unwrap();
-        let business_days =
-            CalendarArguments { calendar: calendar.map(|name| Calendar::named(name).unwrap()), roll: Roll::Following };
+        let business_days = Parsed(CalendarArguments {
+            calendar: calendar.map(|name| Calendar::named(name).unwrap()),
+            roll: Roll::Following,
+        });
         let options = StoredArguments {
             for_approval: false,
             schedule: true,

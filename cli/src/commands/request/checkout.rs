@@ -1,9 +1,9 @@
 //! The parts of `syndic request` for checkouts: their options, their acceptance and their outcome.
 
-use crate::context::AssetBook;
-use crate::submission::acting::parse;
-use crate::terminal::failure::Failure;
 use clap::Args;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
 use syndic_client::api::families::checkout::{Checkout, CheckoutStatus};
 use syndic_client::time_text::{duration, utc};
 use syndic_types::account::AccountId;

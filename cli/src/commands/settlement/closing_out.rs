@@ -1,10 +1,11 @@
 //! `syndic settlement close-out`: who pays and receives what, before and after.
 
 use super::views::View;
-use crate::submission::acting::{SigningArguments, act_for_id, parse};
-use crate::terminal::failure::Failure;
+use crate::submission::acting::{SigningArguments, act_for_id};
 use crate::terminal::output;
 use std::time::Duration;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
 use syndic_client::api::families::settlement::views::{Clearing, ClearingMember, SETTLEMENT, SettlementQuery};
 use syndic_client::api::text::AssetText;
 use syndic_client::api::transaction::Direction;

@@ -1,11 +1,11 @@
 //! Files of obligations: CSV or xlsx, with the columns `debtor`, `creditor` and `amount`, and optionally `priority` and
 //! `reference`.
 
-use crate::back_office::tables::numbers::NumberFormat;
-use crate::back_office::tables::rows::Row;
-use crate::back_office::tables::source::{self, Source, guessed_text, readings};
-use crate::back_office::tables::{ROWS_MAX, Table, excerpt, refuse_hidden_rows, too_many_rows};
 use std::path::Path;
+use syndic_back_office::tables::numbers::NumberFormat;
+use syndic_back_office::tables::rows::Row;
+use syndic_back_office::tables::source::{self, Source, guessed_text, readings};
+use syndic_back_office::tables::{ROWS_MAX, Table, excerpt, refuse_hidden_rows, too_many_rows};
 use syndic_types::families::settlement::PRIORITY_NORMAL;
 use syndic_types::numbers::Amount;
 

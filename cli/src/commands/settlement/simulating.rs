@@ -2,14 +2,14 @@
 
 use super::file;
 use crate::context::GlobalArguments;
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
-use crate::terminal::showing::{table, text};
 use crate::terms::terms_file::fault;
 use clap::Args;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::tables::text::{table, text};
 use syndic_ledger::netting::{self, Participant};
 
 /// Beyond so many participants, what each lacks on its own is not computed, since that nets once for each.

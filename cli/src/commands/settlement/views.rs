@@ -1,12 +1,13 @@
 //! What `syndic settlement` shows: positions, queues and reports.
 
-use crate::context::{AssetBook, GlobalArguments};
-use crate::coverage;
-use crate::submission::acting::parse;
-use crate::terminal::failure::Failure;
-use crate::terminal::showing::{table, text};
+use crate::context::GlobalArguments;
 use serde::Serialize;
 use std::collections::BTreeMap;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::coverage;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::parse;
+use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::settlement::SettlementPosition;
 use syndic_client::api::families::settlement::views::{
     Clearing, CycleReport, OBLIGATIONS, ObligationPage, ObligationsQuery, REPORTS, ReportQuery, SETTLEMENT,

@@ -1,15 +1,18 @@
 //! `syndic standing-order create`: the dates of a new standing order, and whether it repeats an earlier one.
 
 use super::Name;
-use crate::back_office::calendar::{self, CalendarArguments};
-use crate::context::{AssetBook, GlobalArguments, amount_text, has_protocol_4, needs_protocol_4};
-use crate::submission::acting::{act, parse, with_reference};
-use crate::submission::duplicates::single::is_submitted;
-use crate::terminal::failure::{Exit, Failure};
+use crate::context::{GlobalArguments, amount_text, has_protocol_4, needs_protocol_4};
+use crate::options::{CalendarOptions, Parsed};
+use crate::submission::acting::{act, with_reference};
+use crate::submission::similar::is_submitted;
 use crate::terminal::output;
 use clap::Args;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::calendar::{self, CalendarArguments};
+use syndic_back_office::failure::parse;
+use syndic_back_office::failure::{Exit, Failure};
 use syndic_client::api::families::payment_order::{CONFLICT, REPEATED};
 use syndic_client::api::families::standing_order::{
     STANDING_ORDERS, StandingOrder, StandingOrderPage, StandingOrdersQuery,
@@ -68,7 +71,7 @@ pub(crate) struct Create {
     #[arg(env = calendar::ZONE_VARIABLE, allow_hyphen_values = true, value_parser = calendar::time_zone)]
     timezone: TimeZone,
     #[command(flatten)]
-    business_days: CalendarArguments,
+    business_days: Parsed<CalendarOptions>,
     /// Text for the payee; --replace keeps the old one by default
     #[arg(long)]
     remittance: Option<String>,
@@ -384,7 +387,7 @@ fn dates(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::back_office::calendar::{Calendar, Roll};
+    use syndic_back_office::calendar::{Calendar, Roll};
     use syndic_types::numbers::Amount;
 
     /// The number of explicit dates of an order that starts on 1 July 2027.

@@ -3,13 +3,13 @@
 //! A network of an earlier release has customers with any numbers, so nothing is published for it.
 
 use super::{PrivateLedger, append};
-use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::testnet::directory::{API_PORT_OFFSET, Members, Node, Testnet};
 use crate::testnet::first_payment::Steps;
 use crate::testnet::programs::{Programs, run};
 use crate::testnet::{failed, file_error, process};
 use std::net::SocketAddr;
+use syndic_back_office::failure::Failure;
 
 /// This leaves the shared ledger some short numbers, and some of a shop's seven digits.
 const PRIVATE_NUMBERS: &str = "1-3999,5000-8999,10000-8999999,10000000-9999999999";

@@ -23,6 +23,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
     ("web", &[]),
     ("api/grpc", &[]),
     ("banking/service", &["types", "consensus", "ledger", "storage", "api-schema", "node-core", "bank-store"]),
+    ("banking/back-office", &["types", "client", "iso20022", "payment-files"]),
     (
         "api",
         &[
@@ -61,7 +62,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
     ("cli/iso20022", &[]),
     ("client/payment-files", &["iso20022"]),
     ("client/payment-files/wasm", &["payment-files"]),
-    ("cli", &["types", "client", "iso20022", "payment-files", "ledger", "contract"]),
+    ("cli", &["types", "client", "back-office", "iso20022", "payment-files", "ledger", "contract"]),
     ("tests/sim", &["types", "consensus", "ledger"]),
     ("tests/stages", &["types", "ledger", "storage"]),
     ("tests/month", &["types", "sim", "tests"]),

@@ -1,0 +1,176 @@
+//! The duplicate check, as the commands use it: asking a node, and putting its answers into words.
+//!
+//! [`single`] checks a transaction or an approval request, and [`rows`] a file.
+//! For a node of an earlier release, [`download`] fetches the payments to compare.
+
+mod download;
+pub mod rows;
+
+use crate::assets::AssetBook;
+use crate::failure::{Exit, Failure};
+use crate::feedback;
+use std::time::{Duration, Instant};
+use syndic_client::api::coverage::{MISSING_HISTORY_HINT, NO_INDEXES_STATUS};
+use syndic_client::api::duplicates::{
+    ExistingPayment, ExistingState, LACKS_HISTORY_STATUS, PaymentCheck, PaymentCheckReason as Reason,
+    PaymentCheckStatus as Status, PaymentChecksRequest,
+};
+use syndic_client::api::payment_record::PaymentRecordKind;
+use syndic_client::api::problem::ProblemKind;
+use syndic_client::client::{Client, ClientError};
+use syndic_client::tasks::keys::is_unavailable;
+use syndic_client::time_text::utc;
+use syndic_types::numbers::Timestamp;
+
+/// The pause before a node that is not current is asked again.
+const PAUSE: Duration = Duration::from_millis(250);
+/// A key counts as expired this many milliseconds early, or after half of a shorter retention: sending takes time.
+const EXPIRY_MARGIN: u64 = 60 * 60 * 1000;
+
+/// How a command asks.
+#[derive(Clone, Copy)]
+pub struct Checker<'a> {
+    pub client: &'a Client,
+    /// How long to wait for a node that is current.
+    pub patience: Duration,
+    /// Whether to compare with whatever a node has, if none can make the whole check.
+    pub accepts_gaps: bool,
+}
+
+pub fn refusal(finding: &str, hint: &str) -> Failure {
+    Failure::usage(format!("{finding}; no new payment was made")).hint(hint).code("similar_order")
+}
+
+fn incomplete(gap: &str, remedy: Option<&str>) -> Failure {
+    let hint = format!(
+        "{}. The credential must be allowed to read the payer's payments. Add --allow-similar only if you have made sure \
+         that none of this was paid before",
+        remedy.unwrap_or(MISSING_HISTORY_HINT)
+    );
+    refusal(&format!("the check for duplicate payments cannot be made: {gap}"), &hint)
+}
+
+/// The wait for a node that is current.
+#[derive(Default)]
+struct Waiting(Option<Instant>, String);
+
+impl Waiting {
+    async fn pause(&mut self, reason: String, patience: Duration) -> Result<(), Failure> {
+        // A node that builds its index says how many blocks are left, and gets the time while that number changes.
+        if self.0.is_none() || (reason.ends_with("blocks are left") && reason != self.1) {
+            feedback::note(format_args!("note:  waiting for a node that is up to date: {reason}"));
+            self.0 = Some(Instant::now());
+        }
+        if self.0.is_some_and(|since| since.elapsed() >= patience) {
+            let error = format!("the check for duplicate payments cannot be made: {reason}; nothing was sent");
+            return Err(Failure::new(Exit::Unreachable, error)
+                .hint("run the same command again later, or choose another node with --node"));
+        }
+        self.1 = reason;
+        tokio::time::sleep(PAUSE).await;
+        Ok(())
+    }
+}
+
+impl Checker<'_> {
+    /// The answer of the first node that can check; none if the payments have to be downloaded instead.
+    async fn ask(&self, request: &PaymentChecksRequest) -> Result<Option<Vec<PaymentCheck>>, Failure> {
+        let mut waiting = Waiting::default();
+        loop {
+            let problem = match self.client.check_payments(request).await {
+                Err(error) if is_unavailable(&error) => return Ok(None),
+                Err(ClientError::Problem(problem)) => problem,
+                answer => return Ok(Some(answer?.checks)),
+            };
+            let is_lacking = matches!(problem.status, LACKS_HISTORY_STATUS | NO_INDEXES_STATUS);
+            if !is_lacking && problem.code != ProblemKind::NotReady {
+                return Err(ClientError::Problem(problem).into());
+            } else if self.accepts_gaps && !problem.detail.ends_with("blocks are left") {
+                return Ok(None);
+            } else if is_lacking {
+                return Err(incomplete(
+                    &format!("{}: {}", self.client.node(), problem.detail),
+                    problem.hint.as_deref(),
+                ));
+            }
+            waiting.pause(problem.detail, self.patience).await?;
+        }
+    }
+}
+
+/// Whether the ledger itself would refuse to pay the order again, because it has paid its key.
+pub fn is_protected(check: &PaymentCheck) -> bool {
+    let times = check.payment.as_ref().and_then(|payment| payment.time.zip(payment.key_until));
+    check.reason == Some(Reason::Key)
+        && times.is_some_and(|(paid, until)| {
+            crate::clock::now().get().saturating_add(EXPIRY_MARGIN.min(until.0.saturating_sub(paid.0) / 2)) < until.0
+        })
+}
+
+/// A payment in words, as the object of a sentence.
+pub fn payment_text(payment: &ExistingPayment, assets: &AssetBook) -> String {
+    let name = match (&payment.run, &payment.order, &payment.end_to_end_id) {
+        (Some(run), Some(id), _) => format!("order {id:?} of run {run:?}"),
+        (_, _, Some(id)) => format!("the payment with end-to-end id {id:?}"),
+        _ => "a payment".to_owned(),
+    };
+    let place = match (payment.file(), &payment.source, payment.kind) {
+        (Some(file), ..) => format!("stored file {file}"),
+        (_, Some(request), _) => format!("approval request {request:?}"),
+        (.., Some(PaymentRecordKind::Hold)) => "a hold".to_owned(),
+        (.., Some(PaymentRecordKind::Agreement)) => "an escrow or agreement".to_owned(),
+        _ => "the ledger".to_owned(),
+    };
+    let state = match (payment.payment.as_ref().zip(payment.time), &payment.replaced_by) {
+        (Some((id, time)), _) => {
+            format!("debited at {}, transaction {}", utc(Timestamp::new(time.0)), id.0.transaction)
+        }
+        (None, Some(by)) => format!("in {place}, which transaction {} replaced", by.0),
+        _ if payment.kind == Some(PaymentRecordKind::StandingOrder) && payment.source.is_none() => {
+            "which a standing order is due to pay".to_owned()
+        }
+        _ if payment.is_pending() => format!("pending in {place}"),
+        _ => format!("cancelled in {place}"),
+    };
+    let payer =
+        payment.creditor.as_ref().map(|_| format!("collected from {} for ", payment.payer.0)).unwrap_or_default();
+    let details = [
+        payment.amount.map(|amount| assets.text(amount.0, payment.asset.0.as_str())),
+        payment.payee.as_ref().map(|payee| format!("{payer}{}", payee.0)),
+        payment.due.map(|due| format!("due {}", utc(Timestamp::new(due.0)))),
+        Some(state),
+    ];
+    format!("{name} ({})", details.into_iter().flatten().collect::<Vec<_>>().join(", "))
+}
+
+/// Rewords a text about an earlier payment that matched a deposit. Its payee is sealed, or was the bank itself.
+pub fn through_bank(text: String, settlement: Option<syndic_types::account::AccountId>) -> String {
+    let Some(account) = settlement else { return text };
+    text.replace(&format!(" {account},"), &format!(" bank {} or one of its customers,", account.institution))
+}
+
+/// What a check found about the payment `name`. `other` names the row that it repeats.
+pub fn finding(name: &str, check: &PaymentCheck, other: &str, assets: &AssetBook) -> String {
+    let Some(payment) = &check.payment else {
+        return match (check.status, check.reason) {
+            (Status::New, _) => format!("the same payee, amount and texts as {other}"),
+            (_, Some(Reason::MangledId)) => format!("the id of {name} looks mangled by a spreadsheet"),
+            (_, Some(Reason::RepeatedRow)) => format!("{name} has the same payee, amount and id as {other}"),
+            (Status::Paid, _) => format!("{name} was decided to be a payment that is older than this node's history"),
+            _ => format!("{name} was decided to be another payment, but that one was not made"),
+        };
+    };
+    let text = payment_text(payment, assets);
+    match check.status {
+        Status::New if payment.state == ExistingState::Returned => {
+            format!("{text} was returned in full, so paying it again is no duplicate")
+        }
+        Status::New if check.reason == Some(Reason::Reference) => format!("the same payee and reference as {text}"),
+        Status::New => format!("the same payee and amount as {text}"),
+        Status::Cancelled => format!("{text} was not paid"),
+        _ if check.reason == Some(Reason::Decision) => format!("{name} was decided to be {text}"),
+        _ if check.settles_another_row.is_some() => format!("{name} looks like {text}, which settles another row"),
+        _ if check.differs.is_empty() => format!("{name} looks like {text}"),
+        _ => format!("{name} looks like {text}, with another {}", check.differs.join(" and ").replace("due", "date")),
+    }
+}

@@ -1,0 +1,157 @@
+//! The next step for a recall or a failed return.
+
+use super::Inquiry;
+use crate::failure::Failure;
+use crate::quoting::word;
+use crate::returns::{Exchanged, uetr_of};
+use crate::search_index::each_booking;
+use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, Booking, BookingsQuery};
+use syndic_client::api::families::notice::{NOTICES, Notice, NoticeKind, NoticePage};
+use syndic_client::api::gateway::GatewayInfo;
+use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
+use syndic_client::api::payment_status::TrackedPayment;
+use syndic_client::api::reason::Reason;
+use syndic_client::api::text::{AccountText, DigestText};
+use syndic_client::interbank::Uetr;
+use syndic_types::payment_record::PaymentRecordId;
+
+/// The protocol from which a recall can be refused.
+const NOTICES_SINCE: u32 = 5;
+
+/// The action for the payer of a recall that was declined.
+pub(super) fn declined(code: impl std::fmt::Display) -> String {
+    format!("book it as paid: the recall was declined ({code})")
+}
+
+/// The action for the payer of a recall, given the code and the text of its refusal.
+fn after_recall(id: &str, refusal: Option<[&str; 2]>) -> String {
+    match refusal {
+        None => "ask the payee to return it; until then it stays paid".to_owned(),
+        Some([code, "not delivered"]) => {
+            format!("the recall did not reach the payee ({code}): repeat `syndic recall {} --key KEY`", word(id))
+        }
+        Some([code, _]) => declined(code),
+    }
+}
+
+/// The end of the action for the payee of a recall with this code; none if it has declined and owes nothing.
+fn if_kept(code: Option<&str>, is_declined: bool) -> Option<&'static str> {
+    if code == Some(Reason::MD06.as_str()) {
+        Some(
+            ". If you collected it by direct debit and the payer's bank has refunded it, you owe it even if you decline",
+        )
+    } else {
+        (!is_declined).then_some(", or tell the payer why not")
+    }
+}
+
+/// The owner's account and the other party.
+fn sides(payment: &TrackedPayment, is_payer: bool) -> (Option<AccountText>, Option<AccountText>) {
+    let (payer, payee) = (payment.originator.clone(), payment.beneficiary.clone());
+    if is_payer { (payer, payee) } else { (payee, payer) }
+}
+
+impl Inquiry<'_> {
+    async fn exchanged_since(&self, payment: &TrackedPayment, is_payer: bool) -> Result<Exchanged, Failure> {
+        let ((account, counterparty), limit) = (sides(payment, is_payer), Some(BOOKINGS_LIMIT_MAX));
+        let query =
+            BookingsQuery { account, counterparty, from: Some(payment.time), limit, ..BookingsQuery::default() };
+        Ok(Exchanged(self.client.pages::<PaymentPage>(PAYMENTS, &query).all().await?.payments))
+    }
+
+    /// The action for a return that failed, or `otherwise` if it has no refund; none once it was sent again.
+    pub(super) async fn failed_return_action(
+        &self,
+        payment: &TrackedPayment,
+        otherwise: String,
+    ) -> Result<Option<String>, Failure> {
+        let all = self.exchanged_since(payment, true).await?;
+        let sent = all.0.iter().find(|own| Some(&own.id) == payment.id.as_ref());
+        let Some((sent, refund)) = sent.and_then(|sent| Some((sent, all.refund_of(sent)?))) else {
+            return Ok(Some(otherwise));
+        };
+        let code = sent.reason_code.as_deref().map(|code| format!(" --code {}", word(code))).unwrap_or_default();
+        Ok(all.command_for(refund).map(|command| format!("send it again with `{command}{code} --key KEY`")))
+    }
+
+    /// The action for a recalled payment; none for a payee that has answered.
+    pub(super) async fn recall_action(
+        &self,
+        gateway: Option<&GatewayInfo>,
+        payment: &TrackedPayment,
+        is_payer: bool,
+    ) -> Result<Option<String>, Failure> {
+        let is_foreign = gateway.zip(sides(payment, is_payer).1).is_some_and(|(own, other)| own.is_proxy(other.0));
+        let refusal = if is_foreign { self.refusal_of(payment, is_payer).await? } else { None };
+        let id = payment.id.as_deref().unwrap_or_default();
+        if is_payer {
+            let texts = refusal
+                .as_ref()
+                .map(|own| [&own.reason_code, &own.text].map(|text| text.as_deref().unwrap_or_default()));
+            return Ok(Some(after_recall(id, texts)));
+        }
+        let Some(rest) = if_kept(payment.reason_code.as_deref(), refusal.is_some()) else { return Ok(None) };
+        let mut command = Some(format!("syndic return {}", word(id)));
+        if (is_foreign || payment.returned.is_some()) && self.owns(payment.beneficiary.as_ref()) {
+            let all = self.exchanged_since(payment, false).await?;
+            // If nothing is left, a failed return is listed instead.
+            command = all.0.iter().find(|own| own.id == id).map_or(command, |paid| all.command_for(paid));
+        }
+        Ok(command.map(|command| format!("return it with `{command} --code FOCR --key KEY`{rest}")))
+    }
+
+    /// On a private ledger, the refusal of a payment's last recall, unless that refusal has come back undelivered.
+    async fn refusal_of(&self, payment: &TrackedPayment, is_payer: bool) -> Result<Option<Notice>, Failure> {
+        let id = payment.id.as_deref().and_then(|id| id.parse::<PaymentRecordId>().ok());
+        let Some(id) = id.filter(|_| self.protocol >= NOTICES_SINCE) else { return Ok(None) };
+        let chain = self.client.chain().await?;
+        let uetr = if is_payer {
+            Some(Uetr::of_payment(chain, id))
+        } else {
+            let (transaction, mut booked) = (Some(DigestText(id.instruction.transaction.0)), Vec::new());
+            let take = |booking: Booking| {
+                booked.push(booking);
+                true
+            };
+            each_booking(self.client, BookingsQuery { transaction, ..BookingsQuery::default() }, take).await?;
+            uetr_of(&booked)
+        };
+        let (account, limit, mut found) = (sides(payment, is_payer).0, Some(BOOKINGS_LIMIT_MAX), None::<Notice>);
+        let mut query = BookingsQuery { account, from: payment.changed, limit, ..BookingsQuery::default() };
+        loop {
+            let page: NoticePage = self.client.fetch(NOTICES, &query).await?;
+            for notice in page.notices.into_iter().filter(|own| own.kind == NoticeKind::Refusal) {
+                let named = notice.original.as_deref().and_then(|text| text.parse::<Uetr>().ok());
+                let sent = found.as_ref().map(|own| PaymentRecordId { instruction: own.id.0, part: 0 });
+                if named == uetr && Some(&notice.from) == payment.beneficiary.as_ref() {
+                    found = Some(notice);
+                } else if named == sent.map(|id| Uetr::of_payment(chain, id)) {
+                    found = None;
+                }
+            }
+            if page.next.is_none() || page.next == query.after {
+                return Ok(found);
+            }
+            query.after = page.next;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn declining_ends_a_recall_but_not_the_debt_for_a_refund() {
+        for is_declined in [false, true] {
+            assert!(if_kept(Some("MD06"), is_declined).unwrap().contains("you owe it"));
+        }
+        assert_eq!([if_kept(Some("FRAD"), false), if_kept(None, true)], [Some(", or tell the payer why not"), None]);
+    }
+
+    #[test]
+    fn a_payer_repeats_only_an_undelivered_recall() {
+        assert!(after_recall("p", Some(["AB05", "not delivered"])).contains("syndic recall p"));
+        assert!(after_recall("p", Some(["CUST", ""])).ends_with("declined (CUST)"));
+    }
+}

@@ -1,0 +1,151 @@
+//! A later payment with the same parties and reference settles an exception, by whatever means it was made, unless it was
+//! returned. So does one that is waiting to be made, which has exceptions of its own.
+
+use super::Inquiry;
+use crate::failure::Failure;
+use crate::funding::is_direct_credit;
+use crate::outstanding::tracked;
+use crate::search_index::when_indexed;
+use crate::statuses::{self, is_unknown_route};
+use std::collections::{BTreeMap, BTreeSet};
+use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
+use syndic_client::api::duplicates::spelling::invoice_reference;
+use syndic_client::api::outstanding::OutstandingPayment;
+use syndic_client::api::payment_details::SEALED_TEXT;
+use syndic_client::api::payment_record::{PAYMENTS, PaymentPage, PaymentRecordKind};
+use syndic_client::api::payment_status::{PaymentStatus, TrackedPayment};
+use syndic_client::api::text::AccountText;
+use syndic_types::account::AccountId;
+
+/// Up to so many references of an account are searched one by one. For more, its payments since then are read once.
+const SEARCHED_MAX: usize = 50;
+
+/// The payer, the payee and the reference.
+type Invoice = (AccountId, AccountId, String);
+
+fn invoice(payment: &TrackedPayment, reference: Option<&String>) -> Option<Invoice> {
+    let reference = reference.filter(|id| invoice_reference(Some(id), "").is_some())?;
+    Some((payment.originator.as_ref()?.0, payment.beneficiary.as_ref()?.0, reference.clone()))
+}
+
+/// A payment by hand may quote the order id of a row that has no end-to-end id.
+fn owed(payment: &TrackedPayment) -> Option<Invoice> {
+    invoice(payment, payment.end_to_end_id.as_ref().or(payment.order.as_ref()))
+}
+
+fn order_key(payment: &TrackedPayment) -> Option<(Invoice, String)> {
+    invoice(payment, payment.order.as_ref()).zip(payment.run.clone())
+}
+
+/// All deposits for a bank's customers name its settlement account, and only their sealed tags tell the customers apart.
+fn may_have_other_payees(one: &TrackedPayment, other: &TrackedPayment) -> bool {
+    let is_deposit = |own: &TrackedPayment| own.remittance.as_ref().is_some_and(|text| text.starts_with(SEALED_TEXT));
+    (is_deposit(one) || is_deposit(other)) && one.remittance != other.remittance
+}
+
+impl Inquiry<'_> {
+    /// Those of some failed payments that nothing has settled since.
+    pub(super) async fn unsettled(
+        &self,
+        mut failed: Vec<TrackedPayment>,
+        outstanding: &[OutstandingPayment],
+    ) -> Result<Vec<TrackedPayment>, Failure> {
+        let is_coming = |each: &&OutstandingPayment| each.is_live && each.state != "draft";
+        let coming: Vec<TrackedPayment> = outstanding.iter().filter(is_coming).filter_map(tracked).collect();
+        let keys: BTreeSet<_> = coming.iter().filter_map(order_key).collect();
+        let mut later: BTreeMap<Invoice, Vec<TrackedPayment>> = BTreeMap::new();
+        for payment in self.paid_since(&failed).await?.into_iter().chain(coming) {
+            if let Some(key) = invoice(&payment, payment.end_to_end_id.as_ref()) {
+                later.entry(key).or_default().push(payment);
+            }
+        }
+        let credits = self.direct_credits(&failed, &later).await?;
+        let is_customers = |payment: &TrackedPayment| payment.id.as_ref().is_some_and(|id| credits.contains(id));
+        failed.retain(|payment| {
+            if payment.status != PaymentStatus::Returned && order_key(payment).is_some_and(|key| keys.contains(&key)) {
+                return false;
+            }
+            let Some(others) = owed(payment).and_then(|key| later.get_mut(&key)) else { return true };
+            // Every date of a standing order has the same reference, and is owed by itself.
+            let is_series = payment.kind == PaymentRecordKind::StandingOrder;
+            let settles = |other: &TrackedPayment| {
+                // The next run may use the reference again: as a row number, or with the text of another month.
+                let is_number = other.end_to_end_id.as_ref().is_some_and(|id| id.parse::<u8>().is_ok());
+                let texts_differ =
+                    other.remittance.as_ref().zip(payment.remittance.as_ref()).is_some_and(|(one, two)| one != two);
+                let is_of_next_run = other.run.is_some() && other.run != payment.run && (is_number || texts_differ);
+                !is_of_next_run
+                    && !may_have_other_payees(payment, other)
+                    && is_customers(payment) == is_customers(other)
+                    && other.amount >= payment.returned.unwrap_or(payment.amount)
+                    && other.time > payment.time
+                    && other.asset == payment.asset
+                    && !(is_series && other.kind == payment.kind)
+            };
+            let Some(place) = others.iter().position(settles) else { return true };
+            if is_series {
+                others.remove(place);
+            }
+            false
+        });
+        Ok(failed)
+    }
+
+    /// Of the payments that could settle each other, the ids of those that a settlement account made for its bank's customers.
+    async fn direct_credits(
+        &self,
+        failed: &[TrackedPayment],
+        later: &BTreeMap<Invoice, Vec<TrackedPayment>>,
+    ) -> Result<BTreeSet<String>, Failure> {
+        let mut compared = Vec::new();
+        for payment in failed {
+            if let Some(others) = owed(payment).and_then(|key| later.get(&key)) {
+                compared.extend(others.iter().chain([payment]));
+            }
+        }
+        // A credit has no order key, which spares the rows of files a request each.
+        let ids: BTreeMap<_, _> = (compared.into_iter().filter(|each| each.run.is_none()))
+            .filter_map(|each| Some((each.id.clone()?, each.instruction()?)))
+            .collect();
+        let mut credits = BTreeSet::new();
+        for (id, instruction) in ids {
+            if is_direct_credit(self.client, instruction).await? {
+                credits.insert(id);
+            }
+        }
+        Ok(credits)
+    }
+
+    /// The unreturned payments that have the parties and the reference of a failed one.
+    async fn paid_since(&self, failed: &[TrackedPayment]) -> Result<Vec<TrackedPayment>, Failure> {
+        let mut wanted: BTreeMap<AccountId, BTreeSet<Invoice>> = BTreeMap::new();
+        for key in failed.iter().filter_map(owed) {
+            if let Some(own) = [key.0, key.1].into_iter().find(|party| self.owns(Some(&AccountText(*party)))) {
+                wanted.entry(own).or_default().insert(key);
+            }
+        }
+        let (from, mut paid) = (failed.iter().map(|payment| payment.time).min(), Vec::new());
+        for (account, invoices) in wanted {
+            let ids: BTreeSet<_> =
+                invoices.iter().map(|key| (invoices.len() <= SEARCHED_MAX).then(|| key.2.clone())).collect();
+            for end_to_end_id in ids {
+                let (account, limit) = (Some(AccountText(account)), Some(BOOKINGS_LIMIT_MAX));
+                let query = BookingsQuery { account, end_to_end_id, from, limit, ..BookingsQuery::default() };
+                let page = match when_indexed(|| self.client.pages::<PaymentPage>(PAYMENTS, &query).all()).await {
+                    Err(error) if is_unknown_route(&error) => continue,
+                    page => page?,
+                };
+                let is_wanted = |each: &TrackedPayment| {
+                    each.kind != PaymentRecordKind::Return && owed(each).is_some_and(|key| invoices.contains(&key))
+                };
+                paid.extend(page.payments.into_iter().map(TrackedPayment::paid).filter(is_wanted));
+            }
+        }
+        let ids: Vec<_> = paid.iter().filter_map(TrackedPayment::instruction).collect();
+        let undone = statuses::of(self.client, ids, true).await?.payments;
+        let returned: BTreeSet<_> =
+            undone.into_iter().filter(|each| each.status != PaymentStatus::Recalled).map(|each| each.id).collect();
+        paid.retain(|each| !returned.contains(&each.id));
+        Ok(paid)
+    }
+}

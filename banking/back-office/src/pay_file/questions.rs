@@ -1,0 +1,77 @@
+//! A clerk's answers about rows that resemble other payments: at a terminal, or in a file.
+
+use crate::assets::AssetBook;
+use crate::failure::Failure;
+use crate::pay_file::orders::Order;
+use crate::tables::{formulas, read_pairs};
+use std::collections::HashMap;
+use std::path::Path;
+use syndic_client::api::duplicates::PaymentCheck;
+use syndic_types::hash::{self, Context};
+
+/// What a clerk says about a row.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Answer {
+    /// It is the payment that it resembles, and is not paid.
+    Same,
+    /// It is an additional payment.
+    Pay,
+}
+
+/// A row that resembles another payment.
+#[derive(Clone)]
+pub struct Question<'a> {
+    pub place: usize,
+    pub order: Order,
+    pub check: &'a PaymentCheck,
+    pub text: String,
+    pub answer: Option<Answer>,
+}
+
+impl Question<'_> {
+    /// Names the row and the payment, so that an answer does not apply to an edited row, another run or another payment.
+    fn id(&self, run: &str) -> String {
+        let keys: Vec<&str> = self.check.decision_keys.iter().map(|key| key.0.as_str()).collect();
+        format!("Q{:.16}", hash::hash_of(Context::Name, &(run, self.order.digest(), keys)).to_string())
+    }
+}
+
+pub fn answer_of(word: &str) -> Option<Answer> {
+    match word.trim().to_lowercase().as_str() {
+        "same" | "s" => Some(Answer::Same),
+        "pay" | "p" => Some(Answer::Pay),
+        _ => None,
+    }
+}
+
+/// Takes the answers from a file that [`write`] made, however a spreadsheet has saved it.
+pub fn read(path: &Path, run: &str, questions: &mut [Question<'_>]) -> Result<(), Failure> {
+    let fault = |reason: String| Failure::usage(format!("--decisions {}: {reason}; nothing was paid", path.display()));
+    let mut answers = HashMap::new();
+    read_pairs(path, ["question", "decision"], false, &mut |_, id, word| match answer_of(word) {
+        None if !word.is_empty() => Err(format!("column \"decision\": expected `same` or `pay`, not {word:?}")),
+        answer => match answers.insert(id.to_owned(), answer) {
+            Some(earlier) if earlier != answer => Err(format!("question {id} has two different answers")),
+            _ => Ok(()),
+        },
+    })
+    .map_err(fault)?;
+    for question in questions {
+        question.answer = answers.get(&question.id(run)).copied().flatten().or(question.answer);
+    }
+    Ok(())
+}
+
+/// Writes the questions, with the answers that they have.
+pub fn write(path: &Path, run: &str, questions: &[Question<'_>], assets: &AssetBook) -> csv::Result<()> {
+    let mut writer = csv::Writer::from_path(path)?;
+    writer.write_record(["decision", "line", "order", "counterparty", "amount", "finding", "question"])?;
+    for question @ Question { order, text, answer, .. } in questions {
+        let word = answer.map_or("", |answer| if answer == Answer::Same { "same" } else { "pay" });
+        let (line, other, amount) =
+            (order.line.to_string(), order.payee.to_string(), assets.text(order.amount.get(), order.asset.as_str()));
+        let id = question.id(run);
+        writer.write_record([word, &line, order.id.as_str(), &other, &amount, text, &id].map(formulas::guard))?;
+    }
+    Ok(writer.flush()?)
+}

@@ -1,0 +1,177 @@
+//! The orders that leave the ledger: their routes, and the names, addresses and remittance information that go with them.
+
+use super::columns::Fault;
+use super::input::Input;
+use super::orders::{Order, Routed};
+use crate::failure::Failure;
+use crate::funding;
+use crate::sending::send_all;
+use crate::signing_key::SigningKey;
+use crate::signing_key::secret_of;
+use futures::{StreamExt, TryStreamExt};
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+use syndic_client::api::payment_details::{PartyAddress, PaymentDetails, files};
+use syndic_client::client::Client;
+use syndic_client::routing::{Route, check_details, transfer_of};
+use syndic_iso20022::particulars::{self, Address, Particulars};
+use syndic_types::account::AccountId;
+use syndic_types::codec::Text;
+use syndic_types::instruction::Instruction;
+
+/// How many pages of details are on their way at once.
+const PAGES_AT_ONCE: usize = 8;
+
+fn address(parts: Address) -> PartyAddress {
+    let mut own = PartyAddress::default();
+    [own.street, own.building, own.post_code, own.town, own.country, own.other] = parts;
+    own
+}
+
+/// Adds what a message says beyond its row. Says whether it left out mere information, which an older gateway cannot read.
+fn complete(order: &mut Order, mut found: Particulars, reads_v2: bool) -> Result<bool, String> {
+    let Some(Routed { route, details, .. }) = order.routed.as_deref_mut() else { return Ok(false) };
+    let text = order.remittance.as_ref().map_or("", Text::as_str);
+    let is_partial = found.prepare(text, reads_v2).map_err(|fault| fault.to_string())?;
+    if route.is_deposit() {
+        (details.payer_name, details.payer_address) = (found.debtor_name, address(found.debtor_address));
+    }
+    details.payee_address = address(found.creditor_address);
+    (details.ultimate_payer, details.ultimate_payee) = (found.ultimate_debtor, found.ultimate_creditor);
+    (details.remittance, details.structured_remittance) = (found.unstructured, found.structured);
+    details.further_elements = found.further;
+    Ok(is_partial)
+}
+
+/// Makes a fault of each direct debit whose payer is on another ledger.
+async fn refuse_distant_debits(
+    client: &Client,
+    orders: &mut Vec<Order>,
+    faults: &mut Vec<Fault>,
+) -> Result<(), Failure> {
+    let debits = orders.iter().filter(|order| order.debit.is_some());
+    let payers: BTreeSet<_> = debits.map(|order| (order.payer, order.asset)).collect();
+    if payers.is_empty() {
+        return Ok(());
+    }
+    let routes = client.routes(payers).await?;
+    for Order { line, payer, asset, .. } in orders.extract_if(.., |own| routes.contains_key(&(own.payer, own.asset))) {
+        let advice = format!("use `syndic mandate collect --asset {asset}`, or send a payment request");
+        faults.push(Fault::on_line(
+            line,
+            "",
+            format!("a file cannot debit {payer}, which is on another ledger: {advice}"),
+        ));
+    }
+    Ok(())
+}
+
+/// Finds the routes of orders, which must be in the file's order. One whose details cannot arrive whole becomes a fault.
+/// With `opens_accounts`, a missing account is to be opened on this ledger. Gives warnings.
+pub async fn assign(
+    client: &Client,
+    input: &Input<'_>,
+    (orders, faults): (&mut Vec<Order>, &mut Vec<Fault>),
+    opens_accounts: bool,
+) -> Result<Vec<String>, Failure> {
+    refuse_distant_debits(client, orders, faults).await?;
+    let parties = |order: &Order| order.debit.is_none().then_some((order.payer, order.payee, order.asset));
+    let mistaken = funding::mistaken_refunds(client, orders.iter().filter_map(parties).collect()).await?;
+    for order in orders.extract_if(.., |order| parties(order).is_some_and(|own| mistaken.contains(&own))) {
+        faults.push(Fault::on_line(order.line, "", funding::explanation(order.payee)));
+    }
+    let mut payees = BTreeSet::new();
+    payees.extend(orders.iter().filter(|order| order.debit.is_none()).map(|order| (order.payee, order.asset)));
+    let routes = client.routes(payees).await?;
+    if routes.is_empty() {
+        return Ok(Vec::new());
+    }
+    if routes.values().any(|route| *route == Route::Proxy { has_details: false }) {
+        let warning = "names, addresses, purposes, tax data and structured remittance information reach other banks only from protocol 5 on";
+        return Ok(orders
+            .iter()
+            .find(|order| order.payee_name.is_some() || input.message().is_some())
+            .map(|_| warning.to_owned())
+            .into_iter()
+            .collect());
+    }
+    for order in orders.iter_mut() {
+        let route = routes.get(&(order.payee, order.asset)).filter(|route| !(opens_accounts && route.is_deposit()));
+        order.routed = route.map(|route| {
+            let mut details = PaymentDetails::default();
+            order.payee_name.as_deref().unwrap_or_default().clone_into(&mut details.payee_name);
+            Box::new(Routed { route: route.clone(), details, secret: None })
+        });
+    }
+    let (mut reasons, mut ignored) = (BTreeMap::new(), None);
+    if let Some(message) = input.message() {
+        let directory = client.directory().await?;
+        let take = |line: usize, found: Particulars| {
+            let place = orders.binary_search_by_key(&line, |order| order.line).ok();
+            let Some(order) = place.and_then(|place| orders.get_mut(place)).filter(|order| order.routed.is_some())
+            else {
+                return;
+            };
+            let reads_v2 = [order.payer, order.payee]
+                .iter()
+                .all(|own| directory.reads_v2(own.institution) || !directory.has_gateway(own.institution));
+            let reads_v2 = reads_v2 || order.is_deposit();
+            match complete(order, found, reads_v2) {
+                Ok(is_partial) => ignored = ignored.or(is_partial.then_some(line)),
+                Err(reason) => reasons.extend([(line, reason)]),
+            }
+        };
+        particulars::read(message.xml.reader().map_err(Failure::usage)?, take).map_err(Failure::usage)?;
+    }
+    orders.retain(|order| {
+        let Some(routed) = &order.routed else { return true };
+        let checked = check_details(&transfer_of(order.payout_line(&Text::default())), &routed.details);
+        let Some(reason) = reasons.remove(&order.line).or(checked.err().map(|error| error.to_string())) else {
+            return true;
+        };
+        faults.push(Fault::on_line(order.line, "", format!("it would not reach the payee's bank whole: {reason}")));
+        false
+    });
+    let warn = |line: usize| {
+        input.placed(&format!(
+            "line {line}: Purp, CtgyPurp, RltdRmtInf and the parties' ids are sent only between upgraded gateways"
+        ))
+    };
+    Ok(ignored.map(warn).into_iter().collect())
+}
+
+/// Gives each deposit the secret of its payer's signers.
+pub fn seal_with(orders: &mut [Order], signers: &BTreeMap<AccountId, Vec<SigningKey>>) -> Result<(), Failure> {
+    let payers: BTreeSet<AccountId> =
+        orders.iter().filter(|order| order.is_deposit()).map(|order| order.payer).collect();
+    let mut secrets = BTreeMap::new();
+    for (payer, keys) in signers.iter().filter(|(payer, _)| payers.contains(payer)) {
+        secrets.extend(secret_of(keys)?.map(|secret| (*payer, secret)));
+    }
+    for order in orders {
+        if let Some(routed) = &mut order.routed {
+            routed.secret = secrets.get(&order.payer).copied();
+        }
+    }
+    Ok(())
+}
+
+/// Puts the details of a payout's lines on the ledger, and gives the instructions with which the payout names them.
+pub async fn publish<'a>(
+    client: &Client,
+    (payer, keys): (AccountId, &[SigningKey]),
+    orders: impl Iterator<Item = &'a Order> + Clone,
+    patience: Duration,
+) -> Result<Vec<Instruction>, Failure> {
+    if orders.clone().filter_map(|order| order.routed.as_ref()).all(|routed| routed.details.is_empty()) {
+        return Ok(Vec::new());
+    }
+    let lines = orders.map(|order| order.routed.as_ref().map(|routed| routed.details.clone()).unwrap_or_default());
+    let pages = files::pages(payer, lines).map_err(|error| Failure::usage(error).hint("split the file"))?;
+    let send = async |(first, page): (usize, Vec<Instruction>)| {
+        Ok::<_, Failure>((first, send_all(client, keys, page, patience).await?.id.parse().map_err(Failure::usage)?))
+    };
+    let sent: Vec<(usize, syndic_types::transaction::TransactionId)> =
+        futures::stream::iter(pages).map(send).buffered(PAGES_AT_ONCE).try_collect().await?;
+    files::index(payer, &sent).map_err(Failure::usage)
+}

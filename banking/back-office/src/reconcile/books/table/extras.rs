@@ -1,0 +1,207 @@
+//! The columns that no record is read from. A status, an amount or a currency must agree with its row; an account, a direction
+//! or a date becomes a claim, which is checked against the ledger.
+
+use super::{Books, BooksArguments, Places, Reader, cell, line_number};
+use crate::bookings::Entry;
+use crate::reconcile::claims::{Claim, Fact, options};
+use crate::tables::dates;
+use crate::tables::denomination::{Denomination, scaled};
+use crate::tables::dictionary;
+use crate::tables::headings::{Headed, folded, is_among};
+use crate::tables::rows::Row;
+use crate::tables::unused::{Side, Subject, Understood, Unused, is_outgoing};
+use jiff::ToSpan;
+use jiff::civil::Date;
+use std::sync::Arc;
+use syndic_iso20022::Decimal;
+use syndic_types::asset::AssetCode;
+
+/// Weekends and holidays put a bank's other dates up to so many days from the booking date.
+const CLEARING_DAYS: i32 = 7;
+
+pub(super) struct Extras {
+    unused: Unused,
+    headings: Vec<Arc<str>>,
+    /// The columns of further booking, value and settlement dates.
+    bank_dates: Vec<usize>,
+    /// A column of fees, whether or not it is read.
+    pub(super) fee: Option<usize>,
+}
+
+fn says(heading: &str, words: &[&str]) -> bool {
+    let heading = folded(heading);
+    words.iter().any(|word| heading.contains(word))
+}
+
+/// Whether `Debit` and `Credit` under a heading are kinds of cards.
+fn is_about_cards(heading: &str) -> bool {
+    says(heading, &["card", "funding", "tender"])
+}
+
+/// A reading that every account, date and credit contradicts, so that the judge of unused columns reports each of them.
+fn probe<'a>() -> Understood<'a> {
+    fn is_other(_: Side, _: &str) -> Option<bool> {
+        Some(true)
+    }
+    let mut read = Understood::default();
+    read.is_other_account = Some(&is_other);
+    read.date = Some(Date::MIN);
+    read.is_outgoing = Some(true);
+    read
+}
+
+impl Extras {
+    pub(super) fn of(headed: &Headed<'_>, places: &Places, arguments: &BooksArguments) -> Self {
+        let row = &headed.headings;
+        // The ledger's own exports have kinds and runs, whose names say nothing about a status.
+        let is_export = Entry::HEADINGS.iter().enumerate().all(|(place, heading)| row.cell(place) == *heading);
+        let is_settled = |place: usize| {
+            places.uses(place) || arguments.ignores(row.cell(place)) || (is_export && place < Entry::HEADINGS.len())
+        };
+        let is_bank_date = |heading: &str| {
+            (is_among(heading, dictionary::BOOKING_DATE) || says(heading, &["valuta", "settlementdate"]))
+                && !says(heading, &["time", "时间", "created", "payment"])
+        };
+        Self {
+            unused: Unused::of(headed, is_settled),
+            headings: row.cells.iter().map(|heading| Arc::from(heading.trim())).collect(),
+            bank_dates: (0..row.cells.len())
+                .filter(|place| !is_settled(*place) && is_bank_date(row.cell(*place)))
+                .collect(),
+            fee: places.fee.or_else(|| dictionary::place(row, &[dictionary::FEE])),
+        }
+    }
+
+    /// The columns in which a row states this direction.
+    fn stating(&self, row: &Row, is_debit: bool) -> Vec<usize> {
+        let mut read = Understood::default();
+        read.is_outgoing = Some(!is_debit);
+        let all = self.unused.contradictions(row, &read);
+        all.filter(|found| found.subject == Subject::Direction).map(|found| found.place).collect()
+    }
+}
+
+impl BooksArguments {
+    /// The unused column that gives every unsigned amount a direction, such as `Transaction type`.
+    pub(super) fn find_direction(&self, headed: &Headed<'_>, places: &Places) -> Result<Option<usize>, String> {
+        if places.amount.is_none() || self.invert || self.named("direction").is_some() {
+            return Ok(None);
+        }
+        let (extras, heading) = (Extras::of(headed, places, self), |place: usize| headed.headings.cell(place));
+        let is_open =
+            |place: &usize| !places.uses(*place) && !self.ignores(heading(*place)) && !is_about_cards(heading(*place));
+        // Each candidate has its first direction, and whether it is certain to hold directions.
+        let mut candidates =
+            Vec::from_iter((0..headed.width()).filter(is_open).map(|place| (place, None::<bool>, false)));
+        headed.table.each_row(&mut |row| {
+            let has_digit = |place: Option<usize>| cell(&row, place).contains(|digit: char| digit.is_ascii_digit());
+            if row.line > headed.headings.line && has_digit(places.amount) && has_digit(places.date.or(places.amount)) {
+                let is_signed = super::is_negative(cell(&row, places.amount));
+                candidates.retain_mut(|(place, first, is_certain)| {
+                    let Some(is_debit) = is_outgoing(row.cell(*place)).filter(|_| !is_signed) else { return false };
+                    // `C` and `D` may be grades.
+                    let is_clear =
+                        || row.cell(*place).len() > 1 || says(heading(*place), &["typ", "indicator", "sign"]);
+                    *is_certain = *is_certain
+                        || first.map_or_else(
+                            || extras.stating(&row, is_debit).contains(&*place),
+                            |first| first != is_debit && is_clear(),
+                        );
+                    *first = first.or(Some(is_debit));
+                    true
+                });
+            }
+            !candidates.is_empty()
+        })?;
+        Ok(candidates.into_iter().find(|(.., is_certain)| *is_certain).map(|(place, ..)| place))
+    }
+}
+
+impl Reader<'_> {
+    /// Refuses a row that an unused cell contradicts, and keeps the claims that only the ledger can judge.
+    pub(super) fn judge(
+        &self,
+        row: &Row,
+        amount: Decimal,
+        asset: Option<AssetCode>,
+        books: &mut Books,
+    ) -> Result<(), String> {
+        if self.extras.unused.is_empty() {
+            return Ok(());
+        }
+        let column = self.amounts.first().copied();
+        let power = column.and_then(|place| self.notation.powers.get(&place).copied()).unwrap_or_default();
+        let plain = scaled(&amount.abs().to_string(), -power);
+        let mut read = probe();
+        read.asset = asset.as_ref().unwrap_or(&self.asset).as_str();
+        read.amount = Some((cell(self.headings, column), plain.as_str()));
+        (read.power, read.numbers, read.date_order) = (power, self.numbers, self.date_order);
+        for found in self.extras.unused.contradictions(row, &read) {
+            let (place, text, heading) = (found.place, row.cell(found.place), self.headings.cell(found.place));
+            let name = match found.subject {
+                Subject::Account | Subject::Direction | Subject::Date => {
+                    if found.subject != Subject::Date || !self.extras.bank_dates.contains(&place) {
+                        self.claim(row, place, found.subject, books);
+                    }
+                    continue;
+                }
+                Subject::Amount if !self.differs_by_fee(row, place, amount) => "amount",
+                Subject::Currency if !text.trim_matches(['-', '/']).is_empty() => "currency",
+                // Banks name kinds of bookings so.
+                Subject::Status if !super::is_among("storno 撤销 withdrawn", text) => "status",
+                Subject::Unit => {
+                    let reason = format!(
+                        "{}: state the unit in the amounts' heading, or pass --ignore-column {heading:?}",
+                        found.reason
+                    );
+                    return Err(self.fault(row, Some(place), reason));
+                }
+                _ => continue,
+            };
+            if self.arguments.named(name).is_some() {
+                continue;
+            }
+            if found.subject != Subject::Currency || asset.is_some() {
+                return Err(self.fault(row, Some(place), format!("{}: {}", found.reason, options(name, heading))));
+            }
+            let currency = Denomination::of(text).currency.unwrap_or_else(|| text.to_uppercase());
+            let stated = Denomination { currency: Some(currency), unit: None };
+            books.add_currency_sign(&format!("line {}, column {heading}: {text:?}", row.line), &stated);
+        }
+        for place in self.extras.stating(row, true) {
+            self.claim(row, place, Subject::Direction, books);
+        }
+        self.extras.bank_dates.iter().for_each(|place| self.claim(row, *place, Subject::Date, books));
+        Ok(())
+    }
+
+    /// Whether a cell has the amount before or after the row's fee.
+    fn differs_by_fee(&self, row: &Row, place: usize, amount: Decimal) -> bool {
+        let [other, fee] = [Some(place), self.extras.fee].map(|place| self.number(row, place).ok().flatten());
+        other.zip(fee).is_some_and(|(other, fee)| (other.abs() + -amount.abs()).abs() == fee.abs())
+    }
+
+    /// Keeps what a cell states, unless an option has settled its subject.
+    fn claim(&self, row: &Row, place: usize, subject: Subject, books: &mut Books) {
+        let Some(heading) = self.extras.headings.get(place) else { return };
+        let (text, named) = (row.cell(place), |name: &str| self.arguments.named(name));
+        let is_clearing = |date: Date| {
+            let own = self.date(row).ok().flatten().filter(|_| self.extras.bank_dates.contains(&place));
+            own.is_some_and(|own| own.min(date).saturating_add(CLEARING_DAYS.days()) >= own.max(date))
+        };
+        let fact = match subject {
+            Subject::Account if named("account") != Some("") && named("counterparty") != Some("") => {
+                books.parties.named(text).map(Fact::Account)
+            }
+            Subject::Direction if named("direction").is_none() && !books.is_inverted && !is_about_cards(heading) => {
+                is_outgoing(text).map(Fact::IsDebit)
+            }
+            Subject::Date if named("date").is_none() => {
+                let date = dates::read(text, dates::order_of(text).or(self.date_order)).ok();
+                date.filter(|date| !is_clearing(*date)).map(Fact::Date)
+            }
+            _ => None,
+        };
+        books.claims.extend(fact.map(|fact| Claim { line: line_number(row.line), heading: Arc::clone(heading), fact }));
+    }
+}

@@ -1,0 +1,158 @@
+//! The attempts to return a payment to another bank.
+//!
+//! The gateway refunds a return that fails. The next attempt is the return of that refund, so the ledger allows one for
+//! each failure, and the gateway sends it as a return of the first payment.
+
+use std::collections::BTreeMap;
+use syndic_client::api::booked::Parked;
+use syndic_client::api::booking::Booking;
+use syndic_client::api::payment_details::PaymentDetails;
+use syndic_client::api::payment_record::PaymentRecord;
+use syndic_client::api::reason::Reason;
+use syndic_client::api::text::AccountText;
+use syndic_client::interbank::Uetr;
+use syndic_types::asset::AssetCode;
+use syndic_types::families::payment_return::Original;
+use syndic_types::numbers::Amount;
+
+/// The UETR of a payment from another bank, given its bookings.
+pub fn uetr_of(booked: &[Booking]) -> Option<Uetr> {
+    booked.iter().find_map(|own| PaymentDetails::of_sealed(own.sealed.as_ref()?)?.ok()?.uetr.parse().ok())
+}
+
+/// The payments between two accounts, oldest first.
+pub struct Exchanged(pub Vec<PaymentRecord>);
+
+impl Exchanged {
+    /// The returns that name a payment to this payee.
+    pub fn returns_named(&self, name: &str, asset: AssetCode, payee: Option<&AccountText>) -> Vec<&PaymentRecord> {
+        let is_return = |own: &&PaymentRecord| {
+            own.returns.as_deref() == Some(name) && own.asset.0 == asset && own.originator.as_ref() == payee
+        };
+        self.0.iter().filter(is_return).collect()
+    }
+
+    fn returns_of(&self, paid: &PaymentRecord) -> Vec<&PaymentRecord> {
+        let name = paid.id.split('.').next().filter(|_| !paid.is_repeat).unwrap_or(&paid.id);
+        self.returns_named(name, paid.asset.0, paid.beneficiary.as_ref())
+    }
+
+    /// The gateway's refund of a return that failed. It directly follows the gateway's idempotency claim, whereas money
+    /// that the other party sent back follows its receipt.
+    pub fn refund_of(&self, sent: &PaymentRecord) -> Option<&PaymentRecord> {
+        self.returns_of(sent).into_iter().find(|own| own.record_id().is_some_and(|id| id.instruction.instruction == 1))
+    }
+
+    /// A return and its repeats.
+    pub fn attempts<'a>(&'a self, first: &'a PaymentRecord) -> Vec<&'a PaymentRecord> {
+        let next = |sent: &&'a PaymentRecord| self.returns_of(self.refund_of(sent)?).pop();
+        std::iter::successors(Some(first), next).take(self.0.len()).collect()
+    }
+
+    /// The refund to return, if a return with this amount and number repeats one that failed. `returns` are those of a payment of `whole`.
+    /// Number 0 stands for any.
+    pub fn refund_to_return(
+        &self,
+        returns: &[&PaymentRecord],
+        whole: Amount,
+        asked: Option<Amount>,
+        sequence: u32,
+    ) -> Option<Original> {
+        let mut left = whole.get();
+        (1..=u32::MAX).zip(returns).find_map(|(number, first)| {
+            let amount = asked.map_or(left, Amount::get);
+            left = left.saturating_sub(first.amount.0);
+            let refund = self.refund_of(self.attempts(first).pop()?)?;
+            let is_duplicate = refund.reason_code.as_deref() == Some(Reason::AM05.as_str());
+            refund.original().filter(|_| [0, number].contains(&sequence) && refund.amount.0 == amount && !is_duplicate)
+        })
+    }
+
+    /// The command that returns the rest of a payment; none if nothing is left.
+    pub fn command_for(&self, paid: &PaymentRecord) -> Option<String> {
+        let made = self.returns_of(paid);
+        let left = made.iter().fold(paid.amount.0, |left, own| left.saturating_sub(own.amount.0));
+        let next =
+            if made.is_empty() { String::new() } else { format!(" --sequence {}", made.len().saturating_add(1)) };
+        paid.record_id().filter(|_| left > 0).map(|id| format!("syndic return {id}{next}"))
+    }
+}
+
+/// The collection that a credit of the guarantee account repays: as the creditor's return, or by its end-to-end id.
+pub fn repaid_by(credit: &PaymentRecord) -> Option<Uetr> {
+    let returned = credit.remittance.as_deref().and_then(Parked::read).and_then(|text| text.returns);
+    returned.map(|(original, _)| original).or_else(|| credit.end_to_end_id.as_deref()?.parse().ok())
+}
+
+/// What the guarantee account has kept of the repayments of each collection. `all` are its payments, oldest first.
+pub fn repayments(all: &[PaymentRecord], account: Option<&AccountText>) -> BTreeMap<(Uetr, AssetCode), u64> {
+    let (mut subjects, mut kept) = (BTreeMap::<&str, Uetr>::new(), BTreeMap::new());
+    for own in all {
+        let is_credit = own.beneficiary.as_ref() == account;
+        let returned = own.returns.as_deref().and_then(|id| subjects.get(id.split('.').next()?).copied());
+        let Some(uetr) = returned.or_else(|| repaid_by(own).filter(|_| is_credit)) else { continue };
+        subjects.extend(own.id.split('.').next().map(|id| (id, uetr)));
+        let sum = kept.entry((uetr, own.asset.0)).or_insert(0u64);
+        *sum = if is_credit { sum.saturating_add(own.amount.0) } else { sum.saturating_sub(own.amount.0) };
+    }
+    kept
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Payments by instruction index and amount, each of which returns the one before it.
+    fn chain(links: &[(u8, u64)]) -> Exchanged {
+        let (mut returns, mut parties) = (None::<String>, ["CD23-2002", "AB11-1001"]);
+        let records = (1u8..).zip(links).map(|(number, (index, amount))| {
+            let id = format!("{number:064}:{index}");
+            let record = serde_json::json!({
+                "id": format!("{id}.0"), "height": "1", "time": "1", "kind": "return", "originator": parties[0],
+                "beneficiary": parties[1], "asset": "EUR", "amount": amount.to_string(), "legs": [], "returns": returns,
+                "is_returnable": true, "is_repeat": false
+            });
+            returns = Some(id);
+            parties.reverse();
+            serde_json::from_value::<PaymentRecord>(record).unwrap()
+        });
+        Exchanged(records.collect())
+    }
+
+    #[test]
+    fn only_the_last_failure_is_left_to_send_again() {
+        let all = chain(&[(2, 7), (0, 2), (1, 2), (0, 2), (1, 2)]);
+        let again = |sent| all.command_for(all.refund_of(sent).unwrap());
+        let commands: Vec<_> = all.attempts(&all.0[1]).into_iter().map(again).collect();
+        assert_eq!(commands, [None, Some(format!("syndic return {}", all.0[4].id))]);
+        assert!(all.command_for(&all.0[0]).unwrap().ends_with(" --sequence 2"));
+    }
+
+    #[test]
+    fn a_return_that_its_payee_sent_back_has_not_failed() {
+        let all = chain(&[(2, 7), (0, 2), (2, 2)]);
+        assert!(all.refund_of(&all.0[1]).is_none());
+    }
+
+    #[test]
+    fn the_same_return_is_sent_again_only_after_it_has_failed() {
+        let again = |links: &[(u8, u64)], asked: Option<u64>, sequence| {
+            let all = chain(links);
+            let refund =
+                all.refund_to_return(&all.returns_of(&all.0[0]), Amount::new(7), asked.map(Amount::new), sequence);
+            all.0.iter().position(|own| own.original() == refund)
+        };
+        let links = [(2, 7), (0, 2), (1, 2), (0, 2), (1, 2)];
+        assert_eq!([2, 3, 4, 5].map(|count| again(&links[..count], Some(2), 1)), [None, Some(2), None, Some(4)]);
+        assert_eq!([again(&links, None, 1), again(&links, Some(3), 1), again(&links, Some(2), 2)], [None; 3]);
+        assert_eq!(again(&[(2, 7), (0, 7), (1, 7)], None, 0), Some(2));
+    }
+
+    #[test]
+    fn a_repayment_counts_until_it_has_gone_back() {
+        let mut all = chain(&[(2, 7), (0, 2), (1, 2)]).0;
+        all[0].end_to_end_id = Some("78c0608e-d1da-406d-ab3e-92bf4680b0b9".to_owned());
+        let kept = |count: usize| repayments(&all[..count], all[0].beneficiary.as_ref()).values().sum::<u64>();
+        assert_eq!([1, 2, 3].map(kept), [7, 5, 7]);
+    }
+}

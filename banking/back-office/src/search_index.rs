@@ -1,0 +1,57 @@
+//! Reading from a node's search index, and waiting while the node builds it.
+
+use crate::failure::Failure;
+use crate::feedback;
+use crate::feedback::Progress;
+use std::time::{Duration, Instant};
+use syndic_client::api::booking::{BOOKINGS, Booking, BookingPage, BookingsQuery};
+use syndic_client::api::problem::ProblemKind;
+use syndic_client::client::{Client, ClientError};
+
+const PAGE_LIMIT: u32 = 5_000;
+/// For how long a node may say the same reason why it is not ready.
+const PATIENCE: Duration = Duration::from_secs(30);
+
+/// Repeats a request for as long as the node makes progress in building its search index.
+pub async fn when_indexed<T, F: Future<Output = Result<T, ClientError>>>(
+    ask: impl Fn() -> F,
+) -> Result<T, ClientError> {
+    let mut waiting = (String::new(), Instant::now());
+    loop {
+        match ask().await {
+            Err(ClientError::Problem(problem))
+                if problem.code == ProblemKind::NotReady && waiting.1.elapsed() < PATIENCE =>
+            {
+                if waiting.0 != problem.detail {
+                    feedback::note(format_args!("note:  {}", problem.detail));
+                    waiting = (problem.detail, Instant::now());
+                }
+            }
+            answer => return answer,
+        }
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+}
+
+/// Gives each booking of a query to `take`, for as long as that says so; gives the height up to which the node lacks history.
+pub async fn each_booking(
+    client: &Client,
+    mut query: BookingsQuery,
+    mut take: impl FnMut(Booking) -> bool,
+) -> Result<Option<u64>, Failure> {
+    query.limit = query.limit.or(Some(PAGE_LIMIT));
+    // With a stated order, a node does not take this for a statement of release 0.2.0, even if a proxy drops the user agent.
+    query.newest_first = query.newest_first.or(Some(false));
+    let (progress, mut missing) = (Progress::start(0, "bookings read"), None);
+    loop {
+        let page = when_indexed(|| client.fetch::<BookingPage>(BOOKINGS, &query)).await?;
+        progress.advance(page.bookings.len() as u64);
+        // A backfill may add the missing blocks after the first pages were read without them.
+        missing = missing.max(page.missing_through.map(|height| height.0));
+        query.after = page.next;
+        if !page.bookings.into_iter().all(&mut take) || query.after.is_none() {
+            progress.finish();
+            return Ok(missing);
+        }
+    }
+}

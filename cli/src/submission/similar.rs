@@ -1,0 +1,223 @@
+//! The duplicate check of the payments in one transaction or approval request.
+//!
+//! A payment with neither an order key nor an invoice reference has nothing to be recognised by, and is never stopped.
+
+use crate::context::GlobalArguments;
+use crate::submission::acting::SigningArguments;
+use crate::submission::approving;
+use crate::submission::retrying::first_use;
+use crate::terminal::output;
+use std::collections::BTreeSet;
+use std::time::Duration;
+use syndic_back_office::approvals::command_for;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::clock::now;
+use syndic_back_office::duplicates::{Checker, finding, is_protected, refusal, through_bank};
+use syndic_back_office::failure::Failure;
+use syndic_back_office::ordering;
+use syndic_back_office::sending::instructions_of;
+use syndic_back_office::sending::send;
+use syndic_back_office::signing_key::SigningKey;
+use syndic_back_office::statuses::Unreceived;
+use syndic_client::api::duplicates::decisions::single_refusal_key;
+use syndic_client::api::duplicates::spelling::invoice_reference;
+use syndic_client::api::duplicates::{
+    ExistingPayment, IntendedPayment, PaymentCheckReason as Reason, PaymentCheckStatus as Status, PaymentChecksRequest,
+};
+use syndic_client::api::number::Whole;
+use syndic_client::api::payment_check::RECENT_PERIOD;
+use syndic_client::api::payment_record::PaymentRecordKind;
+use syndic_client::client::Client;
+use syndic_client::tasks::keys::is_unavailable;
+use syndic_types::account::AccountId;
+use syndic_types::families::idempotency;
+use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::intended::Intended;
+use syndic_types::payment_record::PaymentKind;
+
+fn is_recognisable(payment: &Intended) -> bool {
+    let is_named = payment.order.is_some() || invoice_reference(payment.end_to_end_id.as_deref(), "").is_some();
+    is_named
+        && match payment.kind {
+            // Every date has the order's reference, so only a first date that is near can repeat a payment.
+            PaymentKind::StandingOrder => payment.due < Some(now().saturating_add(RECENT_PERIOD)),
+            PaymentKind::Distribution => true,
+            // The terms of a contract state limits, not payments.
+            PaymentKind::Settlement | PaymentKind::Contract => false,
+            kind => !kind.is_reversal() && payment.payee.is_some(),
+        }
+}
+
+fn name_of(payment: &Intended) -> String {
+    payment.order.as_ref().map_or_else(|| "this payment".to_owned(), |order| format!("order {:?}", order.id.as_str()))
+}
+
+/// Stops a transaction if one of its payments looks like another. A retry is not stopped, because the ledger answers it with the
+/// first outcome.
+pub(crate) async fn check(
+    global: &GlobalArguments,
+    client: &Client,
+    assets: &AssetBook,
+    signing: &SigningArguments,
+    instructions: &[Instruction],
+) -> Result<(), Failure> {
+    let all = instructions.iter().flat_map(Instruction::intended).chain(signing.pays.clone());
+    let payments: Vec<Intended> = all.filter(|payment| !signing.allow_similar && is_recognisable(payment)).collect();
+    let Some(first) = payments.first() else { return Ok(()) };
+    if is_retry(client, signing, first.sender(), instructions).await? {
+        return Ok(());
+    }
+    let accepts_gaps = signing.is_repeat() || signing.unsigned.is_some();
+    let checker = Checker { client, patience: Duration::from_secs(signing.timeout), accepts_gaps };
+    // A single command for a row of a cancelled file is an explicit choice to pay it.
+    let rows = |place: usize| payments.get(place).map(IntendedPayment::from);
+    let findings = checker.check_reviving(PaymentChecksRequest::default(), &rows, true).await?;
+    for (payment, check) in findings.checks.iter().filter_map(|(place, check)| Some((payments.get(*place)?, check))) {
+        let (text, other) = (finding(&name_of(payment), check, "", assets), check.payment.as_deref());
+        let text = through_bank(text, signing.sealed_payee.and(payment.payee));
+        if is_protected(check)
+            || check.reason == Some(Reason::RepeatedRow)
+            || is_first_attempt(client, signing, other).await?
+        {
+            continue;
+        }
+        if check.status == Status::New {
+            global.warn(text);
+            continue;
+        }
+        // An earlier attempt may have become final during the check.
+        if is_retry(client, signing, first.sender(), instructions).await? {
+            return Ok(());
+        }
+        let earlier = other.and_then(|other| other.payment.as_ref()).map(|id| id.0);
+        let unreceived = Unreceived::find(client, earlier).await;
+        let same = match other.filter(|other| other.is_pending()) {
+            Some(line) if line.file().is_some() => {
+                "let the stored file pay it, or cancel that file first with `syndic scheduled cancel`".to_owned()
+            }
+            Some(ExistingPayment { source: Some(request), .. }) => format!(
+                "have that request approved, or reject it first (`{}` shows it)",
+                command_for("show", Actor::Account(payment.sender()), request)
+            ),
+            Some(_) => "let that one be paid, or end it first".to_owned(),
+            None if check.reason == Some(Reason::MangledId) => "use its original order id".to_owned(),
+            None => match unreceived {
+                Some(own) => format!("it is {}: {}", own.state, own.advice),
+                None if check.differs.is_empty() => "nothing is left to do".to_owned(),
+                None => "pay only what is still owed".to_owned(),
+            },
+        };
+        let failure = refusal(
+            &text,
+            &format!("if it is the same payment, {same}; add --allow-similar only if it is an additional one"),
+        );
+        let is_escrow = payment.kind == PaymentKind::Agreement
+            && other.is_some_and(|other| other.kind == Some(PaymentRecordKind::Agreement));
+        return Err(if is_escrow { failure.code("duplicate_terms") } else { failure });
+    }
+    Ok(())
+}
+
+/// Whether the command's idempotency key, approval reference or order key is used, so that it cannot pay again.
+async fn is_retry(
+    client: &Client,
+    signing: &SigningArguments,
+    sender: AccountId,
+    instructions: &[Instruction],
+) -> Result<bool, Failure> {
+    if first_use(client, signing.idempotency_key.as_ref()).await?.is_some()
+        || is_submitted(client, sender, signing).await?
+    {
+        return Ok(true);
+    }
+    let Some(Instruction::Transfer(transfer)) = instructions.first() else { return Ok(false) };
+    Ok(ordering::state_of(client, transfer).await.is_some_and(|state| state.is_paid))
+}
+
+/// Records that the order for an invoice was refused, so that a later payment of that invoice stops its repeat.
+pub(crate) async fn record_refusal(
+    client: &Client,
+    keys: &[SigningKey],
+    instructions: &[Instruction],
+    patience: Duration,
+) {
+    for payment in instructions.iter().flat_map(Instruction::intended).filter(|each| each.end_to_end_id.is_some()) {
+        let Some(key) = payment.order.as_ref().map(single_refusal_key) else { continue };
+        let claim = idempotency::Instruction::Claim { by: Actor::Account(payment.sender()), key };
+        let sent = send(client, keys, claim.into(), patience).await;
+        if sent.is_err_and(|failure| failure.code.as_deref() != Some("idempotency_key_repeated")) {
+            output::note(
+                "note:  this refusal is not recorded: if the invoice is paid in another way, do not repeat the command",
+            );
+        }
+    }
+}
+
+/// Whether a payment may be the command's own earlier attempt.
+async fn is_first_attempt(
+    client: &Client,
+    signing: &SigningArguments,
+    other: Option<&ExistingPayment>,
+) -> Result<bool, Failure> {
+    let Some(other) = other else { return Ok(false) };
+    // These pay in later transactions than the one that sets them up.
+    if matches!(other.kind, Some(PaymentRecordKind::Agreement | PaymentRecordKind::Distribution)) {
+        return Ok(signing.is_repeat());
+    }
+    let Some(transaction) = other.payment.as_ref().map(|id| id.0.transaction) else { return Ok(false) };
+    // A node of an older release cannot look an idempotency key up, and a copy of the command may just have used it.
+    if let Some(key) = signing.idempotency_key.clone() {
+        return Ok(instructions_of(client, transaction).await?.contains(&Instruction::from(key)));
+    }
+    let Some(given) = signing.reference.as_deref().filter(|_| signing.is_repeat()) else { return Ok(false) };
+    let signers: BTreeSet<String> = signing.signers()?.iter().map(ToString::to_string).collect();
+    let content = client.transaction(transaction, None, Duration::ZERO).await?.content;
+    Ok(content.is_none_or(|content| {
+        content.reference.eq_ignore_ascii_case(given) && signers == content.signers.into_iter().collect::<BTreeSet<_>>()
+    }))
+}
+
+/// Whether the owner already has a request under the command's `--for-approval` reference. A reference serves once, so
+/// the command then submits nothing.
+pub(crate) async fn is_submitted(
+    client: &Client,
+    owner: AccountId,
+    signing: &SigningArguments,
+) -> Result<bool, Failure> {
+    let Some(Ok(name)) = signing.for_approval.as_deref().map(approving::reference) else { return Ok(false) };
+    match client.approval(Actor::Account(owner), &name).await {
+        Ok(_) => Ok(true),
+        Err(error) if is_unavailable(&error) => Ok(false),
+        Err(error) => Err(error.into()),
+    }
+}
+
+/// Stops the approval of a request if one of its payments was made under another key since it was submitted.
+pub(crate) async fn check_request(
+    global: &GlobalArguments,
+    checker: Checker<'_>,
+    assets: &AssetBook,
+    (owner, request, submitted): (AccountId, &str, Whole),
+    mut payments: Vec<Intended>,
+) -> Result<(), Failure> {
+    payments.retain(|each| each.sender() == owner && (is_recognisable(each) || each.kind == PaymentKind::Split));
+    let mut options = PaymentChecksRequest::default();
+    (options.file, options.paid_since) = (true, Some(submitted));
+    let findings = checker.check(&options, &|place| payments.get(place).map(IntendedPayment::from)).await?;
+    for (place, check) in &findings.checks {
+        let is_paid_meanwhile = check.payment.as_ref().is_some_and(|other| other.time >= Some(submitted));
+        if let Some(payment) = payments.get(*place).filter(|_| check.status == Status::New && is_paid_meanwhile) {
+            global.warn(format!("{} has {}", name_of(payment), finding("", check, "", assets)));
+        }
+    }
+    let mut found =
+        findings.checks.iter().filter(|(_, check)| check.status == Status::Resembles && check.payment.is_some());
+    let Some((payment, check)) = found.find_map(|(place, check)| Some((payments.get(*place)?, check))) else {
+        return Ok(());
+    };
+    let reject = command_for("reject", Actor::Account(owner), request);
+    let hint = format!(
+        "if it is the same payment, end the request with `{reject} --key FILE`; add --allow-similar only if it is an additional one"
+    );
+    Err(refusal(&finding(&name_of(payment), check, "", assets), &hint))
+}
