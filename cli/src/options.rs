@@ -6,7 +6,7 @@ use jiff::civil::Date;
 use std::fmt::Debug;
 use std::ops::{Deref, DerefMut};
 use std::path::PathBuf;
-use syndic_back_office::bookings::{Period, Zone};
+use syndic_back_office::bookings::Period;
 use syndic_back_office::calendar::{Calendar, CalendarArguments, Roll, ZONE_VARIABLE, date};
 use syndic_back_office::names::NameArguments;
 use syndic_back_office::names::payees::{PayeeCheckArguments, payee_bank};
@@ -15,6 +15,7 @@ use syndic_back_office::reconcile::books::{BooksArguments, columns};
 use syndic_back_office::reconcile::ledger::Side;
 use syndic_back_office::tables::selection::ColumnArguments;
 use syndic_payment_files::tables::dates::DateOrder;
+use syndic_rules::period::Zone;
 use syndic_types::account::AccountId;
 use syndic_types::institution::InstitutionCode;
 

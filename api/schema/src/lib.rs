@@ -76,6 +76,7 @@ pub mod uetr;
 pub mod validator;
 pub mod voucher;
 pub mod wallet;
+pub mod work_list;
 
 mod field_error;
 mod freeze;

@@ -1,7 +1,6 @@
 //! Approval requests: submitting one, and finding the key that may.
 
 use crate::failure::{Exit, Failure};
-use crate::quoting::word;
 use crate::sending::send;
 use crate::sending::visible;
 use crate::signing_key::SigningKey;
@@ -10,6 +9,7 @@ use syndic_client::api::account::WeightedKey;
 use syndic_client::api::families::idempotency::ActorText;
 use syndic_client::api::families::restricted_key::{RESTRICTED_KEYS, RestrictedKeyPage, RestrictedKeysQuery};
 use syndic_client::client::Client;
+use syndic_rules::exceptions::approval_command;
 use syndic_types::calendar::DAY;
 use syndic_types::codec::Text;
 use syndic_types::families::approvals::{self, INSTRUCTIONS_BYTES_MAX, INSTRUCTIONS_MAX, Reference, Terms};
@@ -99,12 +99,7 @@ pub async fn key_of(client: &Client, owner: Actor, keys: &[SigningKey]) -> Resul
 
 /// The command that shows, approves or rejects a request.
 pub fn command(verb: &str, terms: &Terms) -> String {
-    command_for(verb, terms.owner, terms.reference.as_str())
-}
-
-/// The same for a request of which only the name is known.
-pub fn command_for(verb: &str, owner: Actor, reference: &str) -> String {
-    format!("syndic approval {verb} {} {}", ActorText::from(owner).0, word(reference))
+    approval_command(verb, terms.owner, terms.reference.as_str())
 }
 
 pub fn no_key_of(owner: Actor) -> Failure {

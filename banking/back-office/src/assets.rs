@@ -4,6 +4,7 @@ use crate::failure::Failure;
 use std::collections::BTreeMap;
 use syndic_client::api::instruction::describe;
 use syndic_client::client::Client;
+use syndic_rules::assets::Decimals;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::refusal::Money;
 use syndic_types::genesis::Genesis;
@@ -13,7 +14,7 @@ use syndic_types::numbers::Amount;
 /// The decimals of all assets.
 #[derive(Debug, Clone, Default)]
 pub struct AssetBook {
-    decimals: BTreeMap<String, u8>,
+    pub decimals: Decimals,
     /// The asset of amounts that the command's instruction names without one.
     pays_in: Option<AssetCode>,
 }
@@ -23,7 +24,7 @@ impl AssetBook {
     pub async fn load(client: &Client) -> Result<Self, Failure> {
         let list = client.assets().await?;
         Ok(Self {
-            decimals: list.assets.into_iter().map(|asset| (asset.asset, asset.decimals)).collect(),
+            decimals: Decimals(list.assets.into_iter().map(|asset| (asset.asset, asset.decimals)).collect()),
             pays_in: None,
         })
     }
@@ -31,19 +32,21 @@ impl AssetBook {
     /// Those that a genesis founds, for whoever has no node to ask.
     pub fn of(genesis: &Genesis) -> Self {
         Self {
-            decimals: genesis.assets.iter().map(|founding| (founding.asset.to_string(), founding.decimals)).collect(),
+            decimals: Decimals(
+                genesis.assets.iter().map(|founding| (founding.asset.to_string(), founding.decimals)).collect(),
+            ),
             pays_in: None,
         }
     }
 
     /// Adds an asset whose decimals the user stated.
     pub fn add(&mut self, asset: AssetCode, decimals: u8) {
-        self.decimals.entry(asset.to_string()).or_insert(decimals);
+        self.decimals.0.entry(asset.to_string()).or_insert(decimals);
     }
 
     /// The decimals of an asset.
     pub fn decimals(&self, asset: &str) -> Result<u8, Failure> {
-        self.decimals.get(asset).copied().ok_or_else(|| {
+        self.decimals.of(asset).ok_or_else(|| {
             Failure::usage(format!("unknown asset {asset}")).hint("`syndic asset list` lists all assets")
         })
     }
@@ -56,10 +59,7 @@ impl AssetBook {
 
     /// Writes an amount of an asset as people write it.
     pub fn text(&self, units: u64, asset: &str) -> String {
-        match self.decimals.get(asset) {
-            Some(decimals) => format!("{} {asset}", Amount::new(units).to_decimal(*decimals)),
-            None => format!("{units} minor units of {asset}"),
-        }
+        self.decimals.text(units, asset)
     }
 
     /// The same for an instruction that pays in an asset without naming it.
@@ -70,7 +70,7 @@ impl AssetBook {
     /// Those of some assets.
     pub fn with(assets: &BTreeMap<AssetCode, u8>) -> Self {
         Self {
-            decimals: assets.iter().map(|(asset, decimals)| (asset.to_string(), *decimals)).collect(),
+            decimals: Decimals(assets.iter().map(|(asset, decimals)| (asset.to_string(), *decimals)).collect()),
             pays_in: None,
         }
     }
@@ -90,6 +90,6 @@ impl AssetBook {
 
     /// The decimals, where they are known.
     pub fn known_decimals(&self, asset: &str) -> Option<u8> {
-        self.decimals.get(asset).copied()
+        self.decimals.of(asset)
     }
 }

@@ -1,6 +1,5 @@
 //! Reading bookings from a node, the periods that select them, and their form in files.
 
-use crate::calendar::{self};
 use crate::coverage;
 use crate::failure::Failure;
 use crate::search_index::each_booking;
@@ -8,7 +7,6 @@ use crate::tables::formulas::guard;
 use crate::tables::selection::Selection;
 use crate::tables::workbook::Cell;
 use jiff::civil::Date;
-use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 use std::io::{self, Write};
 use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery};
@@ -17,7 +15,8 @@ use syndic_client::api::number::Whole;
 use syndic_client::api::payment_details::PaymentDetails;
 use syndic_client::api::transaction::Direction;
 use syndic_client::client::Client;
-use syndic_types::numbers::{Amount, Timestamp};
+use syndic_rules::period::Zone;
+use syndic_types::numbers::Amount;
 
 /// Gives each booking of a query to `take`, and fails if the node lacks history that the query needs.
 pub async fn all(client: &Client, query: BookingsQuery, take: impl FnMut(Booking) -> bool) -> Result<(), Failure> {
@@ -25,52 +24,6 @@ pub async fn all(client: &Client, query: BookingsQuery, take: impl FnMut(Booking
         Err(Failure::usage(format!("the period needs older blocks: {}", coverage::missing_through(client, height)))
             .hint(format!("begin with a later --from date, or {MISSING_HISTORY_HINT}")))
     })
-}
-
-/// A time zone, with the name under which it was given.
-#[derive(Debug, Clone)]
-pub struct Zone {
-    pub name: String,
-    pub zone: TimeZone,
-}
-
-impl std::str::FromStr for Zone {
-    type Err = &'static str;
-
-    fn from_str(name: &str) -> Result<Self, Self::Err> {
-        Ok(Self { name: name.to_owned(), zone: calendar::time_zone(name)? })
-    }
-}
-
-impl Zone {
-    fn at(&self, time: u64) -> jiff::Zoned {
-        calendar::local(Timestamp::new(time), &self.zone)
-    }
-
-    pub fn date(&self, time: u64) -> Date {
-        self.at(time).date()
-    }
-
-    /// A time in RFC 3339, with milliseconds and the zone's offset.
-    pub fn text(&self, time: u64) -> String {
-        self.at(time).strftime("%Y-%m-%dT%H:%M:%S%.3f%:z").to_string()
-    }
-
-    /// The offset from UTC at a time, in minutes.
-    pub fn offset(&self, time: u64) -> i16 {
-        i16::try_from(self.at(time).offset().seconds() / 60).unwrap_or_default()
-    }
-
-    /// When a day begins.
-    pub fn start(&self, date: Date) -> Whole {
-        let start = date.to_zoned(self.zone.clone()).map_or(i64::MAX, |start| start.timestamp().as_millisecond());
-        Whole(u64::try_from(start).unwrap_or(0))
-    }
-
-    /// When a day ends.
-    pub fn end(&self, date: Date) -> Whole {
-        date.tomorrow().map_or(Whole(u64::MAX), |next| self.start(next))
-    }
 }
 
 /// Whole days in a time zone.

@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::path::Path;
 use syndic_client::time_text;
+pub use syndic_rules::period::{local, time_zone};
 use syndic_types::calendar::Period;
 use syndic_types::families::payment_order::DATES_MAX;
 use syndic_types::numbers::Timestamp;
@@ -231,13 +232,6 @@ pub fn date(text: &str) -> Result<Date, &'static str> {
     text.parse().ok().filter(|_| text.len() <= 10).ok_or("expected a date such as 2027-01-31")
 }
 
-/// Reads the name or the offset of a time zone.
-pub fn time_zone(name: &str) -> Result<TimeZone, &'static str> {
-    jiff::fmt::temporal::DateTimeParser::new()
-        .parse_time_zone(name)
-        .map_err(|_| "expected a time zone such as UTC, Europe/Prague or Asia/Shanghai, or an offset such as +08:00")
-}
-
 fn configured_zone() -> Option<TimeZone> {
     time_zone(&std::env::var(ZONE_VARIABLE).ok()?).ok()
 }
@@ -285,12 +279,6 @@ pub fn instant(local: DateTime, zone: &TimeZone) -> Result<Timestamp, String> {
 /// A time as the ledger counts it; zero if it is before 1970.
 pub fn ledger_time(time: jiff::Timestamp) -> Timestamp {
     Timestamp::new(u64::try_from(time.as_millisecond()).unwrap_or(0))
-}
-
-/// A time of the ledger in a time zone.
-pub fn local(time: Timestamp, zone: &TimeZone) -> jiff::Zoned {
-    let time = i64::try_from(time.get()).ok().and_then(|time| jiff::Timestamp::from_millisecond(time).ok());
-    time.unwrap_or(jiff::Timestamp::MAX).to_zoned(zone.clone())
 }
 
 /// A time in RFC 3339, with the offset of a time zone.

@@ -283,6 +283,24 @@ impl From<ProfileError> for Failure {
     }
 }
 
+impl From<syndic_rules::source::Error> for Failure {
+    fn from(error: syndic_rules::source::Error) -> Self {
+        use syndic_rules::source::Error;
+        let text = error.to_string();
+        match error {
+            Error::Refused(problem) => ClientError::Problem(problem).into(),
+            Error::NoAnswer(cause) => match cause.downcast::<ClientError>() {
+                Ok(cause) => (*cause).into(),
+                Err(_) => Self::new(Exit::Unreachable, text),
+            },
+            Error::Invalid(_) => Self::new(Exit::Unreachable, text).hint("try another node"),
+            Error::MissingHistory => Self::new(Exit::Unreachable, text).hint("use a node with the full history"),
+            Error::NotPrivate => Self::usage(text).hint("name a node of the bank with --node"),
+            Error::HiddenCollection(_) => Self::usage(text).hint("use a credential for the whole bank"),
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -2,6 +2,7 @@
 //!
 //! The counterparty of a direct credit is a settlement account, and a transfer back to that account reaches no customer.
 
+use crate::download::Download;
 use crate::failure::Failure;
 use crate::search_index::when_indexed;
 use crate::sending::visible;
@@ -10,10 +11,10 @@ use syndic_client::api::booking::{BOOKINGS, BookingPage, BookingsQuery};
 use syndic_client::api::text::{AccountText, AssetText};
 use syndic_client::api::transaction::Direction;
 use syndic_client::client::Client;
+use syndic_rules::direct::is_direct_credit;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::families::direct::Instruction;
-use syndic_types::instruction::{Instruction as Any, PaymentId};
+use syndic_types::instruction::Instruction as Any;
 use syndic_types::payment_record::PaymentKind;
 
 /// How many of the latest credits from a settlement account are examined.
@@ -86,18 +87,9 @@ async fn has_direct_credit(client: &Client, (payer, payee, asset): Payment) -> R
         }
     }
     for id in credits.into_iter().take(CREDITS_MAX) {
-        if is_direct_credit(client, id).await? {
+        if is_direct_credit(&Download(client), id).await? {
             return Ok(true);
         }
     }
     Ok(false)
-}
-
-/// Whether a payment was made for a bank's customer. Such a credit follows a bundle, so it is never the first instruction.
-pub(crate) async fn is_direct_credit(client: &Client, id: PaymentId) -> Result<bool, Failure> {
-    if id.instruction == 0 {
-        return Ok(false);
-    }
-    let all = visible(client.direct_instructions(id.transaction).await)?.flatten().unwrap_or_default();
-    Ok(all.iter().any(|(index, own)| *index == id.instruction && matches!(own, Instruction::Credit { .. })))
 }

@@ -3,9 +3,9 @@
 //! The receipt only shows that the payer was debited, so a command reports success only once the gateway says `settled`.
 
 use crate::failure::{Exit, Failure};
+use crate::feedback;
 use crate::gift_claims::Claim;
 use crate::statuses;
-use crate::{feedback, quoting};
 use serde::Serialize;
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -19,6 +19,7 @@ use syndic_client::api::transaction::{Direction, Posting, TransactionState, Tran
 use syndic_client::client::Client;
 use syndic_client::interbank::private_ledger::{position_account, suspense_account};
 use syndic_client::outbound::Delivery;
+use syndic_rules::quoting;
 use syndic_types::account::AccountId;
 use syndic_types::families::{direct, fx, mandate, payment_order, payment_return, standing_order};
 use syndic_types::instruction::{Instruction, PaymentId};

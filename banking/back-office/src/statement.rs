@@ -16,13 +16,14 @@ pub mod verifying;
 #[cfg(test)]
 mod writing_tests;
 
-use crate::bookings::{Entry, Zone};
+use crate::bookings::Entry;
 use crate::failure::Failure;
 use serde::{Deserialize, Serialize};
 use syndic_client::api::booking::{Booking, TransactionEvidence};
 use syndic_client::api::number::Whole;
 use syndic_client::api::text::{AccountText, AssetText};
 use syndic_iso20022::Decimal;
+use syndic_rules::period::Zone;
 use syndic_types::asset::AssetCode;
 
 /// What stands in [`Statement::format`].

@@ -1,54 +1,20 @@
 //! Reading the statuses of payments from a node.
 
 use crate::assets::AssetBook;
-use crate::failure::{Exit, Failure};
-use crate::search_index::when_indexed;
-use std::collections::{BTreeMap, BTreeSet};
+use crate::download::Download;
+use crate::failure::Failure;
+use std::collections::BTreeMap;
 use std::time::Duration;
 use syndic_client::api::booking::BookingsQuery;
-use syndic_client::api::payment_status::{
-    PAYMENT_STATUSES, PAYMENT_STATUSES_MAX, PaymentStatus, PaymentStatusRequest, TrackedPayment, TrackedPaymentPage,
-};
+use syndic_client::api::payment_status::{PaymentStatus, TrackedPayment};
 use syndic_client::api::reason::{PAID_BEFORE, Reason};
-use syndic_client::api::text::PaymentText;
 use syndic_client::client::{Client, ClientError};
+use syndic_rules::statuses;
+pub use syndic_rules::statuses::Statuses;
 use syndic_types::instruction::PaymentId;
 
 /// How long a refusal waits for the status of an earlier payment.
 const PATIENCE: Duration = Duration::from_secs(10);
-
-/// Payments with their statuses, and what the node could not tell.
-#[derive(Debug, Default)]
-pub struct Statuses {
-    pub payments: Vec<TrackedPayment>,
-    /// The height up to which the node lacks history that it needed.
-    pub missing_through: Option<u64>,
-    /// Whether the node lacks the route: it is of an earlier release.
-    pub is_unsupported: bool,
-}
-
-impl Statuses {
-    /// Adds a page, and gives its cursor.
-    fn add(&mut self, answer: Result<TrackedPaymentPage, ClientError>) -> Result<Option<String>, Failure> {
-        match answer {
-            Err(error) if is_unknown_route(&error) => {
-                self.is_unsupported = true;
-                Ok(None)
-            }
-            answer => {
-                let page = answer?;
-                self.payments.extend(page.payments);
-                self.missing_through = self.missing_through.max(page.missing_through.map(|height| height.0));
-                Ok(page.next)
-            }
-        }
-    }
-
-    /// One payment of each instruction. The payments of an instruction share their references.
-    pub fn by_instruction(self) -> BTreeMap<PaymentId, TrackedPayment> {
-        self.payments.into_iter().filter_map(|payment| Some((payment.instruction()?, payment))).collect()
-    }
-}
 
 /// Whether a node says that it has no such route. Only for routes that give this status for no other reason.
 pub fn is_unknown_route(error: &ClientError) -> bool {
@@ -61,24 +27,7 @@ pub async fn of(
     payments: impl IntoIterator<Item = PaymentId>,
     only_returned: bool,
 ) -> Result<Statuses, Failure> {
-    // Their order is kept: the node reads neighbours on the ledger together.
-    let mut seen = BTreeSet::new();
-    let ids: Vec<PaymentId> = payments.into_iter().filter(|id| seen.insert(*id)).collect();
-    let (mut found, mut rest) = (Statuses::default(), ids.as_slice());
-    while !rest.is_empty() && !found.is_unsupported {
-        let some = rest.iter().take(PAYMENT_STATUSES_MAX).copied().map(PaymentText).collect();
-        let request = PaymentStatusRequest { payments: some, only_returned };
-        let answer = when_indexed(|| client.query::<TrackedPaymentPage>(PAYMENT_STATUSES, &request)).await;
-        let answered = match found.add(answer)? {
-            None => Some(request.payments.len()),
-            Some(next) => request.payments.iter().position(|id| id.0.to_string() == next).filter(|count| *count > 0),
-        };
-        rest = answered.and_then(|count| rest.get(count..)).ok_or_else(|| {
-            Failure::new(Exit::Unreachable, "the node's answer about statuses does not continue the request")
-                .hint("try another node")
-        })?;
-    }
-    Ok(found)
+    Ok(statuses::of(&Download(client), payments.into_iter().collect(), only_returned).await?)
 }
 
 /// Those of some payments that were returned or recalled, as far as the node can tell. Each instruction made one payment.
@@ -139,8 +88,7 @@ impl Unreceived {
 pub async fn list(client: &Client, route: &str, mut query: BookingsQuery, most: usize) -> Result<Statuses, Failure> {
     let mut found = Statuses::default();
     loop {
-        let answer = when_indexed(|| client.fetch::<TrackedPaymentPage>(route, &query)).await;
-        query.after = found.add(answer)?;
+        query.after = found.add(Download(client).get(route, &query).await)?;
         if query.after.is_none() || found.payments.len() > most {
             return Ok(found);
         }
@@ -149,16 +97,5 @@ pub async fn list(client: &Client, route: &str, mut query: BookingsQuery, most: 
 
 /// A status in words, such as `returned in part, 5.00 EUR (AM05)`.
 pub fn describe(payment: &TrackedPayment, book: &AssetBook) -> String {
-    let part = payment.returned.filter(|returned| *returned < payment.amount);
-    let amount = part.map(|part| book.text(part.0, payment.asset.0.as_str()));
-    let status = match (payment.status, amount) {
-        (PaymentStatus::Returned, Some(amount)) => format!("returned in part, {amount}"),
-        (PaymentStatus::Recalled, Some(amount)) => format!("recalled after a return of {amount}"),
-        (PaymentStatus::InSuspense, Some(amount)) => format!("in-suspense after a return of {amount}"),
-        (status, _) => status.name().to_owned(),
-    };
-    match &payment.reason_code {
-        Some(code) => format!("{status} ({code})"),
-        None => status,
-    }
+    statuses::describe(payment, &book.decimals)
 }

@@ -5,15 +5,10 @@ use crate::options::{Parsed, PeriodOptions};
 use crate::signing::sealing::load_opener;
 use clap::Args;
 use std::path::PathBuf;
-use syndic_back_office::assets::AssetBook;
-use syndic_back_office::bookings::Period;
-use syndic_back_office::exceptions::Inquiry;
+use syndic_back_office::exceptions;
 use syndic_back_office::failure::Failure;
 use syndic_client::api::instruction::parse_actor;
 use syndic_types::instruction::Actor;
-
-/// How many days the period has unless it is given.
-const DAYS: i32 = 30;
 
 /// List what needs a person on the ledger: returns, recalls, refused payments, waiting approvals. The period is the last 30 days
 /// unless you give one
@@ -36,7 +31,6 @@ fn owner(text: &str) -> Result<Actor, &'static str> {
 
 pub(crate) async fn run(global: &GlobalArguments, command: &Exceptions) -> Result<(), Failure> {
     let client = global.client()?;
-    let book = AssetBook::load(&client).await?;
     match command.owner {
         Actor::Account(account) => drop(client.account(&account.to_string()).await?),
         Actor::Institution(code) => {
@@ -45,27 +39,11 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Exceptions) -> Resul
             }
         }
     }
-    let (status, given) = (client.status().await?, &command.period);
-    let last = given.to.unwrap_or_else(|| given.timezone.date(status.block_time.0));
-    let first = given.from.unwrap_or_else(|| last.saturating_sub(jiff::Span::new().days(DAYS - 1)));
-    let openers = command.sealing_key.iter().map(|path| load_opener(path)).collect::<Result<Vec<_>, _>>()?;
-    let inquiry = Inquiry {
-        client: &client,
-        book: &book,
-        openers: &openers,
-        owner: command.owner,
-        period: Period { from: Some(first), ..Period::clone(given) },
-        now: status.block_time.0,
-        protocol: status.protocol.in_force,
-    };
-    let mut findings = inquiry.findings().await?;
-    if !status.is_synced || client.coverage().is_stale {
-        findings.add_gap(format!(
-            "this node is behind the network: its last block is of {}",
-            given.timezone.text(inquiry.now)
-        ));
-    }
-    let period = given.to.map_or_else(|| format!("since {first}"), |last| format!("from {first} to {last}"));
-    global.answer(&findings, || findings.text(&format!("{} {period} ({})", command.owner, given.timezone.name)));
+    let keys = command.sealing_key.iter().map(|path| load_opener(path)).collect::<Result<Vec<_>, _>>()?;
+    let list = exceptions::list(&client, command.owner, &command.period, &keys).await?;
+    let first = list.from.as_deref().unwrap_or_default();
+    let period = command.period.to.map_or_else(|| format!("since {first}"), |last| format!("from {first} to {last}"));
+    let subject = format!("{} {period} ({})", command.owner, command.period.timezone.name);
+    global.answer(&list, || exceptions::text(&list, &subject));
     Ok(())
 }

@@ -11,7 +11,6 @@ use syndic_back_office::bookings::{Entry, Period};
 use syndic_back_office::coverage;
 use syndic_back_office::failure::Failure;
 use syndic_back_office::outcomes::word;
-use syndic_back_office::outstanding::tracked;
 use syndic_back_office::statuses::{self, Statuses};
 use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, Booking, BookingKind, BookingsQuery};
@@ -23,6 +22,7 @@ use syndic_client::api::payment_status::{PENDING_PAYMENTS, PaymentStatus, REFUSE
 use syndic_client::api::text::{AccountText, AssetText};
 use syndic_client::api::transaction::Direction;
 use syndic_client::client::Client;
+use syndic_rules::outstanding::tracked;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::PaymentId;

@@ -4,9 +4,9 @@ use crate::context::GlobalArguments;
 use clap::Subcommand;
 use serde_json::json;
 use syndic_back_office::failure::Failure;
-use syndic_back_office::quoting;
 use syndic_back_office::tables::text::{table, text};
 use syndic_client::profile::{self, Profile, ProfileError};
+use syndic_rules::quoting;
 
 /// Save nodes and credentials under a name, for --profile
 #[derive(Debug, Subcommand)]

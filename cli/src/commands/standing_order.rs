@@ -7,7 +7,6 @@ use crate::context::GlobalArguments;
 use crate::submission::acting::{SigningArguments, act};
 use clap::{Args, Subcommand};
 use syndic_back_office::assets::AssetBook;
-use syndic_back_office::bookings::Zone;
 use syndic_back_office::calendar;
 use syndic_back_office::failure::Failure;
 use syndic_back_office::failure::parse;
@@ -17,6 +16,7 @@ use syndic_client::api::families::standing_order::{STANDING_ORDERS, StandingOrde
 use syndic_client::api::text::AccountText;
 use syndic_client::client::Client;
 use syndic_client::time_text::utc;
+use syndic_rules::period::Zone;
 use syndic_types::account::AccountId;
 use syndic_types::families::standing_order::{Action, Instruction, StandingOrderId};
 use syndic_types::numbers::Timestamp;

@@ -19,8 +19,8 @@ use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use syndic_back_office::failure::Failure;
 use syndic_back_office::failure::parse;
-use syndic_back_office::quoting;
 use syndic_client::api::test_network::start_line;
+use syndic_rules::quoting;
 use syndic_types::institution::InstitutionCode;
 
 /// Fewer nodes tolerate no fault.

@@ -10,7 +10,6 @@ use syndic_back_office::failure::{Exit, Failure, NEW_ID_HINT};
 use syndic_back_office::ordering::{Payment, Repeated};
 use syndic_back_office::outbound::{Listed, Proxies};
 use syndic_back_office::outcomes::{Made, short_meaning, told, word};
-use syndic_back_office::quoting;
 use syndic_client::api::families::ReceiptEvent;
 use syndic_client::api::families::idempotency::{CONFLICT, REPEATED};
 use syndic_client::api::number::Whole;
@@ -19,6 +18,7 @@ use syndic_client::api::transaction::{Posting, TransactionState, TransactionStat
 use syndic_client::client::Client;
 use syndic_client::submission::SubmitError;
 use syndic_client::tasks::{TaskResult, keys};
+use syndic_rules::quoting;
 use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
 use syndic_types::transaction::SignedTransaction;
 

@@ -9,7 +9,6 @@ use crate::submission::retrying::first_use;
 use crate::terminal::output;
 use std::collections::BTreeSet;
 use std::time::Duration;
-use syndic_back_office::approvals::command_for;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::clock::now;
 use syndic_back_office::duplicates::{Checker, finding, is_protected, refusal, through_bank};
@@ -29,6 +28,7 @@ use syndic_client::api::payment_check::RECENT_PERIOD;
 use syndic_client::api::payment_record::PaymentRecordKind;
 use syndic_client::client::Client;
 use syndic_client::tasks::keys::is_unavailable;
+use syndic_rules::exceptions::approval_command;
 use syndic_types::account::AccountId;
 use syndic_types::families::idempotency;
 use syndic_types::instruction::{Actor, Instruction};
@@ -97,7 +97,7 @@ pub(crate) async fn check(
             }
             Some(ExistingPayment { source: Some(request), .. }) => format!(
                 "have that request approved, or reject it first (`{}` shows it)",
-                command_for("show", Actor::Account(payment.sender()), request)
+                approval_command("show", Actor::Account(payment.sender()), request)
             ),
             Some(_) => "let that one be paid, or end it first".to_owned(),
             None if check.reason == Some(Reason::MangledId) => "use its original order id".to_owned(),
@@ -215,7 +215,7 @@ pub(crate) async fn check_request(
     let Some((payment, check)) = found.find_map(|(place, check)| Some((payments.get(*place)?, check))) else {
         return Ok(());
     };
-    let reject = command_for("reject", Actor::Account(owner), request);
+    let reject = approval_command("reject", Actor::Account(owner), request);
     let hint = format!(
         "if it is the same payment, end the request with `{reject} --key FILE`; add --allow-similar only if it is an additional one"
     );

@@ -12,8 +12,8 @@ use std::net::SocketAddr;
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use syndic_back_office::failure::Failure;
-use syndic_back_office::quoting;
 use syndic_client::api::test_network::NAME;
+use syndic_rules::quoting;
 
 const MARKER: &str = ".syndic-testnet";
 /// The directory of a network unless `--dir` names another.

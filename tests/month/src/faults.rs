@@ -61,9 +61,9 @@ pub(crate) const FAULTS: [(Mutation, Check); 5] = [
             name: "unlisted",
             why: "an unanswered deposit is no exception",
             changes: &[(
-                "banking/back-office/src/exceptions/payments.rs",
-                "outgoing::open_deposits(self.client, is_own).await?",
-                "outgoing::open_deposits(self.client, |_| false).await?",
+                "banking/rules/src/exceptions/payments.rs",
+                "outgoing::open_deposits(self.source, is_own).await?",
+                "outgoing::open_deposits(self.source, |_| false).await?",
             )],
         },
         Check::WorkList,

@@ -6,7 +6,6 @@ pub mod comparing;
 mod replacing;
 pub mod storing;
 
-use crate::approvals::command_for;
 use crate::assets::AssetBook;
 use crate::calendar::local_text;
 use crate::failure::parse;
@@ -26,6 +25,7 @@ use syndic_client::api::text::{AccountText, PaymentText};
 use syndic_client::client::Client;
 use syndic_client::outbound::Delivery;
 use syndic_client::tasks::chunk_roots;
+use syndic_rules::exceptions::approval_command;
 use syndic_types::families::approvals::{self, Reference};
 use syndic_types::families::payout::{Header, Line, PayoutId};
 use syndic_types::instruction::Instruction;
@@ -109,7 +109,7 @@ impl FileSummary {
     /// Its description, with the command that approves it.
     pub fn text(&self) -> String {
         let Some(reference) = &self.approval_reference else { return self.description() };
-        let approve = command_for("approve", Actor::Account(self.payer.0), reference);
+        let approve = approval_command("approve", Actor::Account(self.payer.0), reference);
         format!("{}\n  each approver runs: {approve} --key FILE", self.description())
     }
 

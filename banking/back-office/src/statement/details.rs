@@ -1,7 +1,7 @@
 //! What other banks sent with an account's payments: from open notes on a private ledger, and from the sealed lines of
 //! direct payments on the shared ledger.
 
-use crate::customers::{Customer, Customers, unnamed};
+use crate::customers::{Customer, Customers};
 use crate::failure::Failure;
 use std::collections::BTreeMap;
 use syndic_client::api::booking::Booking;
@@ -12,6 +12,7 @@ use syndic_client::client::Client;
 use syndic_client::interbank::Uetr;
 use syndic_client::sealing::Opener;
 use syndic_iso20022::interbank::read_attachment;
+use syndic_rules::direct::unnamed;
 use syndic_types::account::AccountId;
 use syndic_types::families::direct::uetr_of;
 

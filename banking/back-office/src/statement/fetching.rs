@@ -3,7 +3,7 @@
 use super::presenting::Background;
 use super::{Anchor, BalanceEvidence, Evidence, FORMAT, Section, Statement};
 use crate::assets::AssetBook;
-use crate::bookings::{self, Period, Zone};
+use crate::bookings::{self, Period};
 use crate::calendar::{self, ZONE_VARIABLE};
 use crate::coverage;
 use crate::failure::{Exit, Failure};
@@ -23,6 +23,7 @@ use syndic_client::api::text::{AccountText, AssetText, DigestText};
 use syndic_client::api::transaction::Direction;
 use syndic_client::client::Client;
 use syndic_client::sealing::Opener;
+use syndic_rules::period::Zone;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::PaymentId;

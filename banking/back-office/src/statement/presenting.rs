@@ -4,7 +4,7 @@
 use super::ids::{EntryId, EntryIds};
 use super::{Section, Statement};
 use crate::assets::AssetBook;
-use crate::bookings::{Entry, Zone};
+use crate::bookings::Entry;
 use crate::failure::Failure;
 use crate::names::Names;
 use jiff::civil::Date;
@@ -15,6 +15,7 @@ use syndic_client::api::payment_details::PaymentDetails;
 use syndic_client::api::payment_status::TrackedPayment;
 use syndic_client::api::text::AssetText;
 use syndic_client::api::transaction::Direction;
+use syndic_rules::period::Zone;
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Amount;

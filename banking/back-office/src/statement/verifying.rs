@@ -4,12 +4,13 @@
 //! the period to the first one after it, or to the attested balance. Only entries that cancel out exactly could be left out.
 
 use super::{Anchor, BalanceEvidence, FORMAT, Section, Statement};
-use crate::bookings::{Entry, Zone};
+use crate::bookings::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{Booking, BookingKind, TransactionEvidence};
 use syndic_client::api::lookup::Lookup;
 use syndic_client::api::transaction::Direction;
 use syndic_client::trust;
+use syndic_rules::period::Zone;
 use syndic_types::account::AccountId;
 use syndic_types::asset::DECIMALS_MAX;
 use syndic_types::block::Block;

@@ -3,7 +3,6 @@
 use super::presenting::{Background, Presented};
 use super::{Anchor, FORMAT, Section, Statement};
 use crate::assets::AssetBook;
-use crate::bookings::Zone;
 use crate::tables::selection::Selection;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,6 +10,7 @@ use syndic_client::api::booking::Booking;
 use syndic_client::api::payment_status::TrackedPayment;
 use syndic_client::api::text::AccountText;
 use syndic_iso20022::report::Kind;
+use syndic_rules::period::Zone;
 use syndic_types::instruction::PaymentId;
 
 /// 1 December 2026, 00:00 UTC.

@@ -10,8 +10,6 @@ use std::io::IsTerminal;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::failure::parse;
 use syndic_back_office::failure::{Exit, Failure};
-use syndic_back_office::outgoing;
-use syndic_back_office::outstanding::{groups, is_authorised};
 use syndic_client::api::asset::AssetKind;
 use syndic_client::api::booking::BookingsQuery;
 use syndic_client::api::families::entitlement::{CLAIMS, ClaimPage, ClaimsQuery};
@@ -22,6 +20,8 @@ use syndic_client::api::outstanding::{OutstandingPayment, OutstandingQuery};
 use syndic_client::api::payment_status::PaymentStatus;
 use syndic_client::api::text::{AccountText, AssetText};
 use syndic_client::client::Client;
+use syndic_rules::outgoing;
+use syndic_rules::outstanding::{groups, is_authorised};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::policy;
@@ -47,7 +47,10 @@ pub(crate) struct Remainder {
 /// The ids of the account's payments to other banks that are pending.
 async fn pending(client: &Client, gateway: &GatewayInfo, account: AccountId) -> Result<Vec<String>, Failure> {
     let query = BookingsQuery { account: Some(AccountText(account)), ..BookingsQuery::default() };
-    let all = outgoing::search(client, gateway, query, |payer| payer == account).await?.payments;
+    let all =
+        outgoing::search(&syndic_back_office::download::Download(client), gateway, query, |payer| payer == account)
+            .await?
+            .payments;
     Ok(all.into_iter().filter(|each| each.status == PaymentStatus::Pending).filter_map(|each| each.id).collect())
 }
 
@@ -117,7 +120,7 @@ async fn check_outstanding(client: &Client, account: AccountId) -> Result<(), Fa
         return Ok(());
     };
     let (book, own, mut mandates) = (AssetBook::load(client).await?, Some(AccountText(account)), Vec::new());
-    tell(what, fate, Ok(groups(&all).iter().map(|group| group.text(&book)).collect()));
+    tell(what, fate, Ok(groups(&all).iter().map(|group| group.text(&book.decimals)).collect()));
     for (payer, creditor) in [(own.clone(), None), (None, own)] {
         let query = MandatesQuery { payer, creditor, reference: None, after: None };
         let found = client.pages::<MandatePage>(MANDATES, &query).all().await?.mandates;

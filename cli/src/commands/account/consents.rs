@@ -11,7 +11,6 @@ use std::io::IsTerminal;
 use std::time::Duration;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::failure::Failure;
-use syndic_back_office::outstanding::{groups, is_authorised, sender};
 use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::authority::{CONSENTS, Consent, ConsentKind, ConsentPage, ConsentsQuery};
 use syndic_client::api::families::restricted_key::{RESTRICTED_KEYS, RestrictedKeyPage, RestrictedKeysQuery};
@@ -19,6 +18,7 @@ use syndic_client::api::outstanding::OutstandingQuery;
 use syndic_client::api::text::AccountText;
 use syndic_client::api::wallet::{AllReservationsQuery, RESERVATIONS, ReservationPage};
 use syndic_client::client::{Client, ClientError, Page};
+use syndic_rules::outstanding::{groups, is_authorised, sender};
 use syndic_types::account::AccountId;
 use syndic_types::instruction::Actor;
 
@@ -172,7 +172,7 @@ async fn review_payments(client: &Client, account: AccountId) -> bool {
     };
     all.retain(|each| each.is_bound_to_keys && sender(each) == account);
     let book = if all.is_empty() { AssetBook::default() } else { AssetBook::load(client).await.unwrap_or_default() };
-    if tell(what, fate, Ok(groups(&all).iter().map(|group| group.text(&book)).collect())) {
+    if tell(what, fate, Ok(groups(&all).iter().map(|group| group.text(&book.decimals)).collect())) {
         output::note(format_args!(
             "hint:  with the new keys, repeat each `syndic pay-file` with the same run, and submit each request under a new \
              reference; `syndic exceptions {account}` lists those that are left"

@@ -122,7 +122,7 @@ pub(super) fn new(global: &GlobalArguments, directory: &Path, example: Example) 
             .and_then(|()| std::fs::write(&path, content))
             .map_err(|error| fault(&path, error))?;
     }
-    let shown = syndic_back_office::quoting::path(directory);
+    let shown = syndic_rules::quoting::path(directory);
     global.answer(&json!({"directory": directory}), || {
         format!("wrote {shown}: the {name} example, with its code in src/lib.rs and its terms and tests in contract.toml\nnext: syndic contract test {shown}; after changing the code, syndic contract build {shown}")
     });

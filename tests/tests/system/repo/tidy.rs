@@ -22,8 +22,9 @@ const IMPORTS: &[(&str, &[&str])] = &[
     ("node/core", &["types", "consensus", "ledger", "storage", "network", "api-schema"]),
     ("web", &[]),
     ("api/grpc", &[]),
-    ("banking/service", &["types", "consensus", "ledger", "storage", "api-schema", "node-core", "bank-store"]),
-    ("banking/back-office", &["types", "client", "iso20022", "payment-files"]),
+    ("banking/rules", &["types", "api-schema"]),
+    ("banking/service", &["types", "rules", "consensus", "ledger", "storage", "api-schema", "node-core", "bank-store"]),
+    ("banking/back-office", &["types", "rules", "client", "iso20022", "payment-files"]),
     (
         "api",
         &[
@@ -62,7 +63,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
     ("cli/iso20022", &[]),
     ("client/payment-files", &["iso20022"]),
     ("client/payment-files/wasm", &["payment-files"]),
-    ("cli", &["types", "client", "back-office", "iso20022", "payment-files", "ledger", "contract"]),
+    ("cli", &["types", "client", "rules", "back-office", "iso20022", "payment-files", "ledger", "contract"]),
     ("tests/sim", &["types", "consensus", "ledger"]),
     ("tests/stages", &["types", "ledger", "storage"]),
     ("tests/month", &["types", "sim", "tests"]),

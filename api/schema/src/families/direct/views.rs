@@ -150,3 +150,17 @@ pub struct DirectInstructions {
     /// Those that the caller may see.
     pub instructions: Vec<DirectInstruction>,
 }
+
+#[doc(hidden)]
+impl DepositAddressQuery {
+    pub const fn new(bank: InstitutionText, currency: AssetText) -> Self {
+        Self { bank, currency }
+    }
+}
+
+#[doc(hidden)]
+impl DepositsQuery {
+    pub const fn new(bank: InstitutionText) -> Self {
+        Self { bank, after: None }
+    }
+}

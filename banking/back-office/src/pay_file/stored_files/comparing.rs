@@ -186,24 +186,13 @@ impl Wanted<'_> {
     }
 }
 
-/// Whether a file has no lines, and was stored again in full. A command that is killed while its first transaction is on its
-/// way, and is repeated at once, leaves such a file.
-pub(crate) fn is_abandoned(file: &StoredFile, all: &[StoredFile]) -> bool {
-    let has_lines = |file: &StoredFile| file.chunks_stored > 0 || file.paid > 0;
-    let is_copy = |other: &StoredFile| {
-        let (one, two) = (&file.header, &other.header);
-        (&one.run, one.count, &one.totals, one.from) == (&two.run, two.count, &two.totals, two.from)
-            && !matches!(other.status, StoredFileStatus::Preparing | StoredFileStatus::Cancelled)
-    };
-    !has_lines(file) && all.iter().any(|other| has_lines(other) && is_copy(other))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use syndic_client::api::number::Whole;
     use syndic_client::api::text::{PaymentText, PublicKeyText};
     use syndic_client::tasks::chunk_roots;
+    use syndic_rules::exceptions::is_abandoned;
     use syndic_types::families::payout::Header;
     use syndic_types::numbers::Amount;
     use syndic_types::receipt_tree::receipts_root;

@@ -158,7 +158,7 @@ impl Storer<'_> {
         let is_wanted = |file: &&StoredFile| {
             file.status.is_live()
                 && !self.replaced.contains(&file.payout.0)
-                && !super::comparing::is_abandoned(file, &files)
+                && !syndic_rules::exceptions::is_abandoned(file, &files)
         };
         for file in files.iter().filter(is_wanted).cloned() {
             let is_complete = file.status != StoredFileStatus::Preparing;

@@ -1,22 +1,17 @@
 //! The standing orders, approval requests, stored files, claims and key recoveries that wait for a person.
 
 use super::{Exception, Findings, Inquiry};
-use crate::approvals::command_for;
-use crate::failure::Failure;
-use crate::pay_file::stored_files::comparing::is_abandoned;
-use crate::statuses::is_unknown_route;
+use crate::quoting::word;
+use crate::source::{Result, all_pages, found};
 use std::collections::BTreeSet;
-use syndic_client::api::approval_request::ApprovalRequest;
-use syndic_client::api::families::approvals::{ApprovalStatus, ApprovalsQuery};
-use syndic_client::api::families::entitlement::{CLAIMS, ClaimPage, ClaimsQuery, UnpaidClaim};
-use syndic_client::api::families::key_recovery::{KEY_RECOVERY, KeyRecovery};
-use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus};
-use syndic_client::api::families::standing_order::{
-    STANDING_ORDERS, StandingOrder, StandingOrderPage, StandingOrdersQuery,
-};
-use syndic_client::api::open_item::{LAST_DATES, OPEN_ITEMS, OpenItemKind, OpenItemPage, OpenItemsQuery};
-use syndic_client::api::routes::path;
-use syndic_client::api::text::AccountText;
+use syndic_api_schema::approval_request::ApprovalRequest;
+use syndic_api_schema::families::approvals::{ApprovalStatus, ApprovalsQuery};
+use syndic_api_schema::families::entitlement::{ClaimsQuery, UnpaidClaim};
+use syndic_api_schema::families::idempotency::ActorText;
+use syndic_api_schema::families::payout::stored::{StoredFile, StoredFileStatus, StoredFilesQuery};
+use syndic_api_schema::families::standing_order::{StandingOrder, StandingOrdersQuery};
+use syndic_api_schema::open_item::{LAST_DATES, OpenItemKind, OpenItemsQuery};
+use syndic_api_schema::text::AccountText;
 use syndic_types::account::AccountId;
 use syndic_types::calendar::DAY;
 use syndic_types::institution::InstitutionCode;
@@ -33,9 +28,26 @@ pub(super) fn is_done_before(code: &str) -> bool {
         || ["already_returned", "return_exceeds_payment", "refund_exceeds", "request_paid"].contains(&code)
 }
 
+/// Whether a file has no lines, and was stored again in full. A command that is killed while its first transaction is on its
+/// way, and is repeated at once, leaves such a file.
+pub fn is_abandoned(file: &StoredFile, all: &[StoredFile]) -> bool {
+    let has_lines = |file: &StoredFile| file.chunks_stored > 0 || file.paid > 0;
+    let is_copy = |other: &StoredFile| {
+        let (one, two) = (&file.header, &other.header);
+        (&one.run, one.count, &one.totals, one.from) == (&two.run, two.count, &two.totals, two.from)
+            && !matches!(other.status, StoredFileStatus::Preparing | StoredFileStatus::Cancelled)
+    };
+    !has_lines(file) && all.iter().any(|other| has_lines(other) && is_copy(other))
+}
+
+/// The command that shows, approves or rejects an approval request.
+pub fn approval_command(verb: &str, owner: Actor, reference: &str) -> String {
+    format!("syndic approval {verb} {} {}", ActorText::from(owner).0, word(reference))
+}
+
 impl Inquiry<'_> {
-    pub(super) async fn add_waiting(&self, findings: &mut Findings) -> Result<(), Failure> {
-        let has_all = self.protocol >= WAITING_SINCE;
+    pub(super) async fn add_waiting(&self, findings: &mut Findings) -> Result<()> {
+        let has_all = self.head.protocol >= WAITING_SINCE;
         let lists: BTreeSet<(AccountId, OpenItemKind)> = match self.owner {
             Actor::Account(account) => {
                 findings.exceptions.extend(self.key_recovery(account).await?);
@@ -50,17 +62,19 @@ impl Inquiry<'_> {
                 self.open_items(code, findings).await?
             }
         };
-        let client = self.client;
+        let source = self.source;
         for (account, kind) in lists {
             let found: Vec<Exception> = match kind {
                 OpenItemKind::StandingOrder => {
                     let query = StandingOrdersQuery { payer: AccountText(account), after: None };
-                    let page = client.pages::<StandingOrderPage>(STANDING_ORDERS, &query).all().await?;
-                    page.standing_orders.iter().filter_map(|order| self.of_standing_order(account, order)).collect()
+                    let orders = all_pages!(source.standing_orders(query).standing_orders)?;
+                    orders.iter().filter_map(|order| self.of_standing_order(account, order)).collect()
                 }
                 OpenItemKind::Approval => self.approvals(Actor::Account(account)).await?,
                 OpenItemKind::StoredFile => {
-                    let files = client.stored_files(account, None).await?;
+                    let query = StoredFilesQuery { payer: AccountText(account), run: None, payout: None, after: None };
+                    let mut files = all_pages!(source.stored_files(query).files)?;
+                    files.sort_by_key(|file| (file.header.from.0, file.prepared.0));
                     files
                         .iter()
                         .filter(|file| !is_abandoned(file, &files))
@@ -69,8 +83,7 @@ impl Inquiry<'_> {
                 }
                 OpenItemKind::Claim => {
                     let query = ClaimsQuery { account: AccountText(account), after: None, limit: None };
-                    let page = client.pages::<ClaimPage>(CLAIMS, &query).all().await?;
-                    page.claims.iter().map(|claim| self.of_claim(claim)).collect()
+                    all_pages!(source.claims(query).claims)?.iter().map(|claim| self.of_claim(claim)).collect()
                 }
             };
             findings.exceptions.extend(found);
@@ -78,12 +91,9 @@ impl Inquiry<'_> {
         Ok(())
     }
 
-    async fn key_recovery(&self, account: AccountId) -> Result<Option<Exception>, Failure> {
-        let pending: KeyRecovery = match self.client.fetch(&path(KEY_RECOVERY, &account.to_string()), &()).await {
-            Err(error) if error.problem().is_some_and(|problem| problem.status == 404) => return Ok(None),
-            pending => pending?,
-        };
-        let time = self.period.timezone.text(pending.effective.0);
+    async fn key_recovery(&self, account: AccountId) -> Result<Option<Exception>> {
+        let Some(pending) = found(self.source.key_recovery(account).await)? else { return Ok(None) };
+        let time = self.period.zone.text(pending.effective.0);
         Ok(Some(Exception {
             kind: "key-recovery",
             detail: format!(
@@ -104,36 +114,27 @@ impl Inquiry<'_> {
         &self,
         code: InstitutionCode,
         findings: &mut Findings,
-    ) -> Result<BTreeSet<(AccountId, OpenItemKind)>, Failure> {
-        let (mut query, mut found) = (OpenItemsQuery { institution: code.to_string(), after: None }, BTreeSet::new());
-        loop {
-            let page: OpenItemPage = match self.client.fetch(OPEN_ITEMS, &query).await {
-                Err(error) if is_unknown_route(&error) => {
-                    findings.add_gap(
-                        "this node is of an earlier release, and lists no institution's standing orders".to_owned(),
-                    );
-                    return Ok(found);
-                }
-                page => page?,
-            };
-            found.extend(page.items.into_iter().map(|item| (item.account.0, item.kind)));
-            query.after = page.next;
-            if query.after.is_none() {
-                return Ok(found);
-            }
-        }
+    ) -> Result<BTreeSet<(AccountId, OpenItemKind)>> {
+        let source = self.source;
+        let query = OpenItemsQuery { institution: code.to_string(), after: None };
+        let Some(items) = found(all_pages!(source.open_items(query).items))? else {
+            findings
+                .add_gap("this node is of an earlier release, and lists no institution's standing orders".to_owned());
+            return Ok(BTreeSet::new());
+        };
+        Ok(items.into_iter().map(|item| (item.account.0, item.kind)).collect())
     }
 
     /// Whether something that ended at a time ended before the period.
     pub(super) fn is_past(&self, time: u64) -> bool {
-        self.period.from.is_some_and(|first| time < self.period.timezone.start(first).0)
+        time < self.period.zone.start(self.period.first).0
     }
 
     fn of_standing_order(&self, payer: AccountId, order: &StandingOrder) -> Option<Exception> {
-        let (terms, time) = (&order.terms, self.period.timezone.text(order.next_due.0));
+        let (terms, time) = (&order.terms, self.period.zone.text(order.next_due.0));
         let left = terms.count.filter(|count| *count > 1)?.saturating_sub(order.next_sequence).saturating_add(1);
-        let amount = self.book.text(terms.amount.0, terms.asset.0.as_str());
-        (left <= LAST_DATES && order.next_due.0 <= self.now.saturating_add(NOTICE)).then(|| Exception {
+        let amount = self.decimals.text(terms.amount.0, terms.asset.0.as_str());
+        (left <= LAST_DATES && order.next_due.0 <= self.head.time.saturating_add(NOTICE)).then(|| Exception {
             time,
             account: payer.to_string(),
             counterparty: terms.payee.0.to_string(),
@@ -144,15 +145,19 @@ impl Inquiry<'_> {
         })
     }
 
-    async fn approvals(&self, owner: Actor) -> Result<Vec<Exception>, Failure> {
+    async fn approvals(&self, owner: Actor) -> Result<Vec<Exception>> {
         let query = ApprovalsQuery { owner: Some(owner.into()), key: None, open: None, after: None };
-        Ok(self.client.approvals(&query).await?.iter().filter_map(|request| self.of_request(owner, request)).collect())
+        let source = self.source;
+        Ok(all_pages!(source.approvals(query).requests)?
+            .iter()
+            .filter_map(|request| self.of_request(owner, request))
+            .collect())
     }
 
     fn of_request(&self, owner: Actor, request: &ApprovalRequest) -> Option<Exception> {
         let (reference, expires) = (request.terms.reference.0.to_string(), request.terms.expires.0);
         let (show, until) =
-            (format!("`{}`", command_for("show", owner, &reference)), self.period.timezone.text(expires));
+            (format!("`{}`", approval_command("show", owner, &reference)), self.period.zone.text(expires));
         let again = || {
             format!(
                 "{show} shows it; if it is still wanted and was not done in another way, submit it under a new reference"
@@ -189,7 +194,7 @@ impl Inquiry<'_> {
         let first = request.meaning.first().map(String::as_str).unwrap_or_default();
         Some(Exception {
             kind,
-            time: self.period.timezone.text(request.submitted.0),
+            time: self.period.zone.text(request.submitted.0),
             account: match owner {
                 Actor::Account(account) => account.to_string(),
                 Actor::Institution(_) => owner.to_string(),
@@ -211,10 +216,10 @@ impl Inquiry<'_> {
             header.until.0
         };
         let show = format!("`syndic scheduled show {} --payer {} --lines`", file.payout.0, header.payer.0);
-        let schedule = if self.now < header.from.0 {
+        let schedule = if self.head.time < header.from.0 {
             format!(
                 ", and with --schedule and its date, {}, so that it is not paid early",
-                self.period.timezone.text(header.from.0)
+                self.period.zone.text(header.from.0)
             )
         } else {
             String::new()
@@ -238,7 +243,7 @@ impl Inquiry<'_> {
             (StoredFileStatus::Running, Some(refusal)) => (
                 "file-blocked",
                 format!("it is due, but cannot run: {}", refusal.message),
-                format!("remove the cause, and it runs by itself until {}", self.period.timezone.text(until)),
+                format!("remove the cause, and it runs by itself until {}", self.period.zone.text(until)),
             ),
             (StoredFileStatus::Expired, _) if !self.is_past(header.until.0) => {
                 ("file-expired", "it expired".to_owned(), again())
@@ -249,13 +254,13 @@ impl Inquiry<'_> {
             _ => return None,
         };
         let totals: Vec<String> =
-            header.totals.iter().map(|total| self.book.text(total.amount.0, total.asset.0.as_str())).collect();
+            header.totals.iter().map(|total| self.decimals.text(total.amount.0, total.asset.0.as_str())).collect();
         let base = match header.totals.as_slice() {
             [total] => self.about(kind, total.amount.0, total.asset.0),
             _ => Exception { kind, ..Exception::default() },
         };
         Some(Exception {
-            time: self.period.timezone.text(header.from.0.max(file.prepared.0)),
+            time: self.period.zone.text(header.from.0.max(file.prepared.0)),
             account: header.payer.0.to_string(),
             run: header.run.0.to_string(),
             payment: file.payout.0.to_string(),
@@ -273,7 +278,7 @@ impl Inquiry<'_> {
 
     fn of_claim(&self, claim: &UnpaidClaim) -> Exception {
         let (units, currency) = (claim.coupons.0.saturating_add(claim.principal.0), claim.currency.0);
-        let amount = self.book.text(units, currency.as_str());
+        let amount = self.decimals.text(units, currency.as_str());
         Exception {
             account: claim.account.0.to_string(),
             counterparty: claim.payer.0.to_string(),

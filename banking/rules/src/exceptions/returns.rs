@@ -1,18 +1,16 @@
 //! The next step for a recall or a failed return.
 
 use super::Inquiry;
-use crate::failure::Failure;
 use crate::quoting::word;
 use crate::returns::{Exchanged, uetr_of};
-use crate::search_index::each_booking;
-use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, Booking, BookingsQuery};
-use syndic_client::api::families::notice::{NOTICES, Notice, NoticeKind, NoticePage};
-use syndic_client::api::gateway::GatewayInfo;
-use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
-use syndic_client::api::payment_status::TrackedPayment;
-use syndic_client::api::reason::Reason;
-use syndic_client::api::text::{AccountText, DigestText};
-use syndic_client::interbank::Uetr;
+use crate::source::{Result, all_pages};
+use syndic_api_schema::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
+use syndic_api_schema::families::notice::{Notice, NoticeKind};
+use syndic_api_schema::gateway::GatewayInfo;
+use syndic_api_schema::payment_status::TrackedPayment;
+use syndic_api_schema::reason::Reason;
+use syndic_api_schema::text::{AccountText, DigestText};
+use syndic_api_schema::uetr::Uetr;
 use syndic_types::payment_record::PaymentRecordId;
 
 /// The protocol from which a recall can be refused.
@@ -52,11 +50,12 @@ fn sides(payment: &TrackedPayment, is_payer: bool) -> (Option<AccountText>, Opti
 }
 
 impl Inquiry<'_> {
-    async fn exchanged_since(&self, payment: &TrackedPayment, is_payer: bool) -> Result<Exchanged, Failure> {
+    async fn exchanged_since(&self, payment: &TrackedPayment, is_payer: bool) -> Result<Exchanged> {
         let ((account, counterparty), limit) = (sides(payment, is_payer), Some(BOOKINGS_LIMIT_MAX));
         let query =
             BookingsQuery { account, counterparty, from: Some(payment.time), limit, ..BookingsQuery::default() };
-        Ok(Exchanged(self.client.pages::<PaymentPage>(PAYMENTS, &query).all().await?.payments))
+        let source = self.source;
+        Ok(Exchanged(all_pages!(source.payments(query).payments)?))
     }
 
     /// The action for a return that failed, or `otherwise` if it has no refund; none once it was sent again.
@@ -64,7 +63,7 @@ impl Inquiry<'_> {
         &self,
         payment: &TrackedPayment,
         otherwise: String,
-    ) -> Result<Option<String>, Failure> {
+    ) -> Result<Option<String>> {
         let all = self.exchanged_since(payment, true).await?;
         let sent = all.0.iter().find(|own| Some(&own.id) == payment.id.as_ref());
         let Some((sent, refund)) = sent.and_then(|sent| Some((sent, all.refund_of(sent)?))) else {
@@ -80,7 +79,7 @@ impl Inquiry<'_> {
         gateway: Option<&GatewayInfo>,
         payment: &TrackedPayment,
         is_payer: bool,
-    ) -> Result<Option<String>, Failure> {
+    ) -> Result<Option<String>> {
         let is_foreign = gateway.zip(sides(payment, is_payer).1).is_some_and(|(own, other)| own.is_proxy(other.0));
         let refusal = if is_foreign { self.refusal_of(payment, is_payer).await? } else { None };
         let id = payment.id.as_deref().unwrap_or_default();
@@ -101,25 +100,21 @@ impl Inquiry<'_> {
     }
 
     /// On a private ledger, the refusal of a payment's last recall, unless that refusal has come back undelivered.
-    async fn refusal_of(&self, payment: &TrackedPayment, is_payer: bool) -> Result<Option<Notice>, Failure> {
+    async fn refusal_of(&self, payment: &TrackedPayment, is_payer: bool) -> Result<Option<Notice>> {
         let id = payment.id.as_deref().and_then(|id| id.parse::<PaymentRecordId>().ok());
-        let Some(id) = id.filter(|_| self.protocol >= NOTICES_SINCE) else { return Ok(None) };
-        let chain = self.client.chain().await?;
+        let Some(id) = id.filter(|_| self.head.protocol >= NOTICES_SINCE) else { return Ok(None) };
+        let source = self.source;
+        let chain = self.head.chain;
         let uetr = if is_payer {
             Some(Uetr::of_payment(chain, id))
         } else {
-            let (transaction, mut booked) = (Some(DigestText(id.instruction.transaction.0)), Vec::new());
-            let take = |booking: Booking| {
-                booked.push(booking);
-                true
-            };
-            each_booking(self.client, BookingsQuery { transaction, ..BookingsQuery::default() }, take).await?;
-            uetr_of(&booked)
+            let transaction = Some(DigestText(id.instruction.transaction.0));
+            uetr_of(&all_pages!(source.bookings(BookingsQuery { transaction, ..BookingsQuery::default() }).bookings)?)
         };
         let (account, limit, mut found) = (sides(payment, is_payer).0, Some(BOOKINGS_LIMIT_MAX), None::<Notice>);
         let mut query = BookingsQuery { account, from: payment.changed, limit, ..BookingsQuery::default() };
         loop {
-            let page: NoticePage = self.client.fetch(NOTICES, &query).await?;
+            let page = source.notices(query.clone()).await?;
             for notice in page.notices.into_iter().filter(|own| own.kind == NoticeKind::Refusal) {
                 let named = notice.original.as_deref().and_then(|text| text.parse::<Uetr>().ok());
                 let sent = found.as_ref().map(|own| PaymentRecordId { instruction: own.id.0, part: 0 });

@@ -1,13 +1,13 @@
 //! Outstanding payments: grouping them by their source, and describing them.
 
-use crate::assets::AssetBook;
+use crate::assets::Decimals;
 use std::collections::BTreeMap;
-use syndic_client::api::outstanding::OutstandingPayment;
-use syndic_client::api::payment_record::PaymentRecordKind;
-use syndic_client::api::payment_status::{PaymentStatus, TrackedPayment};
-use syndic_client::time_text::utc;
+use syndic_api_schema::outstanding::OutstandingPayment;
+use syndic_api_schema::payment_record::PaymentRecordKind;
+use syndic_api_schema::payment_status::{PaymentStatus, TrackedPayment};
 use syndic_types::account::AccountId;
 use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::time_text::utc;
 
 /// The payments of one source that have the same sender and state.
 pub struct Group<'a> {
@@ -33,7 +33,7 @@ pub fn is_authorised(payment: &OutstandingPayment) -> bool {
 }
 
 /// When and how much it takes from its payer's available funds; none if it is reserved, or may never be due.
-pub(crate) fn demand(payment: &OutstandingPayment) -> Option<(u64, u64)> {
+pub fn demand(payment: &OutstandingPayment) -> Option<(u64, u64)> {
     let is_expected = is_authorised(payment) || payment.state == "awaiting-approval" && payment.approval.is_some();
     // A conversion states the asset that its payee receives.
     let is_converted = payment.kind == Some(PaymentRecordKind::Conversion);
@@ -64,7 +64,7 @@ impl Group<'_> {
         self.first.reference.clone().or_else(|| self.first.id.as_ref().map(|id| id.0.to_string())).unwrap_or_default()
     }
 
-    pub fn text(&self, book: &AssetBook) -> String {
+    pub fn text(&self, decimals: &Decimals) -> String {
         let (first, name, mut totals) = (self.first, self.name(), BTreeMap::<&str, Option<u64>>::new());
         for each in self.all {
             let total = totals.entry(each.asset.0.as_str()).or_insert(Some(0));
@@ -72,7 +72,7 @@ impl Group<'_> {
         }
         let totals: Vec<String> = totals
             .into_iter()
-            .map(|(asset, sum)| sum.map_or_else(|| format!("an amount of {asset}"), |sum| book.text(sum, asset)))
+            .map(|(asset, sum)| sum.map_or_else(|| format!("an amount of {asset}"), |sum| decimals.text(sum, asset)))
             .collect();
         let source = match first.source.as_str() {
             "file" => format!("stored file {name} of run {}", first.run.as_deref().unwrap_or_default()),

@@ -2,19 +2,18 @@
 //! returned. So does one that is waiting to be made, which has exceptions of its own.
 
 use super::Inquiry;
-use crate::failure::Failure;
-use crate::funding::is_direct_credit;
+use crate::direct::is_direct_credit;
 use crate::outstanding::tracked;
-use crate::search_index::when_indexed;
-use crate::statuses::{self, is_unknown_route};
+use crate::source::{Result, all_pages, found};
+use crate::statuses;
 use std::collections::{BTreeMap, BTreeSet};
-use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
-use syndic_client::api::duplicates::spelling::invoice_reference;
-use syndic_client::api::outstanding::OutstandingPayment;
-use syndic_client::api::payment_details::SEALED_TEXT;
-use syndic_client::api::payment_record::{PAYMENTS, PaymentPage, PaymentRecordKind};
-use syndic_client::api::payment_status::{PaymentStatus, TrackedPayment};
-use syndic_client::api::text::AccountText;
+use syndic_api_schema::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
+use syndic_api_schema::duplicates::spelling::invoice_reference;
+use syndic_api_schema::outstanding::OutstandingPayment;
+use syndic_api_schema::payment_details::SEALED_TEXT;
+use syndic_api_schema::payment_record::PaymentRecordKind;
+use syndic_api_schema::payment_status::{PaymentStatus, TrackedPayment};
+use syndic_api_schema::text::AccountText;
 use syndic_types::account::AccountId;
 
 /// Up to so many references of an account are searched one by one. For more, its payments since then are read once.
@@ -49,7 +48,7 @@ impl Inquiry<'_> {
         &self,
         mut failed: Vec<TrackedPayment>,
         outstanding: &[OutstandingPayment],
-    ) -> Result<Vec<TrackedPayment>, Failure> {
+    ) -> Result<Vec<TrackedPayment>> {
         let is_coming = |each: &&OutstandingPayment| each.is_live && each.state != "draft";
         let coming: Vec<TrackedPayment> = outstanding.iter().filter(is_coming).filter_map(tracked).collect();
         let keys: BTreeSet<_> = coming.iter().filter_map(order_key).collect();
@@ -96,7 +95,7 @@ impl Inquiry<'_> {
         &self,
         failed: &[TrackedPayment],
         later: &BTreeMap<Invoice, Vec<TrackedPayment>>,
-    ) -> Result<BTreeSet<String>, Failure> {
+    ) -> Result<BTreeSet<String>> {
         let mut compared = Vec::new();
         for payment in failed {
             if let Some(others) = owed(payment).and_then(|key| later.get(&key)) {
@@ -109,7 +108,7 @@ impl Inquiry<'_> {
             .collect();
         let mut credits = BTreeSet::new();
         for (id, instruction) in ids {
-            if is_direct_credit(self.client, instruction).await? {
+            if is_direct_credit(self.source, instruction).await? {
                 credits.insert(id);
             }
         }
@@ -117,7 +116,7 @@ impl Inquiry<'_> {
     }
 
     /// The unreturned payments that have the parties and the reference of a failed one.
-    async fn paid_since(&self, failed: &[TrackedPayment]) -> Result<Vec<TrackedPayment>, Failure> {
+    async fn paid_since(&self, failed: &[TrackedPayment]) -> Result<Vec<TrackedPayment>> {
         let mut wanted: BTreeMap<AccountId, BTreeSet<Invoice>> = BTreeMap::new();
         for key in failed.iter().filter_map(owed) {
             if let Some(own) = [key.0, key.1].into_iter().find(|party| self.owns(Some(&AccountText(*party)))) {
@@ -131,18 +130,16 @@ impl Inquiry<'_> {
             for end_to_end_id in ids {
                 let (account, limit) = (Some(AccountText(account)), Some(BOOKINGS_LIMIT_MAX));
                 let query = BookingsQuery { account, end_to_end_id, from, limit, ..BookingsQuery::default() };
-                let page = match when_indexed(|| self.client.pages::<PaymentPage>(PAYMENTS, &query).all()).await {
-                    Err(error) if is_unknown_route(&error) => continue,
-                    page => page?,
-                };
+                let source = self.source;
+                let Some(records) = found(all_pages!(source.payments(query).payments))? else { continue };
                 let is_wanted = |each: &TrackedPayment| {
                     each.kind != PaymentRecordKind::Return && owed(each).is_some_and(|key| invoices.contains(&key))
                 };
-                paid.extend(page.payments.into_iter().map(TrackedPayment::paid).filter(is_wanted));
+                paid.extend(records.into_iter().map(TrackedPayment::paid).filter(is_wanted));
             }
         }
         let ids: Vec<_> = paid.iter().filter_map(TrackedPayment::instruction).collect();
-        let undone = statuses::of(self.client, ids, true).await?.payments;
+        let undone = statuses::of(self.source, ids, true).await?.payments;
         let returned: BTreeSet<_> =
             undone.into_iter().filter(|each| each.status != PaymentStatus::Recalled).map(|each| each.id).collect();
         paid.retain(|each| !returned.contains(&each.id));

@@ -3,14 +3,12 @@
 //! The gateway refunds a return that fails. The next attempt is the return of that refund, so the ledger allows one for
 //! each failure, and the gateway sends it as a return of the first payment.
 
-use std::collections::BTreeMap;
-use syndic_client::api::booked::Parked;
-use syndic_client::api::booking::Booking;
-use syndic_client::api::payment_details::PaymentDetails;
-use syndic_client::api::payment_record::PaymentRecord;
-use syndic_client::api::reason::Reason;
-use syndic_client::api::text::AccountText;
-use syndic_client::interbank::Uetr;
+use syndic_api_schema::booking::Booking;
+use syndic_api_schema::payment_details::PaymentDetails;
+use syndic_api_schema::payment_record::PaymentRecord;
+use syndic_api_schema::reason::Reason;
+use syndic_api_schema::text::AccountText;
+use syndic_api_schema::uetr::Uetr;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::payment_return::Original;
 use syndic_types::numbers::Amount;
@@ -78,32 +76,12 @@ impl Exchanged {
     }
 }
 
-/// The collection that a credit of the guarantee account repays: as the creditor's return, or by its end-to-end id.
-pub fn repaid_by(credit: &PaymentRecord) -> Option<Uetr> {
-    let returned = credit.remittance.as_deref().and_then(Parked::read).and_then(|text| text.returns);
-    returned.map(|(original, _)| original).or_else(|| credit.end_to_end_id.as_deref()?.parse().ok())
-}
-
-/// What the guarantee account has kept of the repayments of each collection. `all` are its payments, oldest first.
-pub fn repayments(all: &[PaymentRecord], account: Option<&AccountText>) -> BTreeMap<(Uetr, AssetCode), u64> {
-    let (mut subjects, mut kept) = (BTreeMap::<&str, Uetr>::new(), BTreeMap::new());
-    for own in all {
-        let is_credit = own.beneficiary.as_ref() == account;
-        let returned = own.returns.as_deref().and_then(|id| subjects.get(id.split('.').next()?).copied());
-        let Some(uetr) = returned.or_else(|| repaid_by(own).filter(|_| is_credit)) else { continue };
-        subjects.extend(own.id.split('.').next().map(|id| (id, uetr)));
-        let sum = kept.entry((uetr, own.asset.0)).or_insert(0u64);
-        *sum = if is_credit { sum.saturating_add(own.amount.0) } else { sum.saturating_sub(own.amount.0) };
-    }
-    kept
-}
-
 #[cfg(test)]
-mod tests {
+pub(crate) mod tests {
     use super::*;
 
     /// Payments by instruction index and amount, each of which returns the one before it.
-    fn chain(links: &[(u8, u64)]) -> Exchanged {
+    pub(crate) fn chain(links: &[(u8, u64)]) -> Exchanged {
         let (mut returns, mut parties) = (None::<String>, ["CD23-2002", "AB11-1001"]);
         let records = (1u8..).zip(links).map(|(number, (index, amount))| {
             let id = format!("{number:064}:{index}");
@@ -146,13 +124,5 @@ mod tests {
         assert_eq!([2, 3, 4, 5].map(|count| again(&links[..count], Some(2), 1)), [None, Some(2), None, Some(4)]);
         assert_eq!([again(&links, None, 1), again(&links, Some(3), 1), again(&links, Some(2), 2)], [None; 3]);
         assert_eq!(again(&[(2, 7), (0, 7), (1, 7)], None, 0), Some(2));
-    }
-
-    #[test]
-    fn a_repayment_counts_until_it_has_gone_back() {
-        let mut all = chain(&[(2, 7), (0, 2), (1, 2)]).0;
-        all[0].end_to_end_id = Some("78c0608e-d1da-406d-ab3e-92bf4680b0b9".to_owned());
-        let kept = |count: usize| repayments(&all[..count], all[0].beneficiary.as_ref()).values().sum::<u64>();
-        assert_eq!([1, 2, 3].map(kept), [7, 5, 7]);
     }
 }

@@ -1,15 +1,14 @@
 //! The exceptions of outstanding payments: those that are blocked, ended unpaid, or will lack funds.
 
 use super::{Exception, Findings, Inquiry};
-use crate::failure::Failure;
 use crate::outstanding::{Group, demand, groups, is_authorised, sender, tracked};
+use crate::source::Result;
 use std::collections::{BTreeMap, BTreeSet};
-use syndic_client::api::account::{AccountStatus, AccountsAnswer, AccountsRequest, FreezeGrade};
-use syndic_client::api::outstanding::OutstandingPayment;
-use syndic_client::api::page::PAGE_LIMIT_MAX;
-use syndic_client::api::payment_check::PayerQuery;
-use syndic_client::api::routes::ACCOUNTS_QUERY;
-use syndic_client::api::text::{AccountText, AssetText};
+use syndic_api_schema::account::{AccountStatus, AccountsRequest, FreezeGrade};
+use syndic_api_schema::outstanding::OutstandingPayment;
+use syndic_api_schema::page::PAGE_LIMIT_MAX;
+use syndic_api_schema::payment_check::PayerQuery;
+use syndic_api_schema::text::{AccountText, AssetText};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::calendar::DAY;
@@ -32,11 +31,7 @@ impl Findings {
 }
 
 impl Inquiry<'_> {
-    pub(super) async fn add_outstanding(
-        &self,
-        all: &[OutstandingPayment],
-        findings: &mut Findings,
-    ) -> Result<(), Failure> {
+    pub(super) async fn add_outstanding(&self, all: &[OutstandingPayment], findings: &mut Findings) -> Result<()> {
         for group in groups(all) {
             let first = group.first;
             match first.source.as_str() {
@@ -52,14 +47,14 @@ impl Inquiry<'_> {
     }
 
     /// Reports each waiting payment that a closed or frozen party will make fail.
-    async fn add_restricted(&self, all: &[OutstandingPayment], findings: &mut Findings) -> Result<(), Failure> {
+    async fn add_restricted(&self, all: &[OutstandingPayment], findings: &mut Findings) -> Result<()> {
         let waiting = || all.iter().filter(|each| matches!(each.state.as_str(), "waiting" | "awaiting-approval"));
         let parties = |each: &OutstandingPayment| [Some(each.payer.0), each.payee.as_ref().map(|payee| payee.0)];
         let accounts = Vec::from_iter(waiting().flat_map(parties).flatten().collect::<BTreeSet<_>>());
         let mut restricted = BTreeMap::new();
         for some in accounts.chunks(PAGE_LIMIT_MAX as usize) {
             let request = AccountsRequest { accounts: some.iter().copied().map(AccountText).collect() };
-            let answer: AccountsAnswer = self.client.query(ACCOUNTS_QUERY, &request).await?;
+            let answer = self.source.accounts(request).await?;
             for found in answer.restricted {
                 restricted.insert(found.account.0, (found.status, found.freeze_grade));
             }
@@ -102,17 +97,16 @@ impl Inquiry<'_> {
             (payee.unwrap_or_else(|| self.owner.to_string()), payer)
         };
         let reason = first.reason.as_ref().map(|reason| format!(": {reason}")).unwrap_or_default();
-        let until =
-            first.deadline.map(|time| format!(" until {}", self.period.timezone.text(time.0))).unwrap_or_default();
+        let until = first.deadline.map(|time| format!(" until {}", self.period.zone.text(time.0))).unwrap_or_default();
         Exception {
-            time: first.due.or(first.created).map(|time| self.period.timezone.text(time.0)).unwrap_or_default(),
+            time: first.due.or(first.created).map(|time| self.period.zone.text(time.0)).unwrap_or_default(),
             account,
             counterparty,
             run: first.run.clone().unwrap_or_default(),
             reference: first.reference.clone().or_else(|| first.approval.clone()).unwrap_or_default(),
             payment: first.id.as_ref().map(|id| id.0.to_string()).unwrap_or_default(),
             reason_code: first.reason_code.clone().unwrap_or_default(),
-            detail: format!("{}; {}{reason}", group.text(self.book), first.state),
+            detail: format!("{}; {}{reason}", group.text(&self.decimals), first.state),
             action: if is_payer {
                 format!("remove the cause, and it runs by itself{until}; do not also pay it in another way")
             } else {
@@ -123,12 +117,7 @@ impl Inquiry<'_> {
     }
 
     /// Leaves at most one exception for a file and its request, and none for ended payments that were made or set up since.
-    async fn revise(
-        &self,
-        group: &Group<'_>,
-        all: &[OutstandingPayment],
-        findings: &mut Findings,
-    ) -> Result<(), Failure> {
+    async fn revise(&self, group: &Group<'_>, all: &[OutstandingPayment], findings: &mut Findings) -> Result<()> {
         let (first, owner, name) = (group.first, sender(group.first), group.name());
         let is_file = first.source == "file";
         if first.state == "refused" || first.deadline.is_some_and(|time| !first.is_live && self.is_past(time.0)) {
@@ -196,12 +185,12 @@ impl Inquiry<'_> {
     }
 
     /// Reports, for each holding, the first date whose payments its available funds do not cover.
-    async fn add_shortfalls(&self, all: &[OutstandingPayment], findings: &mut Findings) -> Result<(), Failure> {
+    async fn add_shortfalls(&self, all: &[OutstandingPayment], findings: &mut Findings) -> Result<()> {
         let mut demands: BTreeMap<(AccountId, AssetCode), BTreeMap<u64, u64>> = BTreeMap::new();
         for each in
             all.iter().filter(|each| self.owns(Some(&each.payer)) && (is_authorised(each) || each.due.is_some()))
         {
-            let is_near = |due: u64| each.deadline.is_some() || due <= self.now.saturating_add(SERIES_NOTICE);
+            let is_near = |due: u64| each.deadline.is_some() || due <= self.head.time.saturating_add(SERIES_NOTICE);
             if let Some((due, amount)) = demand(each).filter(|(due, _)| is_near(*due)) {
                 let sum = demands.entry((each.payer.0, each.asset.0)).or_default().entry(due).or_default();
                 *sum = sum.saturating_add(amount);
@@ -211,16 +200,16 @@ impl Inquiry<'_> {
             .keys()
             .map(|(payer, asset)| PayerQuery { account: AccountText(*payer), assets: vec![AssetText(*asset)] })
             .collect();
-        for (((payer, asset), dates), state) in demands.into_iter().zip(self.client.payers(&queries).await?) {
+        for (((payer, asset), dates), state) in demands.into_iter().zip(self.source.payers(&queries).await?) {
             let (available, mut required) = (state.balances.first().map_or(0, |balance| balance.available.0), 0_u64);
             let short = dates.into_iter().find(|(due, amount)| {
                 required = required.saturating_add(*amount);
-                self.now < *due && available < required
+                self.head.time < *due && available < required
             });
             let Some((due, _)) = short else { continue };
             let [has, needs, missing] =
-                [available, required, required - available].map(|units| self.book.text(units, asset.as_str()));
-            let time = self.period.timezone.text(due);
+                [available, required, required - available].map(|units| self.decimals.text(units, asset.as_str()));
+            let time = self.period.zone.text(due);
             findings.exceptions.push(Exception {
                 account: payer.to_string(),
                 reason_code: "short".to_owned(),

@@ -1,25 +1,24 @@
 //! The payments of a period that were returned, recalled or refused, or have not reached another bank.
 
 use super::{Exception, Findings, Inquiry};
-use crate::coverage;
-use crate::failure::Failure;
 use crate::outgoing;
 use crate::quoting::word;
-use crate::statuses::{self, Statuses};
+use crate::source::Result;
+use crate::statuses::{self, List, Statuses};
 use std::collections::{BTreeMap, BTreeSet};
-use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
-use syndic_client::api::coverage::MISSING_HISTORY_HINT;
-use syndic_client::api::gateway::GatewayInfo;
-use syndic_client::api::order::OrderQuery;
-use syndic_client::api::outstanding::OutstandingPayment;
-use syndic_client::api::payment_record::PaymentRecordKind;
-use syndic_client::api::payment_status::{PaymentStatus, REFUSED_PAYMENTS, RETURNED_PAYMENTS, TrackedPayment};
-use syndic_client::api::reason::{PAID_BEFORE, Reason};
-use syndic_client::api::refusal::ORDER_REPEATED;
-use syndic_client::api::text::AccountText;
-use syndic_client::interbank::private_ledger::{position_account, suspense_account};
-use syndic_client::tasks::keys::order_states;
+use syndic_api_schema::bank::suspense_account;
+use syndic_api_schema::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
+use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
+use syndic_api_schema::gateway::GatewayInfo;
+use syndic_api_schema::order::OrderQuery;
+use syndic_api_schema::outstanding::OutstandingPayment;
+use syndic_api_schema::payment_record::PaymentRecordKind;
+use syndic_api_schema::payment_status::{PaymentStatus, TrackedPayment};
+use syndic_api_schema::reason::{PAID_BEFORE, Reason};
+use syndic_api_schema::refusal::ORDER_REPEATED;
+use syndic_api_schema::text::AccountText;
 use syndic_types::account::AccountId;
+use syndic_types::families::staff::position_account;
 use syndic_types::instruction::{Actor, PaymentId};
 
 const NEW_ORDER: &str =
@@ -104,18 +103,14 @@ fn release_from(suspense: AccountId) -> String {
 }
 
 impl Inquiry<'_> {
-    pub(super) async fn add_payments(
-        &self,
-        outstanding: &[OutstandingPayment],
-        findings: &mut Findings,
-    ) -> Result<(), Failure> {
+    pub(super) async fn add_payments(&self, outstanding: &[OutstandingPayment], findings: &mut Findings) -> Result<()> {
         let (account, institution) = match self.owner {
             Actor::Account(account) => (Some(AccountText(account)), None),
             Actor::Institution(code) => (None, Some(code.to_string())),
         };
-        let query = BookingsQuery { account, institution, limit: Some(BOOKINGS_LIMIT_MAX), ..self.period.query()? };
-        let returned = statuses::list(self.client, RETURNED_PAYMENTS, query.clone(), usize::MAX).await?;
-        let refused = statuses::list(self.client, REFUSED_PAYMENTS, query.clone(), usize::MAX).await?;
+        let query = BookingsQuery { account, institution, limit: Some(BOOKINGS_LIMIT_MAX), ..self.period.query() };
+        let returned = statuses::list(self.source, List::Returned, query.clone()).await?;
+        let refused = statuses::list(self.source, List::Refused, query.clone()).await?;
         for Statuses { missing_through, is_unsupported, .. } in [&returned, &refused] {
             if *is_unsupported {
                 findings.add_gap(
@@ -123,7 +118,7 @@ impl Inquiry<'_> {
                 );
             }
             if let Some(height) = missing_through {
-                let missing = coverage::missing_through(self.client, *height);
+                let missing = self.source.missing_history(*height);
                 findings.add_gap(format!("the period needs older blocks: {missing}; {MISSING_HISTORY_HINT}"));
             }
         }
@@ -133,7 +128,7 @@ impl Inquiry<'_> {
         let (paid_again, mut others): (Vec<_>, Vec<_>) =
             returned.payments.iter().partition(|payment| is_returned(payment) && !owed.contains(&payment.id));
         let paid_again = paid_again.into_iter().filter_map(|payment| payment.id.as_ref()).collect();
-        let gateway = self.client.gateway().await?;
+        let gateway = self.source.gateway().await?;
         let listed = self.add_undelivered(gateway.as_ref(), query, &paid_again, findings).await?;
         others.retain(|payment| payment.id.as_ref().is_none_or(|id| !listed.contains(id)));
         for payment in others {
@@ -159,12 +154,12 @@ impl Inquiry<'_> {
         query: BookingsQuery,
         paid_again: &BTreeSet<&String>,
         findings: &mut Findings,
-    ) -> Result<BTreeSet<String>, Failure> {
+    ) -> Result<BTreeSet<String>> {
         let mut ids = BTreeSet::new();
         let is_own = |payer: AccountId| self.owns(Some(&AccountText(payer)));
         let found = match gateway {
-            Some(gateway) => outgoing::search(self.client, gateway, query, is_own).await?,
-            None => outgoing::open_deposits(self.client, is_own).await?,
+            Some(gateway) => outgoing::search(self.source, gateway, query, is_own).await?,
+            None => outgoing::open_deposits(self.source, is_own).await?,
         };
         if found.missing_through.is_some() {
             findings.add_gap("this node lacks history, so payments to other banks may be missing".to_owned());
@@ -191,7 +186,7 @@ impl Inquiry<'_> {
         if is_duplicate(payment) {
             return format!("settle it in your books. According to its reason code, {PAID_BEFORE}");
         }
-        let text = |units: u64| self.book.text(units, payment.asset.0.as_str());
+        let text = |units: u64| self.decimals.text(units, payment.asset.0.as_str());
         after_return(payment.amount.0, payment.returned.map(|returned| returned.0), text)
     }
 
@@ -203,13 +198,13 @@ impl Inquiry<'_> {
     }
 
     /// Leaves out the refused orders that were paid since, and those that were refused as repeats of the same payment.
-    pub(super) async fn still_unpaid(&self, refused: Vec<TrackedPayment>) -> Result<Vec<TrackedPayment>, Failure> {
+    pub(super) async fn still_unpaid(&self, refused: Vec<TrackedPayment>) -> Result<Vec<TrackedPayment>> {
         let mut paid_by: BTreeMap<usize, PaymentId> = BTreeMap::new();
         for is_collection in [false, true] {
             let own = refused.iter().enumerate().filter(|(_, payment)| payment.creditor.is_some() == is_collection);
             let (places, keys): (Vec<usize>, Vec<OrderQuery>) =
                 own.filter_map(|(place, payment)| Some((place, order_key(payment)?))).unzip();
-            for (place, state) in places.into_iter().zip(order_states(self.client, &keys, is_collection).await?) {
+            for (place, state) in places.into_iter().zip(self.source.order_states(&keys, is_collection).await?) {
                 let transaction = state.transaction.and_then(|id| id.parse().ok());
                 if let Some((transaction, instruction)) = transaction.zip(state.instruction) {
                     paid_by.insert(place, PaymentId { transaction, instruction });
@@ -222,7 +217,7 @@ impl Inquiry<'_> {
             .filter(|(place, _)| refused.get(**place).is_some_and(is_repeat))
             .map(|(_, id)| *id)
             .collect();
-        let firsts = statuses::of(self.client, firsts, false).await?.by_instruction();
+        let firsts = statuses::of(self.source, firsts, false).await?.by_instruction();
         let is_settled = |place: usize, payment: &TrackedPayment| {
             paid_by
                 .get(&place)
@@ -239,13 +234,14 @@ impl Inquiry<'_> {
     /// The exception about a payment, for the owner as its sender or as its receiver.
     fn of_payment(&self, kind: &'static str, payment: &TrackedPayment, is_payer: bool, action: String) -> Exception {
         let (payer, payee) = (name(payment.originator.as_ref()), name(payment.beneficiary.as_ref()));
-        let amount = self.book.text(payment.amount.0, payment.asset.0.as_str());
+        let amount = self.decimals.text(payment.amount.0, payment.asset.0.as_str());
         let reason = payment.reason.as_ref().map(|reason| format!(": {reason}")).unwrap_or_default();
-        let detail = format!("{amount} from {payer} to {payee}, {}{reason}", statuses::describe(payment, self.book));
+        let detail =
+            format!("{amount} from {payer} to {payee}, {}{reason}", statuses::describe(payment, &self.decimals));
         let receiver = payment.creditor.as_ref().map_or_else(|| payee.clone(), |creditor| creditor.0.to_string());
         let (account, counterparty) = if is_payer { (payer, payee) } else { (receiver, payer) };
         Exception {
-            time: self.period.timezone.text(payment.changed.unwrap_or(payment.time).0),
+            time: self.period.zone.text(payment.changed.unwrap_or(payment.time).0),
             account,
             counterparty,
             run: payment.run.clone().unwrap_or_default(),

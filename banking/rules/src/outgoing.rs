@@ -1,15 +1,13 @@
 //! Finding payments to other banks, with the statuses that the node gives them.
 
-use crate::failure::Failure;
-use crate::search_index::when_indexed;
+use crate::source::{Result, Source, all_pages};
 use crate::statuses::{self, Statuses};
-use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
-use syndic_client::api::gateway::GatewayInfo;
-use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
-use syndic_client::api::text::AccountText;
-use syndic_client::client::Client;
-use syndic_client::interbank::private_ledger::position_account;
+use syndic_api_schema::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
+use syndic_api_schema::families::direct::views::DepositsQuery;
+use syndic_api_schema::gateway::GatewayInfo;
+use syndic_api_schema::text::AccountText;
 use syndic_types::account::AccountId;
+use syndic_types::families::staff::position_account;
 
 /// Whether a payment between these accounts goes to another bank. The gateway's own bookings do not.
 fn leaves(gateway: &GatewayInfo, payer: AccountId, payee: AccountId) -> bool {
@@ -18,17 +16,17 @@ fn leaves(gateway: &GatewayInfo, payer: AccountId, payee: AccountId) -> bool {
 
 /// The payments of a query that go from a wanted payer to another bank.
 pub async fn search(
-    client: &Client,
+    source: &dyn Source,
     gateway: &GatewayInfo,
     query: BookingsQuery,
     is_wanted: impl Fn(AccountId) -> bool,
-) -> Result<Statuses, Failure> {
+) -> Result<Statuses> {
     let is_outgoing = |payer: Option<&AccountText>, payee: Option<&AccountText>| {
         payer.zip(payee).is_some_and(|(payer, payee)| is_wanted(payer.0) && leaves(gateway, payer.0, payee.0))
     };
     let (mut query, mut ids) = (BookingsQuery { limit: Some(BOOKINGS_LIMIT_MAX), ..query }, Vec::new());
     loop {
-        let page = when_indexed(|| client.fetch::<PaymentPage>(PAYMENTS, &query)).await?;
+        let page = source.payments(query.clone()).await?;
         let own = page.payments.iter().filter(|each| is_outgoing(each.originator.as_ref(), each.beneficiary.as_ref()));
         ids.extend(own.filter_map(|record| Some(record.record_id()?.instruction)));
         query.after = page.next;
@@ -36,27 +34,32 @@ pub async fn search(
             break;
         }
     }
-    let mut found = statuses::of(client, ids, false).await?;
+    let mut found = statuses::of(source, ids, false).await?;
     found.payments.retain(|each| is_outgoing(each.originator.as_ref(), each.beneficiary.as_ref()));
     Ok(found)
 }
 
 /// The deposits of wanted payers that await a bank's answer on the shared ledger.
-pub(crate) async fn open_deposits(client: &Client, is_wanted: impl Fn(AccountId) -> bool) -> Result<Statuses, Failure> {
+pub(crate) async fn open_deposits(source: &dyn Source, is_wanted: impl Fn(AccountId) -> bool) -> Result<Statuses> {
     let mut ids = Vec::new();
-    for bank in client.banks().await?.banks {
+    for bank in source.banks().await?.banks {
         if bank.profile.is_some() {
-            let open = client.open_deposits(bank.institution.0).await?;
-            ids.extend(open.iter().filter(|each| !each.amount.is_zero() && is_wanted(each.payer)).map(|each| each.id));
+            let query = DepositsQuery::new(bank.institution);
+            let open = all_pages!(source.deposits(query).deposits)?;
+            ids.extend(
+                open.iter()
+                    .filter(|deposit| deposit.amount.0 > 0 && is_wanted(deposit.payer.0))
+                    .map(|deposit| deposit.id.0),
+            );
         }
     }
-    statuses::of(client, ids, false).await
+    statuses::of(source, ids, false).await
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use syndic_client::interbank::private_ledger::suspense_account;
+    use syndic_api_schema::bank::suspense_account;
 
     #[test]
     fn only_a_credit_to_a_proxy_account_from_a_customer_or_suspense_leaves_the_bank() {

@@ -1,0 +1,16 @@
+//! The banking rules above the ledger: each has its one home here. Internal to Syndic's crates.
+//!
+//! A rule does no I/O and reads no clock. It asks a [`source::Source`] for facts, and returns its decision as a value.
+//! A node answers those questions from its stores. Against an older node, the command line answers them over HTTP.
+
+pub mod assets;
+pub mod direct;
+pub mod exceptions;
+pub mod outgoing;
+pub mod outstanding;
+pub mod period;
+pub mod quoting;
+pub mod recourse;
+pub mod returns;
+pub mod source;
+pub mod statuses;
