@@ -5,7 +5,6 @@
 //! - a PIN that the token has rejected is not tried again, because a few failures lock a token.
 
 use crate::config::Config;
-use crate::config::features::secrets::KeyUri;
 use crate::process::entropy;
 use cryptoki::context::{CInitializeArgs, CInitializeFlags, Pkcs11};
 use cryptoki::error::{Error, RvError};
@@ -16,6 +15,7 @@ use cryptoki::session::{Session, UserType};
 use cryptoki::types::{AuthPin, Ulong};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use syndic_pkcs11::{Uri, find_slot};
 use syndic_types::signature::SecretKey;
 
 pub(super) const NOT_WRAPPED: &str =
@@ -38,7 +38,7 @@ pub struct KeyWrapError(String);
 /// The wrapping key of a configuration.
 #[derive(Clone)]
 pub struct KeyWrap {
-    uri: KeyUri,
+    uri: Uri,
     pin_file: PathBuf,
     memory: Arc<Mutex<Memory>>,
 }
@@ -107,6 +107,10 @@ impl KeyWrap {
         Ok(key)
     }
 
+    fn label(&self) -> &str {
+        self.uri.object.as_deref().unwrap_or_default()
+    }
+
     fn memory(&self) -> MutexGuard<'_, Memory> {
         self.memory.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -116,7 +120,7 @@ impl KeyWrap {
             format!(
                 "the key {:?} cannot unwrap this key ({cause}): name the key that wrapped it, or restore the file if it \
                  is damaged",
-                self.uri.object
+                self.label()
             )
         };
         let (nonce, sealed) = wrapped.split_first_chunk::<NONCE_BYTES>().ok_or_else(|| failed("it is too short"))?;
@@ -128,7 +132,7 @@ impl KeyWrap {
 
     /// Without the key type, because some tokens find nothing when a search names it.
     fn selectors(&self) -> Vec<Attribute> {
-        let label = Attribute::Label(self.uri.object.as_bytes().to_vec());
+        let label = Attribute::Label(self.label().as_bytes().to_vec());
         let always = [Attribute::Class(ObjectClass::SECRET_KEY), label];
         always.into_iter().chain(self.uri.id.clone().map(Attribute::Id)).collect()
     }
@@ -137,7 +141,7 @@ impl KeyWrap {
         match session.find_objects(&self.selectors()).map_err(explain)?.as_slice() {
             [] => Ok(None),
             [key] => Ok(Some(*key)),
-            _ => Err(format!("several secret keys are labelled {:?}: select one with `id=`", self.uri.object)),
+            _ => Err(format!("several secret keys are labelled {:?}: select one with `id=`", self.label())),
         }
     }
 
@@ -145,7 +149,8 @@ impl KeyWrap {
         self.find(session)?.ok_or_else(|| {
             format!(
                 "the token {:?} has no AES key labelled {:?}: correct the URI, or restore that key in the token",
-                self.uri.token, self.uri.object
+                self.uri.token,
+                self.label()
             )
         })
     }
@@ -176,30 +181,15 @@ impl KeyWrap {
     }
 
     fn log_in(&self, library: &Pkcs11, writes: bool) -> Result<Session, String> {
-        let KeyUri { token, serial, model, manufacturer, .. } = &self.uri;
-        let (mut slots, mut present) = (Vec::new(), Vec::new());
-        for slot in library.get_slots_with_initialized_token().map_err(explain)? {
-            let Ok(found) = library.get_token_info(slot) else { continue };
-            let others =
-                [(serial, found.serial_number()), (model, found.model()), (manufacturer, found.manufacturer_id())];
-            let is_selected = others.iter().all(|(wanted, own)| wanted.as_deref().is_none_or(|wanted| wanted == *own));
-            if found.label() == token && is_selected {
-                slots.push((slot, found.user_pin_final_try()));
-            }
-            present.push(format!("token={};serial={}", found.label(), found.serial_number()));
+        let token = &self.uri.token;
+        let slot = find_slot(library, &self.uri, explain)?;
+        // A service that restarts with a wrong PIN would lock the token.
+        if library.get_token_info(slot).map_err(explain)?.user_pin_final_try() {
+            return Err(format!(
+                "one more wrong PIN locks the token {token:?}: correct {}, and log in once with the token's own tools",
+                self.pin_file.display()
+            ));
         }
-        let slot = match slots.as_slice() {
-            [(slot, false)] => *slot,
-            // A service that restarts with a wrong PIN would lock the token.
-            [(_, true)] => {
-                return Err(format!(
-                    "one more wrong PIN locks the token {token:?}: correct {}, and log in once with the token's own tools",
-                    self.pin_file.display()
-                ));
-            }
-            [] => return Err(format!("the token {token:?} is not present: connect it, or name one of {present:?}")),
-            _ => return Err(format!("several tokens are labelled {token:?}: name one of {present:?}")),
-        };
         let pin = self.pin()?;
         let wrong = format!("the token {token:?} rejects the PIN in {}: correct that file", self.pin_file.display());
         if self.memory().rejected_pin.as_ref() == Some(&pin) {

@@ -59,7 +59,7 @@ fn wrapped_keys_are_in_no_file_and_survive_a_rotation_and_a_move_of_the_journal(
         ("key_wrap_pin=../../wrong".to_owned(), "rejects the PIN"),
         ("key_wrap_pin=none".to_owned(), "cannot read the PIN"),
         (format!("key_wrap={}", URI.replace("libsofthsm2", "none")), "cannot load the PKCS#11 library"),
-        (format!("key_wrap={}", URI.replace("%20CD", "")), "is not present"),
+        (format!("key_wrap={}", URI.replace("%20CD", "")), "no token is labelled"),
         (format!("key_wrap={}", URI.replace("=wrap", "=other")), "has no AES key"),
     ] {
         refused(&format!("syndic-node run --set '{setting}'"), expected);

@@ -1,5 +1,6 @@
 //! PKCS#11 URIs (RFC 7512). An attribute that selects a token or a key is honoured or refused, never ignored.
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC};
 use std::collections::BTreeMap;
 use std::ffi::c_ulong;
 use std::fmt;
@@ -7,7 +8,7 @@ use std::str::FromStr;
 
 const EXPECTED: &str = "expected pkcs11:token=LABEL;object=LABEL?module-path=/path/to/library.so";
 /// The attributes that select a token besides its label.
-pub(super) const TOKEN_SELECTORS: [&str; 9] = [
+pub(crate) const TOKEN_SELECTORS: [&str; 9] = [
     "serial",
     "model",
     "manufacturer",
@@ -18,22 +19,24 @@ pub(super) const TOKEN_SELECTORS: [&str; 9] = [
     "library-manufacturer",
     "library-version",
 ];
+/// What is percent-encoded: everything but the unreserved characters.
+const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
 /// The first number of a vendor's mechanism (`CKM_VENDOR_DEFINED`).
 const VENDOR_DEFINED: c_ulong = 0x8000_0000;
 
-/// Where a key pair is.
+/// Where a key is.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Uri {
+pub struct Uri {
     /// The token's label.
-    pub(crate) token: String,
+    pub token: String,
     /// The given ones of [`TOKEN_SELECTORS`].
-    pub(super) selectors: Vec<(&'static str, String)>,
+    pub selectors: Vec<(&'static str, String)>,
     /// The key's label. There is a label, an id, or both.
-    pub(super) object: Option<String>,
-    pub(super) id: Option<Vec<u8>>,
-    pub(super) module: String,
+    pub object: Option<String>,
+    pub id: Option<Vec<u8>>,
+    pub module: String,
     /// A vendor's signing mechanism, in place of the standard one.
-    pub(super) mechanism: Option<c_ulong>,
+    pub mechanism: Option<c_ulong>,
 }
 
 /// The decoded attributes that have not been used yet.
@@ -43,15 +46,35 @@ fn invalid(name: &str) -> String {
     format!("`{name}` is missing or invalid; {EXPECTED}")
 }
 
+/// Where the key is used, which decides the little in which two readers of a URI differ.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Purpose {
+    /// A key pair that signs transactions.
+    Signing,
+    /// The AES key that wraps a node's keys.
+    Wrapping,
+}
+
 impl<'a> Attributes<'a> {
-    fn of(text: &'a str) -> Result<Self, String> {
+    fn of(text: &'a str, purpose: Purpose) -> Result<Self, String> {
         let mut all = BTreeMap::new();
         for pair in text.split([';', '?', '&']).filter(|pair| !pair.is_empty()) {
-            let (name, value) = pair.split_once('=').ok_or(EXPECTED)?;
+            let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
             if name.starts_with("pin-") {
-                return Err(
-                    "leave the PIN out of the URI: syndic asks for it, or reads the file in SYNDIC_PIN_FILE".to_owned()
-                );
+                return Err(match purpose {
+                    Purpose::Signing => {
+                        "leave the PIN out of the URI: syndic asks for it, or reads the file in SYNDIC_PIN_FILE"
+                    }
+                    Purpose::Wrapping => "leave the PIN out of the URI, and set `key_wrap_pin` to a file that holds it",
+                }
+                .to_owned());
+            }
+            // Released nodes skip an attribute without a value, and take the first of two.
+            if purpose == Purpose::Wrapping && (value.is_empty() || name == "type" || all.contains_key(name)) {
+                continue;
+            }
+            if !pair.contains('=') {
+                return Err(EXPECTED.to_owned());
             }
             if all.insert(name, unescaped(value).ok_or_else(|| invalid(name))?).is_some() {
                 return Err(format!("`{name}` occurs twice in the URI"));
@@ -73,7 +96,13 @@ impl FromStr for Uri {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let mut attributes = Attributes::of(text.strip_prefix("pkcs11:").ok_or(EXPECTED)?)?;
+        Self::read(text, Purpose::Signing)
+    }
+}
+
+impl Uri {
+    pub fn read(text: &str, purpose: Purpose) -> Result<Self, String> {
+        let mut attributes = Attributes::of(text.strip_prefix("pkcs11:").ok_or(EXPECTED)?, purpose)?;
         let (token, module) = (attributes.required("token")?, attributes.required("module-path")?);
         // Version 2 means 2.0.
         if let Some(version) = attributes.0.get_mut("library-version").filter(|version| !version.contains(&b'.')) {
@@ -84,7 +113,8 @@ impl FromStr for Uri {
             selectors.extend(attributes.optional(name)?.map(|value| (name, value)));
         }
         let (object, id) = (attributes.optional("object")?, attributes.0.remove("id"));
-        if object.as_deref().is_none_or(str::is_empty) && id.as_ref().is_none_or(Vec::is_empty) {
+        let has_id = purpose == Purpose::Signing && id.as_ref().is_some_and(|id| !id.is_empty());
+        if object.as_deref().is_none_or(str::is_empty) && !has_id {
             return Err(invalid("object"));
         }
         let mechanism = attributes.optional("x-mechanism")?.as_deref().map(vendor_mechanism).transpose()?;
@@ -116,29 +146,26 @@ fn vendor_mechanism(text: &str) -> Result<c_ulong, String> {
     })
 }
 
+/// None if a percent sign begins no escape, which the library would leave as it is.
 fn unescaped(text: &str) -> Option<Vec<u8>> {
-    let mut pieces = text.split('%');
-    let mut bytes = pieces.next()?.as_bytes().to_vec();
-    for piece in pieces {
-        bytes.extend(hex::decode(piece.get(..2)?).ok()?);
-        bytes.extend(piece.get(2..)?.bytes());
-    }
-    Some(bytes)
+    let is_escape =
+        |rest: &str| rest.get(..2).is_some_and(|digits| digits.bytes().all(|digit| digit.is_ascii_hexdigit()));
+    text.split('%').skip(1).all(is_escape).then(|| percent_encoding::percent_decode_str(text).collect())
 }
 
-pub(super) fn escaped(text: &str) -> String {
-    syndic_client::api::routes::escape(text)
+pub(crate) fn escaped(text: &str) -> String {
+    percent_encoding::utf8_percent_encode(text, RESERVED).to_string()
 }
 
 impl Uri {
     /// The attributes that select the token, as the URI has them.
-    pub(super) fn token_part(&self) -> String {
+    pub fn token_part(&self) -> String {
         let others = self.selectors.iter().map(|(name, value)| format!(";{name}={}", escaped(value)));
         std::iter::once(format!("token={}", escaped(&self.token))).chain(others).collect()
     }
 
     /// The attributes that select the key.
-    pub(super) fn key_part(&self) -> String {
+    pub fn key_part(&self) -> String {
         let object = self.object.as_deref().map(|object| format!("object={}", escaped(object)));
         let id = self.id.as_ref().map(|id| id.iter().fold("id=".to_owned(), |text, byte| format!("{text}%{byte:02X}")));
         object.into_iter().chain(id).collect::<Vec<_>>().join(";")
@@ -169,6 +196,16 @@ mod tests {
         let uri: Uri =
             "pkcs11:model=x;token=Bank%20AB;object=a%3Bb;type=private?module-path=p&max-sessions=1".parse().unwrap();
         assert_eq!((uri.token.as_str(), uri.object.as_deref()), ("Bank AB", Some("a;b")));
+    }
+
+    #[test]
+    fn a_wrapping_key_may_be_named_as_released_nodes_read_it() {
+        let text = "pkcs11:token=a;serial=;model=m;model=n;type=secret-key;junk;object=k?module-path=p";
+        assert_eq!(
+            Uri::read(text, Purpose::Wrapping).unwrap().to_string(),
+            "pkcs11:token=a;model=m;object=k?module-path=p"
+        );
+        assert!(Uri::read("pkcs11:token=a;id=%01?module-path=p", Purpose::Wrapping).unwrap_err().contains("`object`"));
     }
 
     #[test]
