@@ -3,21 +3,14 @@
 //! A connection returns to its pool only after its work has succeeded. After an error or a cancellation it is closed, which
 //! rolls its transaction back.
 
-use super::config::{DatabaseConfig, read_secret};
+use super::config::DatabaseConfig;
 use crate::fault::Fault;
-use openssl::error::ErrorStack;
-use openssl::ssl::{SslConnector, SslFiletype, SslMethod, SslVersion};
-use openssl::x509::store::X509StoreBuilder;
-use postgres_openssl::MakeTlsConnector;
 use std::collections::BTreeMap;
-use std::net::IpAddr;
 use std::path::Path;
 use std::sync::{Arc, Mutex, Once, PoisonError};
 use std::time::Duration;
 use syndic_types::institution::InstitutionCode;
 use tokio::sync::{Semaphore, SemaphorePermit};
-use tokio::task::JoinSet;
-use tokio_postgres::config::{Host, SslMode, TargetSessionAttrs};
 use tokio_postgres::types::{FromSql, ToSql};
 use tokio_postgres::{Client, Row, Statement};
 
@@ -49,8 +42,7 @@ pub(super) type Parameters<'a> = &'a [&'a (dyn ToSql + Sync)];
 
 /// The database and how to reach it.
 pub(super) struct Server {
-    settings: tokio_postgres::Config,
-    tls: MakeTlsConnector,
+    postgres: syndic_postgres::Server,
     schema: String,
     bank: InstitutionCode,
     fsync_warning: Once,
@@ -60,7 +52,7 @@ struct Connection {
     client: Client,
     statements: BTreeMap<&'static str, Statement>,
     /// Dropping it closes the connection.
-    _driver: JoinSet<Result<(), tokio_postgres::Error>>,
+    _driver: syndic_postgres::Driver,
 }
 
 pub(super) struct Pool {
@@ -107,30 +99,6 @@ pub(super) fn values<'a, R, T>(rows: &'a [R], value: impl FnMut(&'a R) -> T) -> 
     rows.iter().map(value).collect()
 }
 
-fn is_local(settings: &tokio_postgres::Config) -> bool {
-    let is_local_host = |host: &Host| match host {
-        Host::Tcp(name) => name == "localhost" || name.parse::<IpAddr>().is_ok_and(|address| address.is_loopback()),
-        Host::Unix(_) => true,
-    };
-    settings.get_hosts().iter().all(is_local_host) && settings.get_hostaddrs().iter().all(IpAddr::is_loopback)
-}
-
-/// A connector that trusts only `ca`, and checks the server's name.
-fn connector(config: &DatabaseConfig, directory: &Path) -> Result<MakeTlsConnector, ErrorStack> {
-    let mut builder = SslConnector::builder(SslMethod::tls_client())?;
-    builder.set_min_proto_version(Some(SslVersion::TLS1_2))?;
-    builder.set_cert_store(X509StoreBuilder::new()?.build());
-    postgres_openssl::set_postgresql_alpn(&mut builder)?;
-    if let Some(ca) = &config.ca {
-        builder.set_ca_file(directory.join(ca))?;
-    }
-    if let Some(identity) = &config.client_certificate {
-        builder.set_certificate_chain_file(directory.join(identity))?;
-        builder.set_private_key_file(directory.join(identity), SslFiletype::PEM)?;
-    }
-    Ok(MakeTlsConnector::new(builder.build()))
-}
-
 impl Server {
     pub(super) fn new(config: &DatabaseConfig, directory: &Path, bank: InstitutionCode) -> Result<Self, String> {
         let schema = config.schema.clone().unwrap_or_else(|| "syndic_gateway".to_owned());
@@ -138,36 +106,25 @@ impl Server {
         if !(1..=63).contains(&schema.len()) || !schema.bytes().all(is_plain) {
             return Err("`database.schema` must be 1 to 63 of a-z, 0-9 and _".to_owned());
         }
-        let invalid = |error| format!("`database.url`: {}", describe(&error));
-        let mut settings = config.url.parse::<tokio_postgres::Config>().map_err(invalid)?;
-        if settings.get_hosts().is_empty() {
-            return Err("`database.url` has no host".to_owned());
-        }
-        let wants_tls = settings.get_ssl_mode() == SslMode::Require || config.client_certificate.is_some();
-        if config.ca.is_none() && (wants_tls || !is_local(&settings)) {
-            return Err("set `database.ca`: TLS needs it, and a server on another machine needs TLS".to_owned());
-        }
-        if let Some(file) = &config.password_file {
-            settings.password(read_secret(directory, file)?);
-        }
-        // OpenSSL's errors do not name the file, and its bindings panic at a path that is no valid C string.
-        for file in [&config.ca, &config.client_certificate].into_iter().flatten() {
-            read_secret(directory, file)?;
-            directory.join(file).to_str().ok_or("the path of a certificate is not UTF-8")?;
-        }
-        let tls = connector(config, directory)
-            .map_err(|error| format!("`database.ca` or `database.client_certificate` is invalid: {error}"))?;
-        settings.ssl_mode(if config.ca.is_some() { SslMode::Require } else { SslMode::Disable });
-        settings.target_session_attrs(TargetSessionAttrs::ReadWrite).application_name("syndic-gateway");
-        if settings.get_connect_timeout().is_none() {
-            settings.connect_timeout(Duration::from_secs(5));
-        }
-        Ok(Self { settings, tls, schema, bank, fsync_warning: Once::new() })
+        let ca = config.ca.as_ref().map(|file| directory.join(file));
+        let password_file = config.password_file.as_ref().map(|file| directory.join(file));
+        let settings = syndic_postgres::Settings {
+            key: "database.url",
+            text: &config.url,
+            ca: ca.as_deref(),
+            password_file: password_file.as_deref(),
+            directory,
+            application: "syndic-gateway",
+            needs_tls: true,
+        };
+        let postgres = syndic_postgres::Server::primary(&settings, config.client_certificate.as_deref());
+        Ok(Self { postgres: postgres.map_err(|error| error.to_string())?, schema, bank, fsync_warning: Once::new() })
     }
 
     async fn connect(&self) -> Result<Connection, Fault> {
-        let (client, driver) = in_time(self.settings.connect(self.tls.clone())).await?;
-        let connection = Connection { client, statements: BTreeMap::new(), _driver: JoinSet::from_iter([driver]) };
+        let (client, driver) =
+            self.postgres.connect(TIMEOUT).await.map_err(|error| Fault::Unavailable(error.to_string()))?;
+        let connection = Connection { client, statements: BTreeMap::new(), _driver: driver };
         let client = &connection.client;
         in_time(client.batch_execute(&format!("SET search_path = \"{}\"; {SETTINGS}", self.schema))).await?;
         let select = "SELECT current_setting('server_encoding'), current_setting('fsync') = 'off'";

@@ -1,4 +1,4 @@
-//! Connecting to PostgreSQL as libpq does, for the bridge and the bank store. Internal: no part of Syndic's public interface.
+//! Connecting to PostgreSQL as libpq does, for the bridge, the gateway and the bank store. Internal to Syndic's crates.
 #![doc(hidden)]
 
 mod conninfo;

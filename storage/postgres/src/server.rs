@@ -64,7 +64,8 @@ fn translate(parameters: &mut Parameters) -> Result<(), Error> {
     Ok(())
 }
 
-fn require_tls(parameters: &mut Parameters) -> Result<(), Error> {
+/// Whether a server is on another machine.
+fn is_remote(parameters: &Parameters) -> bool {
     let is_local = |host: &str| {
         host.starts_with('/')
             || host == "localhost"
@@ -72,7 +73,11 @@ fn require_tls(parameters: &mut Parameters) -> Result<(), Error> {
     };
     let mut hosts =
         ["host", "hostaddr"].into_iter().filter_map(|key| parameters.get(key)).flat_map(|all| all.split(','));
-    let is_remote = !hosts.all(is_local);
+    !hosts.all(is_local)
+}
+
+fn require_tls(parameters: &mut Parameters) -> Result<(), Error> {
+    let is_remote = is_remote(parameters);
     match parameters.get("sslmode").map(String::as_str) {
         None if parameters.contains_key("sslrootcert") => {
             drop(parameters.insert("sslmode".into(), "verify-full".into()))
@@ -90,8 +95,40 @@ fn require_tls(parameters: &mut Parameters) -> Result<(), Error> {
 impl Server {
     /// Checks the settings and their files, without connecting.
     pub fn new(config: &Settings<'_>) -> Result<Self, Error> {
+        Self::of(conninfo::parse(config.text).context(format!("`{}`", config.key))?, config)
+    }
+
+    /// The same for a program that writes money: it connects only to a server that takes writes, and verifies every server
+    /// that it reaches over TLS. `identity` is a file with the client's certificate and its key.
+    pub fn primary(config: &Settings<'_>, identity: Option<&Path>) -> Result<Self, Error> {
         let key = format!("`{}`", config.key);
         let mut parameters = conninfo::parse(config.text).context(&key)?;
+        if !parameters.contains_key("host") && !parameters.contains_key("hostaddr") {
+            return Err(Error::new(format!("{key} has no host")));
+        }
+        if let Some(file) = identity {
+            let file = file.to_str().ok_or_else(|| Error::new("the path of a certificate is not UTF-8"))?;
+            parameters.insert("sslcert".into(), file.into());
+        }
+        let wants_tls = parameters.contains_key("sslcert")
+            || parameters.get("sslmode").is_some_and(|mode| !["disable", "allow", "prefer"].contains(&mode.as_str()));
+        if config.ca.is_none() && !parameters.contains_key("sslrootcert") {
+            if wants_tls || is_remote(&parameters) {
+                return Err(Error::new(
+                    "set `database.ca`, or sslrootcert in the URL: TLS needs it, and a server on another machine needs TLS",
+                ));
+            }
+            parameters.insert("sslmode".into(), "disable".into());
+        } else if parameters.get("sslmode").is_none_or(|mode| mode != "verify-ca") {
+            parameters.insert("sslmode".into(), "verify-full".into());
+        }
+        parameters.insert("target_session_attrs".into(), "read-write".into());
+        parameters.entry("connect_timeout".into()).or_insert_with(|| "5".into());
+        Self::of(parameters, config)
+    }
+
+    fn of(mut parameters: Parameters, config: &Settings<'_>) -> Result<Self, Error> {
+        let key = format!("`{}`", config.key);
         if config.needs_tls {
             require_tls(&mut parameters).context(&key)?;
         }
@@ -155,6 +192,18 @@ mod tests {
         }
         assert_eq!(attempts("host=db sslrootcert=system").unwrap(), [SslMode::Require]);
         assert!(attempts("host=127.0.0.1").is_some());
+    }
+
+    #[test]
+    fn a_primary_is_reached_in_plain_text_only_on_this_machine_and_otherwise_verified() {
+        let attempts = |text| Server::primary(&settings(text), None).ok().map(|server| server.attempts);
+        assert_eq!(attempts("host=127.0.0.1 sslmode=prefer").unwrap(), [SslMode::Disable]);
+        for text in ["host=db sslmode=verify-full sslrootcert=system", "host=db sslmode=disable sslrootcert=system"] {
+            assert_eq!(attempts(text).unwrap(), [SslMode::Require], "{text}");
+        }
+        for text in ["dbname=a", "host=db", "host=db sslmode=disable", "host=localhost sslmode=require"] {
+            assert_eq!(attempts(text), None, "{text}");
+        }
     }
 
     #[test]
