@@ -210,6 +210,28 @@ fn any_event(kinds: Vec<RefOr<Schema>>) -> RefOr<Schema> {
         }
         event.properties.extend(kind.properties);
     }
+    // These names have different types in different kinds.
+    let text = |description: &str| ObjectBuilder::new().schema_type(Type::String).description(Some(description));
+    let changes =
+        [agreement::AgreementChange::schema(), hold::HoldChange::schema()].into_iter().flat_map(
+            |schema| match schema {
+                RefOr::T(Schema::Object(change)) => change.enum_values.unwrap_or_default(),
+                _ => Vec::new(),
+            },
+        );
+    let mut values = Vec::new();
+    for change in changes {
+        values.extend((!values.contains(&change)).then_some(change));
+    }
+    let any = ObjectBuilder::new().schema_type(utoipa::openapi::schema::SchemaType::AnyValue);
+    for (name, schema) in [
+        ("by", text("An account or an institution, depending on `kind`.")),
+        ("creditor", text("An account or an institution, depending on `kind`.")),
+        ("change", text("What happened to an agreement or a hold.").enum_values(Some(values))),
+        ("sequence", any.description(Some("A number, or for an interbank bundle a string of digits."))),
+    ] {
+        event.properties.insert(name.to_owned(), schema.into());
+    }
     let kind = ObjectBuilder::new().schema_type(Type::String).enum_values(Some(names));
     let description = "An event. Its `kind` says which other fields it has. Later versions add kinds.";
     ObjectBuilder::from(event).property("kind", kind).required("kind").description(Some(description)).into()

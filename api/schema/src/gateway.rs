@@ -224,6 +224,9 @@ pub struct OutboundPayment {
     pub reason_code: Option<String>,
     /// The transaction on the shared ledger that decided the outcome.
     pub shared_transaction: Option<DigestText>,
+    /// With `returned`, what the payer should do next.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub findings: Vec<crate::review::Finding>,
 }
 
 impl OutboundPayment {
@@ -239,6 +242,7 @@ impl OutboundPayment {
             uetr: None,
             reason_code: None,
             shared_transaction: None,
+            findings: Vec::new(),
         }
     }
 }

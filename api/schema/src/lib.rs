@@ -39,7 +39,6 @@ pub mod held;
 pub mod history;
 pub mod institution;
 pub mod instruction;
-#[doc(hidden)]
 pub mod location;
 pub mod lookup;
 pub mod mirror;
@@ -68,6 +67,7 @@ pub mod record;
 pub mod redemption;
 pub mod refusal;
 pub mod request;
+pub mod review;
 pub mod routes;
 pub mod status;
 pub mod text;

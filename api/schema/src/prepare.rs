@@ -1,7 +1,11 @@
 //! What to sign, and what it means, for clients without the codec.
 
+use crate::families::idempotency::IdempotencyKeyText;
+use crate::families::payment_return::ReasonCode;
 use crate::instruction::InstructionFields;
 use crate::number::Whole;
+use crate::review::{Finding, Review};
+use crate::text::ReasonText;
 use syndic_api_schema_derive::json;
 
 /// The validity of a transaction whose request names none, in seconds.
@@ -48,4 +52,77 @@ pub struct PrepareAnswer {
     /// When the transaction expires, in milliseconds since 1970.
     #[serde(default)]
     pub valid_until: Whole,
+}
+
+/// An unsigned transaction, with the bytes to sign, a description and the findings of its review.
+#[json]
+#[schema(as = PrepareAnswer)]
+#[non_exhaustive]
+pub struct ReviewedTransaction {
+    /// The encoded unsigned content, in hexadecimal digits; send it back with the signatures.
+    pub content: String,
+    /// The transaction's id.
+    pub id: String,
+    /// The 32 bytes that each Ed25519 or P-256 signer signs, in hexadecimal digits. An SM2 signer signs the SM3 hash of
+    /// the text `syndic 2026 transaction id v1`, a zero byte, and `content`.
+    pub signing_bytes: String,
+    /// The signers, in the order in which `content` lists them.
+    pub signers: Vec<String>,
+    /// A human-readable description of each instruction, derived from `content`.
+    pub meaning: Vec<String>,
+    /// The transaction's reference.
+    #[serde(default)]
+    pub reference: String,
+    /// When the transaction expires, in milliseconds since 1970.
+    #[serde(default)]
+    pub valid_until: Whole,
+    /// The findings of its review, as `POST /v1/reviews` gives them without overrides. Do not sign if one has the
+    /// severity `stop`, unless the user confirms it.
+    #[serde(default)]
+    pub findings: Vec<Finding>,
+    /// The instructions, if the node chose them. Compare them with your request before you sign.
+    pub instructions: Option<Vec<InstructionFields>>,
+}
+
+impl ReviewedTransaction {
+    /// Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn new(prepared: PrepareAnswer, review: Review) -> Self {
+        let PrepareAnswer { content, id, signing_bytes, signers, meaning, reference, valid_until } = prepared;
+        Self {
+            content,
+            id,
+            signing_bytes,
+            signers,
+            meaning,
+            reference,
+            valid_until,
+            findings: review.findings,
+            instructions: None,
+        }
+    }
+}
+
+/// Prepares a return ([`PrepareReturnRequest`], [`ReviewedTransaction`]).
+pub const RETURNS_PREPARE: &str = "/v1/returns/prepare";
+
+/// A return to be built from its payment's record.
+#[json]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct PrepareReturnRequest {
+    /// The payment, as `TRANSACTION`, `TRANSACTION:INDEX` or `TRANSACTION:INDEX.PART`. It must name exactly one.
+    pub payment: String,
+    /// How much to give back, in minor units. By default, all that is left.
+    pub amount: Option<Whole>,
+    /// Names this return among the requests of the payment's payee. The SDKs' task `return_payment` uses the same keys.
+    pub idempotency_key: IdempotencyKeyText,
+    /// Why, as an ISO 20022 code.
+    pub reason_code: Option<ReasonCode>,
+    /// Why, in words.
+    pub reason: Option<ReasonText>,
+    /// The public keys of the payment's payee that will sign.
+    pub signers: Vec<String>,
+    /// The validity period, in seconds: 1 to 3600 (default 300).
+    pub valid_for_seconds: Option<u32>,
 }

@@ -4,6 +4,8 @@ use syndic_api_schema_derive::json;
 
 /// The media type of a [`Problem`].
 pub const PROBLEM_MEDIA_TYPE: &str = "application/problem+json";
+/// The `instance` of the `not-ready` problem of a node that is building its search index. Each request continues the work.
+pub const SEARCH_INDEX: &str = "search-index";
 
 /// The error code. Clients should branch on this code, not on the message text.
 #[json]

@@ -7,6 +7,8 @@ use crate::server::extract::{Arguments, json_bytes, read_json};
 use axum::extract::{FromRequest, FromRequestParts, Request};
 use serde::de::DeserializeOwned;
 use syndic_api_schema::bank_records::{BodyDigest, TILL_RECORDS};
+use syndic_api_schema::location::LOCATIONS_QUERY;
+use syndic_api_schema::review::REVIEWS;
 use syndic_node_core::context::NodeContext;
 use syndic_service::access::caller::{Caller, Role, forbidden, unauthenticated};
 use syndic_service::failure::Failure;
@@ -22,7 +24,7 @@ pub(super) struct Signer(pub(super) PublicKey);
 
 /// Whether a path's `POST` takes an [`Authored`] body, and so may be signed.
 pub(super) fn takes_signed_body(path: &str) -> bool {
-    path == TILL_RECORDS || path.starts_with("/v1/bank/")
+    [TILL_RECORDS, REVIEWS, LOCATIONS_QUERY].contains(&path) || path.starts_with("/v1/bank/")
 }
 
 pub(crate) struct Author {

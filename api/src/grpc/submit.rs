@@ -10,6 +10,7 @@ use syndic_grpc::{SubmitRequest, SubmitResult};
 use syndic_ledger::SkipReason;
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_service::access::caller::{Caller, Scope};
+use syndic_service::admission::Candidate;
 use syndic_service::admission::paid_orders::{OrderReader, Orders, needs_comparison};
 use syndic_service::failure::Failure;
 use syndic_service::history::bookings::BookingReader;
@@ -38,7 +39,7 @@ pub(super) async fn submit(
         for request in requests {
             let checked = check(&checker, &checked_for, &request.transaction);
             results.push(checked.map(|(asked, signed)| {
-                orders.push(Orders::of(&signed.content.instructions));
+                orders.push(Orders::signed(&signed.content));
                 accepted.push(Ok(signed));
                 asked
             }));
@@ -85,9 +86,7 @@ fn check(
     let undecodable = |error| (None, Failure::malformed(format!("cannot decode the transaction: {error}")));
     let signed = SignedTransaction::decode(bytes).map_err(undecodable)?;
     let (id, valid_until) = (signed.content.id(), signed.content.valid_until);
-    let checked = api.check_scope(caller, [&signed.content]).and_then(|()| api.check_gateway_accounts(&signed.content));
-    let checked = checked.and_then(|()| api.check_returns(caller, &signed));
-    checked.map_err(|failure| (Some(id), failure))?;
+    api.admit(caller, Candidate::Signed(&signed)).map_err(|refusal| (Some(id), refusal.into()))?;
     api.note_validity(id, &signed.content);
     Ok(((id, Some(valid_until)), signed))
 }

@@ -20,6 +20,7 @@ use syndic_service::failure::{Failure, parsed};
 use syndic_service::history::block_cache::ExecutedBlock;
 use syndic_service::history::content::BatchReader;
 use syndic_service::history::outcome::{postings_of, state_of};
+use syndic_service::objects::accounts;
 use syndic_service::objects::accounts::Before;
 use syndic_service::objects::accounts::read_place;
 use syndic_service::objects::payouts;
@@ -94,43 +95,6 @@ pub(crate) async fn list_accounts(
     .map(Json)
 }
 
-/// Tells which of many accounts are missing, frozen or closed.
-#[cfg_attr(feature = "openapi", utoipa::path(
-    post,
-    path = routes::ACCOUNTS_QUERY,
-    tag = "accounts",
-    request_body = AccountsRequest,
-    responses((status = 200, description = "The accounts that are not known to be active.", body = AccountsAnswer), Problems)
-))]
-pub(crate) async fn query_accounts(
-    State(api): State<Arc<Api>>,
-    caller: Caller,
-    JsonBody(request): JsonBody<AccountsRequest>,
-) -> Result<Json<AccountsAnswer>, Failure> {
-    if request.accounts.len() > PAGE_LIMIT_MAX as usize {
-        let detail = format!("accounts: at most {PAGE_LIMIT_MAX} are allowed per request");
-        return Err(Failure::malformed(detail).with_field("accounts"));
-    }
-    let read = move |api: &Api| {
-        let (seen, hidden): (Vec<_>, _) = request.accounts.into_iter().partition(|account| caller.scope.has(account.0));
-        let mut answer = AccountsAnswer { hidden, ..AccountsAnswer::default() };
-        for account in seen {
-            let Some(StateValue::Account(found)) = api.shared.store.state(&StateKey::Account(account.0))? else {
-                answer.missing.push(account);
-                continue;
-            };
-            let (status, freeze_grade) = match found.status {
-                state::AccountStatus::Active => continue,
-                state::AccountStatus::Frozen { grade, .. } => (AccountStatus::Frozen, Some(grade.into())),
-                state::AccountStatus::Closed => (AccountStatus::Closed, None),
-            };
-            answer.restricted.push(RestrictedAccount { account, status, freeze_grade });
-        }
-        Ok(answer)
-    };
-    api.long_read(read).await.map(Json)
-}
-
 /// Returns an account.
 #[cfg_attr(feature = "openapi", utoipa::path(
     get,
@@ -144,6 +108,22 @@ pub(crate) async fn get_account(
     Segment(account): Segment,
 ) -> Result<Json<Account>, Failure> {
     api.account(parsed("account", &account)?).map(Json)
+}
+
+/// Tells which of many accounts are missing, frozen or closed.
+#[cfg_attr(feature = "openapi", utoipa::path(
+    post,
+    path = routes::ACCOUNTS_QUERY,
+    tag = "accounts",
+    request_body = AccountsRequest,
+    responses((status = 200, description = "The accounts that are not known to be active.", body = AccountsAnswer), Problems)
+))]
+pub(crate) async fn query_accounts(
+    State(api): State<Arc<Api>>,
+    caller: Caller,
+    JsonBody(request): JsonBody<AccountsRequest>,
+) -> Result<Json<AccountsAnswer>, Failure> {
+    accounts::query_accounts(api.service.clone(), caller, request).await.map(Json)
 }
 
 /// Returns the balances of an account.

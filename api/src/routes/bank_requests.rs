@@ -19,6 +19,7 @@ use syndic_node_core::process::clock;
 use syndic_service::access::caller::{Caller, forbidden};
 use syndic_service::cases::checks;
 use syndic_service::cases::follow;
+use syndic_service::cases::listing::{check_bank, check_staff, is_staff};
 use syndic_service::cases::requests;
 use syndic_service::failure::{Failure, parsed};
 use syndic_service::state::ledger_view::LedgerView;
@@ -113,29 +114,6 @@ pub(crate) async fn list_bank_requests(
     let bad_cursor = || Failure::malformed("after: expected the `next` of a page").with_field("after");
     let after = query.after.as_deref().map(|text| read_cursor(text).ok_or_else(bad_cursor)).transpose()?;
     api.with_bank_store(move |api, _| page(api, &query, after, is_staff)).await.map(marked)
-}
-
-/// Whether the caller's scope has the whole bank. Any other caller must name one of its accounts.
-pub(super) fn is_staff(api: &Api, caller: &Caller, account: Option<&AccountText>) -> Result<bool, Failure> {
-    let is_staff = check_staff(api, caller).is_ok();
-    match account {
-        Some(account) => caller.scope.check(Actor::Account(account.0)).map(|()| is_staff),
-        None if is_staff => Ok(true),
-        None => Err(forbidden("`account` must name an account in the scope of this credential")),
-    }
-}
-
-pub(super) fn check_staff(api: &Api, caller: &Caller) -> Result<(), Failure> {
-    caller.scope.check(Actor::Institution(api.bank()?))
-}
-
-pub(super) fn check_bank(api: &Api, account: AccountId) -> Result<(), Failure> {
-    match api.bank()? {
-        bank if bank == account.institution => Ok(()),
-        bank => {
-            Err(Failure::malformed(format!("account: this node has only the records of {bank}")).with_field("account"))
-        }
-    }
 }
 
 /// An answer that repeats its field `partial` as a header.

@@ -14,6 +14,7 @@ use syndic_service::access::caller::Caller;
 use syndic_service::failure::Failure;
 use syndic_service::reports::bookings;
 use syndic_service::reports::bookings::RELEASED_STATEMENT_LIMIT;
+use syndic_service::reports::bookings::Reader;
 use syndic_service::reports::bookings::Search;
 
 /// Lists or searches bookings, oldest first.
@@ -34,8 +35,12 @@ pub(crate) async fn list_bookings(
     Arguments(query): Arguments<BookingsQuery>,
 ) -> Result<Json<BookingPage>, Failure> {
     let names_providers = is_released_statement(&headers, &query);
-    let search = Search::new(caller.scope, query)?;
-    api.scan(move |api| search.bookings(api, names_providers)).await.map(Json)
+    let reader = match names_providers {
+        true => Reader::StatementOf020,
+        false if is_statement_query(&query) => Reader::StatementOf030,
+        false => Reader::Current,
+    };
+    bookings::list_bookings(api.service.clone(), caller, query, reader).await.map(Json)
 }
 
 /// Whether this is exactly the request of `syndic statement` of release 0.2.0, whose verifier accepts the credit of a conversion
@@ -44,24 +49,29 @@ pub(crate) async fn list_bookings(
 fn is_released_statement(headers: &HeaderMap, query: &BookingsQuery) -> bool {
     !headers.contains_key(header::USER_AGENT)
         && headers.get(header::ACCEPT).is_some_and(|accepted| accepted == "*/*")
-        && matches!(
-            query,
-            BookingsQuery {
-                account: Some(_),
-                from: Some(_),
-                until: Some(_),
-                limit: Some(RELEASED_STATEMENT_LIMIT),
-                institution: None,
-                transaction: None,
-                end_to_end_id: None,
-                order: None,
-                run: None,
-                counterparty: None,
-                amount: None,
-                newest_first: None,
-                ..
-            }
-        )
+        && query.newest_first.is_none()
+        && is_statement_query(query)
+}
+
+/// Whether this is the query of `syndic statement` up to release 0.4.0. Later releases ask for pages of another size.
+fn is_statement_query(query: &BookingsQuery) -> bool {
+    matches!(
+        query,
+        BookingsQuery {
+            account: Some(_),
+            from: Some(_),
+            until: Some(_),
+            limit: Some(RELEASED_STATEMENT_LIMIT),
+            institution: None,
+            transaction: None,
+            end_to_end_id: None,
+            order: None,
+            run: None,
+            counterparty: None,
+            amount: None,
+            ..
+        }
+    )
 }
 
 /// Lists or searches payments, oldest first.

@@ -1,7 +1,6 @@
 //! The bank's work list, and the log of its staff's actions.
 
-use super::bank_requests::check_bank;
-use super::bank_requests::{check_staff, is_staff, marked};
+use super::bank_requests::marked;
 use super::openapi::Problems;
 use crate::access::author::Authored;
 use crate::context::Api;
@@ -21,6 +20,9 @@ use syndic_node_core::process::clock;
 use syndic_service::access::caller::Caller;
 use syndic_service::cases::checks::check_text;
 use syndic_service::cases::follow::{Coverage, catch_up};
+use syndic_service::cases::listing::check_bank;
+use syndic_service::cases::listing::{self, find};
+use syndic_service::cases::listing::{check_staff, is_staff};
 use syndic_service::cases::steps;
 use syndic_service::failure::Failure;
 use syndic_service::state::ledger_view::LedgerView;
@@ -51,18 +53,11 @@ pub(crate) async fn list_cases(
     Arguments(query): Arguments<CasesQuery>,
 ) -> Result<Response, Failure> {
     let is_staff = is_staff(&api, &caller, query.account.as_ref())?;
-    query.account.iter().try_for_each(|account| check_bank(&api, account.0))?;
-    let account = query.account.map(|own| own.0.to_string());
-    let list = move |api: &Api, store: &Store| {
-        let (partial, view) =
-            (catch_up(api)?.gap().or(api.unshared_records()?.filter(|_| is_staff)), LedgerView::of(api)?);
-        let (all, next) = store
-            .read(|session| session.cases(account.as_deref(), query.open == Some(true), query.after.as_deref()))?;
-        let cases =
-            all.into_iter().map(|case| steps::describe(api, &view, case, is_staff)).collect::<Result<_, _>>()?;
-        Ok(BankCasePage { cases, next, partial })
-    };
-    api.with_bank_store(list).await.map(marked)
+    let mut page = listing::list_cases(api.service.clone(), caller, query).await?;
+    if is_staff && page.partial.is_none() {
+        page.partial = api.with_bank_store(|api, _| Ok(api.unshared_records()?)).await?;
+    }
+    Ok(marked(page))
 }
 
 /// Returns a case.
@@ -78,8 +73,7 @@ pub(crate) async fn get_case(
     caller: Caller,
     Segment(id): Segment,
 ) -> Result<Json<BankCase>, Failure> {
-    check_staff(&api, &caller)?;
-    api.with_bank_store(move |api, _| find(api, &id)).await.map(Json)
+    listing::get_case(api.service.clone(), caller, id).await.map(Json)
 }
 
 /// Adds a note to a case. It stays off the ledger.
@@ -117,14 +111,6 @@ pub(crate) async fn add_case_note(
         find(api, &id)
     };
     api.with_bank_store(add).await.map(Json)
-}
-
-fn find(api: &Api, id: &str) -> Result<BankCase, Failure> {
-    match (catch_up(api)?.gap(), api.bank_store.read(|session| session.case(id))?) {
-        (_, Some(case)) => steps::describe(api, &LedgerView::of(api)?, case, true),
-        (Some(gap), None) => Err(Failure::new(syndic_api_schema::problem::ProblemKind::NotReady, gap)),
-        (None, None) => Err(Failure::not_found("there is no such case")),
-    }
 }
 
 /// Lists the actions of the bank's staff and operator, from the enrolment of its first member of staff on.

@@ -1,7 +1,6 @@
 //! The bank's customers: finding, recording, exporting and erasing them.
 
-use super::bank_requests::check_bank;
-use super::bank_requests::{check_staff, marked};
+use super::bank_requests::marked;
 use super::cases::describe_action;
 use super::openapi::Problems;
 use crate::access::author::Author;
@@ -25,6 +24,8 @@ use syndic_node_core::process::clock;
 use syndic_service::access::caller::Caller;
 use syndic_service::cases::checks::check_text;
 use syndic_service::cases::follow::{Coverage, catch_up};
+use syndic_service::cases::listing::check_bank;
+use syndic_service::cases::listing::check_staff;
 use syndic_service::cases::{all_pages, requests, steps};
 use syndic_service::failure::Failure;
 use syndic_service::failure::parsed;

@@ -1,6 +1,5 @@
 //! Payments that the bank's screening holds. Only its staff learn of them, and only an officer decides.
 
-use super::bank_requests::check_staff;
 use super::openapi::Problems;
 use crate::access::author::Authored;
 use crate::context::Api;
@@ -16,6 +15,7 @@ use syndic_api_schema::problem::ProblemKind;
 use syndic_service::access::caller::Caller;
 use syndic_service::banks::gateways::Forwarded;
 use syndic_service::banks::outbound::gateways;
+use syndic_service::cases::listing::check_staff;
 use syndic_service::failure::Failure;
 
 /// Lists the payments between banks that screening holds for review.

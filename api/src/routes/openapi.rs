@@ -1,7 +1,5 @@
 //! Serves the recorded OpenAPI description and the genesis file.
 
-#[cfg(feature = "openapi")]
-use super::description::Text;
 use crate::context::Api;
 use axum::body::Body;
 use axum::extract::State;
@@ -25,7 +23,7 @@ pub(crate) struct Problems;
     get,
     path = OPENAPI,
     tag = "node",
-    responses((status = 200, description = "An OpenAPI document.", body = Text, content_type = "application/json"), Problems)
+    responses((status = 200, description = "An OpenAPI document.", body = Object, content_type = "application/json"), Problems)
 ))]
 pub(crate) async fn get_openapi() -> impl IntoResponse {
     ([(header::CONTENT_TYPE, "application/json")], syndic_api_schema::OPENAPI_JSON)

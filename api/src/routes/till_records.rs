@@ -1,6 +1,5 @@
 //! The sales and closes of shops' tills. Cash and card payments are recorded nowhere else.
 
-use super::bank_requests::check_bank;
 use super::bank_requests::marked;
 use super::openapi::Problems;
 use crate::access::author::Author;
@@ -17,6 +16,7 @@ use syndic_node_core::process::clock;
 use syndic_service::access::caller::forbidden;
 use syndic_service::access::grants::is_granted;
 use syndic_service::cases::checks::check_text;
+use syndic_service::cases::listing::check_bank;
 use syndic_service::failure::Failure;
 use syndic_service::failure::parsed;
 use syndic_types::account::AccountId;

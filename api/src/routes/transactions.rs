@@ -19,10 +19,12 @@ use axum::http::StatusCode;
 use serde::Deserialize;
 use std::sync::Arc;
 use std::time::Duration;
-use syndic_api_schema::instruction::FieldError;
+use syndic_api_schema::instruction::{FieldError, InstructionFields};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::WaitQuery;
-use syndic_api_schema::prepare::{PrepareAnswer, PrepareRequest, VALID_FOR_SECONDS_DEFAULT, VALID_FOR_SECONDS_MAX};
+use syndic_api_schema::prepare::{
+    PrepareAnswer, PrepareRequest, ReviewedTransaction, VALID_FOR_SECONDS_DEFAULT, VALID_FOR_SECONDS_MAX,
+};
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
 use syndic_api_schema::transaction::{
@@ -35,10 +37,11 @@ use syndic_node_core::process::{clock, entropy};
 use syndic_service::access::caller::{Caller, Scope};
 use syndic_service::admission::paid_orders::authority::lacks_authority;
 use syndic_service::admission::paid_orders::{OrderReader, Orders};
-use syndic_service::admission::returns::returns_of;
+use syndic_service::admission::{Candidate, NotAdmitted, needs_history};
 use syndic_service::failure::{Failure, parsed};
 use syndic_service::history::content::BatchReader;
 use syndic_service::history::outcome::{Asked, Found, wait_of};
+use syndic_service::review::{Plan, review_if_possible};
 use syndic_types::codec::{self, DecodeError, List, Version};
 use syndic_types::hash::parse_hex;
 use syndic_types::instruction::Instruction;
@@ -86,13 +89,13 @@ pub(crate) async fn submit_transaction(
         MediaType::Json => read_submission(&read_json(&body.bytes)?)?,
     };
     drop(body);
-    api.check_scope(&caller, [&signed.content])?;
-    api.check_gateway_accounts(&signed.content)?;
     let visitor = parts.extensions.get::<Visitor>().cloned();
     visitor.as_ref().map_or(Ok(()), |visitor| api.limit_payment_codes(visitor, &signed.content))?;
-    if returns_of(&signed).next().is_some() {
+    if needs_history(&signed) {
         let (caller, signed) = (caller.clone(), signed.clone());
-        api.long_read(move |api| api.check_returns(&caller, &signed)).await?;
+        api.long_read(move |api| Ok(api.admit(&caller, Candidate::Signed(&signed))?)).await?;
+    } else {
+        api.admit(&caller, Candidate::Signed(&signed))?;
     }
     let (id, content) = (signed.content.id(), signed.content.clone());
     let asked = (id, Some(content.valid_until));
@@ -108,7 +111,7 @@ pub(crate) async fn submit_transaction(
         Ok(_) => api.await_outcome(&caller.scope, asked, wait_of(query.wait)).await,
         Err(mut error) => {
             if caller.role.is_some() && lacks_authority(&error) {
-                let (scope, orders) = (caller.scope.clone(), Orders::of(&content.instructions));
+                let (scope, orders) = (caller.scope.clone(), Orders::signed(&content));
                 error = api.long_read(move |api| Ok(api.explain_authority(&scope, error, &orders))).await?;
             }
             api.known_already(&caller.scope, asked, caller.scope.refusal(error), wait_of(query.wait)).await
@@ -125,31 +128,6 @@ pub(crate) async fn submit_transaction(
 }
 
 impl Api {
-    /// Remembers when a transaction expires. A transaction for another chain is left out: it may have been executed
-    /// there, so it must never be reported as expired.
-    pub(crate) fn note_validity(&self, id: TransactionId, content: &Transaction) {
-        if content.chain == self.shared.chain {
-            self.validities.note(id, content.valid_until);
-        }
-    }
-
-    /// Fails if any of the transactions is outside the caller's scope.
-    pub(crate) fn check_scope<'a>(
-        &self,
-        caller: &Caller,
-        contents: impl IntoIterator<Item = &'a Transaction>,
-    ) -> Result<(), Failure> {
-        if caller.scope.is_all() {
-            return Ok(());
-        }
-        let now = clock::now();
-        contents.into_iter().try_for_each(|content| {
-            let actors = self.shared.store.with_state(|state| syndic_ledger::actors(state, now, content));
-            let checked = caller.check_transaction(content, &actors.map_err(SubmitError::from)?);
-            checked.map_err(|failure| failure.with_instance(content.id()))
-        })
-    }
-
     /// The response for a transaction that the mempool rejected. If it was executed before, this is a harmless
     /// resubmission, and the original receipt takes precedence over the error. A transaction past its `valid_until` can
     /// still be executed in a block with an earlier timestamp, so it is reported as expired only once that is
@@ -250,7 +228,7 @@ pub(crate) async fn submit_batch(
     let body = read_body(&parts, body, BATCH_BODY_BYTES_MAX).await?;
     let scope = caller.scope.clone();
     // A lone transaction is checked like a single submission. A return needs a long read.
-    let is_lone = |all: &Vec<Decoded>| matches!(&all[..], [(_, Ok(signed))] if returns_of(signed).next().is_none());
+    let is_lone = |all: &Vec<Decoded>| matches!(&all[..], [(_, Ok(signed))] if !needs_history(signed));
     let lone =
         (body.bytes.len() <= LONE_BYTES_MAX).then(|| read_batch(media_type, &body.bytes)).transpose()?.filter(is_lone);
     let (checked, place) = if let Some(lone) = lone {
@@ -277,7 +255,7 @@ pub(crate) async fn submit_batch(
     }
     let orders: Vec<Orders> = decoded
         .iter()
-        .map(|(_, signed)| signed.as_ref().map(|signed| Orders::of(&signed.content.instructions)).unwrap_or_default())
+        .map(|(_, signed)| signed.as_ref().map(|signed| Orders::signed(&signed.content)).unwrap_or_default())
         .collect();
     let results = match decoded.pop_if(|(_, signed)| place.is_none() && signed.is_ok()) {
         Some((Some(id), Ok(signed))) => vec![api.submit_single(id, signed, || Ok::<_, Failure>(())).await?],
@@ -313,26 +291,21 @@ pub(crate) async fn submit_batch(
 /// The index and problem of each transaction that is kept out of the mempool.
 type Withheld = Vec<(usize, Failure)>;
 
-/// Checks the caller's scope, the gateway's accounts and the returns.
+/// Admits each transaction. One that is withheld is kept out of the mempool; any other refusal fails the whole request.
 fn check_batch(api: &Api, caller: &Caller, mut decoded: Vec<Decoded>) -> Result<(Vec<Decoded>, Withheld), Failure> {
-    api.check_scope(caller, decoded.iter().filter_map(|(_, signed)| Some(&signed.as_ref().ok()?.content)))?;
-    let withheld = withhold(api, &mut decoded);
-    let mut all = decoded.iter().filter_map(|(_, signed)| signed.as_ref().ok());
-    all.try_for_each(|signed| api.check_returns(caller, signed))?;
-    Ok((decoded, withheld))
-}
-
-/// Keeps the transactions that misuse a gateway's accounts out of the mempool.
-fn withhold(api: &Api, decoded: &mut [Decoded]) -> Withheld {
-    let mut withheld = Vec::new();
+    let (mut withheld, mut unknown_payment) = (Vec::new(), None);
     for (index, (_, item)) in decoded.iter_mut().enumerate() {
-        let failure = item.as_ref().ok().and_then(|signed| api.check_gateway_accounts(&signed.content).err());
-        if let Some(failure) = failure {
-            *item = Err(DecodeError::Malformed { reason: failure.0.detail.clone() });
-            withheld.push((index, failure));
+        match item.as_ref().map(|signed| api.admit(caller, Candidate::Signed(signed))) {
+            Ok(Ok(())) | Err(_) => {}
+            Ok(Err(NotAdmitted::OutOfScope(failure))) => return Err(failure),
+            Ok(Err(NotAdmitted::UnknownPayment(failure))) => unknown_payment = unknown_payment.or(Some(failure)),
+            Ok(Err(NotAdmitted::Withheld(failure))) => {
+                *item = Err(DecodeError::Malformed { reason: failure.0.detail.clone() });
+                withheld.push((index, failure));
+            }
         }
     }
-    withheld
+    unknown_payment.map_or(Ok((decoded, withheld)), Err)
 }
 
 fn accepted(asked: Option<Asked>) -> BatchItem {
@@ -498,19 +471,19 @@ fn is_in_history(api: &Api, scope: &Scope, height: Height, position: u32) -> Res
 ///
 /// For clients that do not implement the wire format: sign `signing_bytes`, then submit `content` with the signatures.
 /// `meaning` is derived from the encoded content, not from the request. To retry safely, send the `reference` and
-/// `valid_until` of the first response.
+/// `valid_until` of the first response. `findings` has the result of the review, as `POST /v1/reviews` gives it.
 #[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = routes::TRANSACTIONS_PREPARE,
     tag = "transactions",
     request_body = PrepareRequest,
-    responses((status = 200, description = "The unsigned transaction and the bytes to sign.", body = PrepareAnswer), Problems)
+    responses((status = 200, description = "The unsigned transaction and the bytes to sign.", body = ReviewedTransaction), Problems)
 ))]
 pub(crate) async fn prepare_transaction(
     State(api): State<Arc<Api>>,
     caller: Caller,
     JsonBody(request): JsonBody<PrepareRequest>,
-) -> Result<Json<PrepareAnswer>, Failure> {
+) -> Result<Json<ReviewedTransaction>, Failure> {
     let seconds = request.valid_for_seconds.unwrap_or(VALID_FOR_SECONDS_DEFAULT);
     if !(1..=VALID_FOR_SECONDS_MAX).contains(&seconds) {
         let detail = format!("valid_for_seconds must be 1 to {VALID_FOR_SECONDS_MAX}, but is {seconds}");
@@ -536,8 +509,7 @@ pub(crate) async fn prepare_transaction(
             .map_err(|error| Failure::malformed(format!("instructions: {error}")).with_field("instructions"))?,
     };
     content.check_protocol(api.shared.epoch().terms.parameters.protocol).map_err(SubmitError::from)?;
-    api.check_scope(&caller, [&content])?;
-    api.check_gateway_accounts(&content)?;
+    api.admit(&caller, Candidate::Unsigned(&content))?;
     if let Some(holder) = api.shared.submitter.references().holder(&content, &api.shared.store)? {
         content.valid_until = holder.valid_until;
         if content.id() != holder.id {
@@ -550,7 +522,7 @@ pub(crate) async fn prepare_transaction(
         return Err(Failure::malformed(detail).with_field("instructions"));
     }
     let id = content.id();
-    Ok(Json(PrepareAnswer {
+    let prepared = PrepareAnswer {
         content: hex::encode(bytes),
         id: id.to_string(),
         signing_bytes: hex::encode(id.0.as_bytes()),
@@ -558,20 +530,27 @@ pub(crate) async fn prepare_transaction(
         meaning: api.meaning_of(&content),
         reference: hex::encode(reference),
         valid_until: Whole(content.valid_until.get()),
-    }))
+    };
+    let plan =
+        Plan { instructions: content.instructions.to_vec(), signers: content.signers.to_vec(), ..Plan::default() };
+    Ok(Json(ReviewedTransaction::new(prepared, review_if_possible(api.service.clone(), caller, plan).await)))
 }
 
 pub(crate) fn read_instructions(request: &PrepareRequest) -> Result<Vec<Instruction>, Failure> {
     if request.instructions.is_empty() {
         return Err(Failure::malformed("at least one instruction is required").with_field("instructions"));
     }
+    read_each(&request.instructions)
+}
+
+pub(super) fn read_each(instructions: &[InstructionFields]) -> Result<Vec<Instruction>, Failure> {
     let read = |(place, fields)| {
         Instruction::try_from(fields).map_err(|error: FieldError| {
             let field = format!("instructions[{place}].{}", error.field());
             Failure::malformed(format!("instruction {place}: {error}")).with_field(field)
         })
     };
-    request.instructions.iter().enumerate().map(read).collect()
+    instructions.iter().enumerate().map(read).collect()
 }
 
 /// Parses the signers' keys, sorted and without duplicates.

@@ -4,6 +4,7 @@ use super::answers::Rejection;
 use super::body_budget::{Bodies, Charge};
 use super::connection_limit::Seat;
 use axum::body::Body;
+use axum::extract::rejection::QueryRejection;
 use axum::extract::{FromRequest, FromRequestParts, Path, Query, Request};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, StatusCode, header};
@@ -105,7 +106,30 @@ fn too_large(bytes_max: usize) -> Failure {
 
 /// Reads JSON of one shape; a field that is not known is refused by the shape.
 pub(crate) fn read_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Failure> {
-    serde_json::from_slice(bytes).map_err(|reason| Failure::malformed(format!("invalid request body: {reason}")))
+    let invalid = |reason: &serde_json::Error| Failure::malformed(format!("invalid request body: {reason}"));
+    let mut json = serde_json::Deserializer::from_slice(bytes);
+    let read = serde_path_to_error::deserialize(&mut json).map_err(|error| match error.inner().is_data() {
+        true => naming_field(invalid(error.inner()), &error),
+        false => invalid(error.inner()),
+    })?;
+    json.end().map(|()| read).map_err(|error| invalid(&error))
+}
+
+/// Adds the path of the value that could not be read, such as `instructions[0].amount`.
+fn naming_field(failure: Failure, error: &serde_path_to_error::Error<impl std::fmt::Display>) -> Failure {
+    let path = Some(error.path().to_string()).filter(|path| path != ".");
+    // Serde reports a missing field at its object, and names it only in its message.
+    let message = error.inner().to_string();
+    let named = ["missing field `", "unknown field `"]
+        .into_iter()
+        .find_map(|start| message.strip_prefix(start)?.split('`').next());
+    let field = match (path, named) {
+        (Some(path), Some(name)) if path.rsplit('.').next() != Some(name) => format!("{path}.{name}"),
+        (Some(path), _) => path,
+        (None, Some(name)) => name.to_owned(),
+        (None, None) => return failure,
+    };
+    failure.with_field(field.chars().take(200).collect::<String>())
 }
 
 /// A JSON body.
@@ -136,10 +160,17 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequestParts<S> for Arguments<T> {
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Rejection> {
         match Query::<T>::try_from_uri(&parts.uri) {
             Ok(Query(arguments)) => Ok(Self(arguments)),
-            Err(rejection) => {
-                Err(Failure::malformed(format!("invalid query string: {}", rejection.body_text())).into())
-            }
+            Err(rejection) => Err(invalid_query(&rejection).into()),
         }
+    }
+}
+
+fn invalid_query(rejection: &QueryRejection) -> Failure {
+    let failure = Failure::malformed(format!("invalid query string: {}", rejection.body_text()));
+    let mut causes = std::iter::successors(Some(rejection as &dyn std::error::Error), |error| error.source());
+    match causes.find_map(|cause| cause.downcast_ref::<serde_path_to_error::Error<serde_urlencoded::de::Error>>()) {
+        Some(error) => naming_field(failure, error),
+        None => failure,
     }
 }
 

@@ -8,6 +8,8 @@ use serde::de::DeserializeOwned;
 use std::time::Duration;
 use syndic_client::api::account::{AccountsAnswer, AccountsRequest};
 use syndic_client::api::approval_request::ApprovalPage;
+use syndic_client::api::asset::AssetKind;
+use syndic_client::api::bank_records::{BankCase, BankCasePage, CASES, CasesQuery};
 use syndic_client::api::booking::{BOOKINGS, BookingPage, BookingsQuery};
 use syndic_client::api::coverage::MissingHistory;
 use syndic_client::api::families::approvals::{APPROVALS, ApprovalsQuery};
@@ -17,10 +19,14 @@ use syndic_client::api::families::direct::views::{DEPOSITS, DepositPage, Deposit
 use syndic_client::api::families::directory::BankList;
 use syndic_client::api::families::entitlement::{CLAIMS, ClaimPage, ClaimsQuery};
 use syndic_client::api::families::key_recovery::{KEY_RECOVERY, KeyRecovery};
+use syndic_client::api::families::mandate::{MANDATES, MandatePage, MandatesQuery};
 use syndic_client::api::families::notice::{NOTICES, NoticePage};
 use syndic_client::api::families::payout::stored::{STORED_FILES, StoredFilePage, StoredFilesQuery};
+use syndic_client::api::families::restricted_key::{RESTRICTED_KEYS, RestrictedKeyPage, RestrictedKeysQuery};
+use syndic_client::api::families::settlement::views::{Clearing, SETTLEMENT, SettlementQuery};
 use syndic_client::api::families::standing_order::{STANDING_ORDERS, StandingOrderPage, StandingOrdersQuery};
 use syndic_client::api::gateway::{GatewayInfo, OutboundId, OutboundPayment};
+use syndic_client::api::location::{AccountLocation, LOCATION};
 use syndic_client::api::open_item::{OPEN_ITEMS, OpenItemPage, OpenItemsQuery};
 use syndic_client::api::order::{OrderQuery, OrderState};
 use syndic_client::api::outstanding::{OUTSTANDING_PAYMENTS, OutstandingPage, OutstandingQuery};
@@ -28,14 +34,19 @@ use syndic_client::api::payment_check::{PayerQuery, PayerState};
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
 use syndic_client::api::payment_status::{PAYMENT_STATUSES, PaymentStatusRequest, TrackedPaymentPage};
 use syndic_client::api::payment_status::{REFUSED_PAYMENTS, RETURNED_PAYMENTS};
+use syndic_client::api::prepare::PrepareRequest;
+use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::routes::{ACCOUNTS_QUERY, path};
+use syndic_client::api::text::AssetText;
+use syndic_client::api::voucher::Voucher;
 use syndic_client::client::{Client, ClientError};
-use syndic_client::tasks::keys::order_states;
+use syndic_client::tasks::keys::{first_use, order_states};
 use syndic_rules::assets::Decimals;
 use syndic_rules::source::{Error, Head, Result, Source};
 use syndic_types::account::AccountId;
-use syndic_types::families::direct;
-use syndic_types::instruction::PaymentId;
+use syndic_types::families::{direct, idempotency};
+use syndic_types::instruction::{Instruction, PaymentId};
+use syndic_types::signature::PublicKey;
 use syndic_types::transaction::TransactionId;
 
 /// A node's routes as the source of the rules.
@@ -93,6 +104,72 @@ impl Source for Download<'_> {
 
     async fn direct_instructions(&self, id: TransactionId) -> Result<Vec<(u8, direct::Instruction)>> {
         Ok(self.0.direct_instructions(id).await.map_err(unread)?.unwrap_or_default())
+    }
+
+    async fn admission_refusal(&self, instructions: &[Instruction], signers: &[PublicKey]) -> Result<Option<String>> {
+        let request = PrepareRequest {
+            instructions: instructions.iter().map(Into::into).collect(),
+            signers: signers.iter().map(ToString::to_string).collect(),
+            valid_for_seconds: None,
+            valid_until: None,
+            reference: None,
+        };
+        match self.0.prepare(&request).await {
+            Err(ClientError::Problem(problem))
+                if problem.code == ProblemKind::Malformed && problem.instance.is_some() =>
+            {
+                Ok(Some(problem.detail))
+            }
+            // A credential that only reads may write a transaction file. The node checks again when it is submitted.
+            Err(ClientError::Problem(problem)) if problem.status < 500 => Ok(None),
+            answer => answer.map(|_| None).map_err(unread),
+        }
+    }
+
+    async fn available(&self, account: AccountId, asset: &str) -> Result<u64> {
+        let balances = self.0.balances(&account.to_string()).await.map_err(unread)?.balances;
+        Ok(balances.iter().find(|balance| balance.asset == asset).map_or(0, |balance| balance.available.0))
+    }
+
+    async fn case(&self, id: PaymentId) -> Result<BankCase> {
+        self.get(&format!("{CASES}/{}:{}", id.transaction, id.instruction), &()).await
+    }
+
+    async fn cases(&self, query: CasesQuery) -> Result<BankCasePage> {
+        self.get(CASES, &query).await
+    }
+
+    async fn clearings(&self) -> Result<Vec<Clearing>> {
+        let mut clearings = Vec::new();
+        for asset in self.0.assets().await.map_err(unread)?.assets {
+            let (AssetKind::Currency, Ok(currency)) = (asset.kind, asset.asset.parse()) else { continue };
+            match self.get(SETTLEMENT, &SettlementQuery { currency: AssetText(currency) }).await {
+                Err(error) if error.status() == Some(404) => {}
+                clearing => clearings.push(clearing?),
+            }
+        }
+        Ok(clearings)
+    }
+
+    async fn first_use(&self, claim: &idempotency::Instruction) -> Result<Option<TransactionId>> {
+        first_use(self.0, claim).await.map_err(unread)
+    }
+
+    async fn is_in_books(&self, account: AccountId) -> Result<bool> {
+        let location: AccountLocation = self.get(&path(LOCATION, &account.to_string()), &()).await?;
+        Ok(location.is_in_books)
+    }
+
+    async fn mandates(&self, query: MandatesQuery) -> Result<MandatePage> {
+        self.get(MANDATES, &query).await
+    }
+
+    async fn restricted_keys(&self, query: RestrictedKeysQuery) -> Result<RestrictedKeyPage> {
+        self.get(RESTRICTED_KEYS, &query).await
+    }
+
+    async fn vouchers(&self) -> Result<Vec<Voucher>> {
+        Ok(self.0.vouchers().await.map_err(unread)?.vouchers)
     }
 
     async fn key_recovery(&self, account: AccountId) -> Result<KeyRecovery> {

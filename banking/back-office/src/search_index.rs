@@ -8,7 +8,8 @@ use syndic_client::api::booking::{BOOKINGS, Booking, BookingPage, BookingsQuery}
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::client::{Client, ClientError};
 
-const PAGE_LIMIT: u32 = 5_000;
+/// Not 5,000, by which a node recognises the statements of earlier releases, and leaves out what they cannot verify.
+const PAGE_LIMIT: u32 = 4_000;
 /// For how long a node may say the same reason why it is not ready.
 const PATIENCE: Duration = Duration::from_secs(30);
 
@@ -40,8 +41,6 @@ pub async fn each_booking(
     mut take: impl FnMut(Booking) -> bool,
 ) -> Result<Option<u64>, Failure> {
     query.limit = query.limit.or(Some(PAGE_LIMIT));
-    // With a stated order, a node does not take this for a statement of release 0.2.0, even if a proxy drops the user agent.
-    query.newest_first = query.newest_first.or(Some(false));
     let (progress, mut missing) = (Progress::start(0, "bookings read"), None);
     loop {
         let page = when_indexed(|| client.fetch::<BookingPage>(BOOKINGS, &query)).await?;

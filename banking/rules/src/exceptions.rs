@@ -2,6 +2,7 @@
 //!
 //! [`payments`] finds those of a period in the node's history, and [`waiting`] those of the present in its state.
 
+mod keys;
 mod outstanding;
 mod payments;
 mod returns;
@@ -131,6 +132,7 @@ impl Inquiry<'_> {
         self.name_customers(&mut findings).await?;
         self.add_waiting(&mut findings).await?;
         self.add_outstanding(&outstanding, &mut findings).await?;
+        self.add_expiring_keys(&mut findings).await?;
         if !self.head.is_current {
             let time = self.period.zone.text(self.head.time);
             findings.add_gap(format!("this node is behind the network: its last block is of {time}"));

@@ -6,11 +6,15 @@
 pub mod assets;
 pub mod direct;
 pub mod exceptions;
+pub mod findings;
 pub mod outgoing;
 pub mod outstanding;
 pub mod period;
 pub mod quoting;
+pub mod reach;
 pub mod recourse;
+pub mod return_plan;
 pub mod returns;
+pub mod review;
 pub mod source;
 pub mod statuses;

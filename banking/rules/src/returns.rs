@@ -30,7 +30,7 @@ impl Exchanged {
         self.0.iter().filter(is_return).collect()
     }
 
-    fn returns_of(&self, paid: &PaymentRecord) -> Vec<&PaymentRecord> {
+    pub(crate) fn returns_of(&self, paid: &PaymentRecord) -> Vec<&PaymentRecord> {
         let name = paid.id.split('.').next().filter(|_| !paid.is_repeat).unwrap_or(&paid.id);
         self.returns_named(name, paid.asset.0, paid.beneficiary.as_ref())
     }

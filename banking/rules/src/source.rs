@@ -4,6 +4,7 @@ use crate::assets::Decimals;
 use async_trait::async_trait;
 use syndic_api_schema::account::{AccountsAnswer, AccountsRequest};
 use syndic_api_schema::approval_request::ApprovalPage;
+use syndic_api_schema::bank_records::{BankCase, BankCasePage, CasesQuery};
 use syndic_api_schema::booking::{BookingPage, BookingsQuery};
 use syndic_api_schema::coverage::MissingHistory;
 use syndic_api_schema::families::approvals::ApprovalsQuery;
@@ -13,8 +14,11 @@ use syndic_api_schema::families::direct::views::{DepositPage, DepositsQuery};
 use syndic_api_schema::families::directory::BankList;
 use syndic_api_schema::families::entitlement::{ClaimPage, ClaimsQuery};
 use syndic_api_schema::families::key_recovery::KeyRecovery;
+use syndic_api_schema::families::mandate::{MandatePage, MandatesQuery};
 use syndic_api_schema::families::notice::NoticePage;
 use syndic_api_schema::families::payout::stored::{StoredFilePage, StoredFilesQuery};
+use syndic_api_schema::families::restricted_key::{RestrictedKeyPage, RestrictedKeysQuery};
+use syndic_api_schema::families::settlement::views::Clearing;
 use syndic_api_schema::families::standing_order::{StandingOrderPage, StandingOrdersQuery};
 use syndic_api_schema::gateway::{GatewayInfo, OutboundId, OutboundPayment};
 use syndic_api_schema::open_item::{OpenItemPage, OpenItemsQuery};
@@ -23,11 +27,13 @@ use syndic_api_schema::outstanding::{OutstandingPage, OutstandingQuery};
 use syndic_api_schema::payment_check::{PayerQuery, PayerState};
 use syndic_api_schema::payment_record::PaymentPage;
 use syndic_api_schema::payment_status::{PaymentStatusRequest, TrackedPaymentPage};
-use syndic_api_schema::problem::Problem;
+use syndic_api_schema::problem::{Problem, ProblemKind};
+use syndic_api_schema::voucher::Voucher;
 use syndic_types::account::AccountId;
-use syndic_types::families::direct;
+use syndic_types::families::{direct, idempotency};
 use syndic_types::genesis::ChainId;
-use syndic_types::instruction::PaymentId;
+use syndic_types::instruction::{Instruction, PaymentId};
+use syndic_types::signature::PublicKey;
 use syndic_types::transaction::TransactionId;
 
 /// Why a rule could not decide.
@@ -50,6 +56,12 @@ pub enum Error {
 }
 
 impl Error {
+    /// Whether the node refuses a read for good: the caller may not make it, or the node cannot serve it.
+    pub fn is_lasting(&self) -> bool {
+        let Self::Refused(problem) = self else { return false };
+        !matches!(problem.code, ProblemKind::NotReady | ProblemKind::TryLater | ProblemKind::Failed)
+    }
+
     /// The HTTP status of a refused read.
     pub fn status(&self) -> Option<u16> {
         if let Self::Refused(problem) = self { Some(problem.status) } else { None }
@@ -99,6 +111,21 @@ pub trait Source: Send + Sync {
     async fn deposit(&self, id: PaymentId) -> Result<DepositStatus>;
     /// The direct payments of an applied transaction, each with its index.
     async fn direct_instructions(&self, id: TransactionId) -> Result<Vec<(u8, direct::Instruction)>>;
+    /// Why a private ledger's node would not queue these instructions, if it would not.
+    async fn admission_refusal(&self, instructions: &[Instruction], signers: &[PublicKey]) -> Result<Option<String>>;
+    /// An account's available units of an asset.
+    async fn available(&self, account: AccountId, asset: &str) -> Result<u64>;
+    /// The case that a payment opened.
+    async fn case(&self, id: PaymentId) -> Result<BankCase>;
+    async fn cases(&self, query: CasesQuery) -> Result<BankCasePage>;
+    async fn clearings(&self) -> Result<Vec<Clearing>>;
+    /// The transaction that has used an idempotency key.
+    async fn first_use(&self, claim: &idempotency::Instruction) -> Result<Option<TransactionId>>;
+    /// On the shared ledger, whether an id can only be in its bank's own books.
+    async fn is_in_books(&self, account: AccountId) -> Result<bool>;
+    async fn mandates(&self, query: MandatesQuery) -> Result<MandatePage>;
+    async fn restricted_keys(&self, query: RestrictedKeysQuery) -> Result<RestrictedKeyPage>;
+    async fn vouchers(&self) -> Result<Vec<Voucher>>;
     async fn key_recovery(&self, account: AccountId) -> Result<KeyRecovery>;
     /// The state of each order key, in order. The keys of collections belong to their creditors.
     async fn order_states(&self, orders: &[OrderQuery], are_collections: bool) -> Result<Vec<OrderState>>;

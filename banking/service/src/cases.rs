@@ -5,6 +5,7 @@
 pub mod checks;
 pub mod entry;
 pub mod follow;
+pub mod listing;
 pub mod outcome;
 pub mod requests;
 pub mod status;

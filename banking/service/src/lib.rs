@@ -16,7 +16,9 @@ pub mod history;
 pub mod limits;
 pub mod objects;
 pub mod reports;
+pub mod review;
 pub mod search_index;
+mod source;
 pub mod state;
 pub mod statuses;
 
@@ -55,6 +57,8 @@ pub struct Service {
     pub downloads: ReadQueue,
     /// For lists that go through all objects of a kind.
     pub(crate) scans: ReadQueue,
+    /// For work lists, each of which makes many reads.
+    work_lists: Semaphore,
     pub batches: Arc<Semaphore>,
     pub singles: Arc<Semaphore>,
     pub(crate) backlog: singles::Backlog,
@@ -94,6 +98,7 @@ impl Service {
             streams: ReadQueue::new(processors_shared()),
             downloads: ReadQueue::new(1),
             scans: ReadQueue::new(processors_shared()),
+            work_lists: Semaphore::new(processors_shared()),
             batches: Arc::new(Semaphore::new(processors_shared())),
             singles: Arc::new(Semaphore::new(SINGLES_MAX)),
             backlog: singles::Backlog::default(),

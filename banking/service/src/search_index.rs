@@ -3,12 +3,14 @@
 
 use crate::Service;
 use crate::access::caller::Scope;
+use crate::access::grants::grant_in;
 use crate::billing::fees;
 use crate::duplicates::gathering;
 use crate::duplicates::gathering::terms::Between;
 use crate::failure::Failure;
 use crate::history::bookings::{BookingReader, Posted};
 use crate::history::outcome::postings_of;
+use crate::history::terms::grant_term;
 use crate::history::terms::{
     amount_term, conclusion_term, id_term, lacking_term, outgoing_term, pair_term, refused_id_term, refused_term,
     release_term, reversal_term, reversed_term,
@@ -46,7 +48,7 @@ const PRUNING_PAUSE: Duration = Duration::from_millis(10);
 /// Pruning reads the whole index, so it waits until the pruned blocks exceed a sixteenth of those that are kept.
 const PRUNING_DIVISOR: u64 = 16;
 /// Raised whenever a transaction gets other terms, so that an index with the former ones is built again.
-const TERMS_VERSION: u8 = 6;
+const TERMS_VERSION: u8 = 7;
 
 /// The index, once it is open.
 #[derive(Default)]
@@ -87,6 +89,7 @@ fn incident_terms(service: &Service, posted: &Posted<'_>, position: u32) -> Resu
             .filter_map(second_key)
             .map(|(_, payment)| gathering::terms::decision_term(payment)),
     );
+    terms.extend(applied.into_iter().flatten().filter_map(grant_in).map(|(key, _)| grant_term(key)));
     terms.extend(fees::terms::of_mandates(posted.receipt));
     for reversal in Reversal::all_of(posted) {
         terms.insert(reversal_term(reversal.original.transaction));
@@ -188,9 +191,9 @@ impl Service {
         let (index, left) = self.with_index(|index| Ok((Arc::clone(index), self.extend_index(index, heights)?)))?;
         if left > 0 {
             let detail = format!("the search index is being built: {left} blocks are left");
-            return Err(
-                Failure::new(ProblemKind::NotReady, detail).with_hint("repeat the request, which continues the work")
-            );
+            return Err(Failure::new(ProblemKind::NotReady, detail)
+                .with_hint("repeat the request, which continues the work")
+                .with_instance(syndic_api_schema::problem::SEARCH_INDEX));
         }
         Ok(index)
     }

@@ -198,6 +198,13 @@ pub fn instruction_schemas() -> Map<String, Value> {
     if let Some(kind) = flat.pointer_mut("/properties/kind") {
         *kind = json!({"type": "string", "enum": mapping.keys().collect::<Vec<_>>()});
     }
+    // Later kinds use these names with other types. `Instruction` still describes each kind exactly.
+    for name in ["count", "deposit", "keys", "note", "sequence", "step", "terms"] {
+        if let Some(field) = flat.pointer_mut(&format!("/properties/{name}")) {
+            *field =
+                json!({"anyOf": [field.take(), {"description": "Another type in later kinds: see `Instruction`."}]});
+        }
+    }
     if let Some(flat) = flat.as_object_mut() {
         flat.remove("additionalProperties");
         flat.insert("allOf".to_owned(), json!([{"$ref": "#/components/schemas/Instruction"}]));

@@ -164,3 +164,10 @@ pub fn forbidden(detail: impl Into<String>) -> Failure {
 pub fn unauthenticated(detail: impl Into<String>) -> Failure {
     forbidden(detail).with_status(StatusCode::UNAUTHORIZED)
 }
+
+impl Caller {
+    /// Whether this is a visitor of the public listener who has not signed the request.
+    pub fn is_anonymous(&self) -> bool {
+        self.role.is_none() && matches!(&self.scope, Scope::Accounts(accounts) if accounts.is_empty())
+    }
+}

@@ -4,9 +4,10 @@ use crate::failure::{Failure, unreadable};
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
 use syndic_types::account::AccountId;
-use syndic_types::families::restricted_key::{Key, Permission};
+use syndic_types::families::restricted_key::{self, Key, Permission};
 use syndic_types::hash::Digest;
-use syndic_types::instruction::Actor;
+use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::numbers::Timestamp;
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{StateKey, StateValue};
 
@@ -34,4 +35,13 @@ pub fn is_granted(
 
 pub fn keys_digest(shared: &NodeContext, actor: Actor) -> Result<Option<Digest>, Failure> {
     shared.store.with_state(|state| syndic_ledger::keys_digest(state, actor)).map_err(unreadable)
+}
+
+/// The key that an instruction grants, with its expiry, or revokes.
+pub(crate) fn grant_in(instruction: &Instruction) -> Option<(Key, Option<Timestamp>)> {
+    let Instruction::RestrictedKey(change) = instruction else { return None };
+    Some(match &**change {
+        restricted_key::Instruction::Grant(key, terms) => (*key, Some(terms.until)),
+        restricted_key::Instruction::Revoke(key) => (*key, None),
+    })
 }

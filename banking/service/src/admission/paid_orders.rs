@@ -53,7 +53,7 @@ pub async fn list_paid_orders(
 /// The instructions of a transaction that have an order key or open a payout, each with its index. With an idempotency key,
 /// which stands for the whole transaction, it has them all.
 #[derive(Default)]
-pub struct Orders(Vec<(u8, Instruction)>);
+pub struct Orders(Vec<(u8, Instruction)>, Vec<syndic_types::signature::PublicKey>);
 
 impl Orders {
     pub fn of(instructions: &[Instruction]) -> Self {
@@ -66,7 +66,12 @@ impl Orders {
             other => collection_of(other).is_some() || authority::opens_payout(other),
         };
         let indexed = (0..u8::MAX).zip(instructions).filter(|(_, instruction)| has_claim || is_kept(instruction));
-        Self(indexed.map(|(index, instruction)| (index, instruction.clone())).collect())
+        Self(indexed.map(|(index, instruction)| (index, instruction.clone())).collect(), Vec::new())
+    }
+
+    /// The same with a transaction's signers, which may explain its refusal.
+    pub fn signed(content: &Transaction) -> Self {
+        Self(Self::of(&content.instructions).0, content.signers.to_vec())
     }
 }
 

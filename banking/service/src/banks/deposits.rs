@@ -25,23 +25,26 @@ use syndic_types::transaction::TransactionId;
 
 /// Returns the account and the keys for a deposit.
 pub async fn get_deposit_address(service: Arc<Service>, query: DepositAddressQuery) -> Result<DepositAddress, Failure> {
-    let (bank, currency) = (query.bank.0, query.currency.0);
-    let read = move |service: &Service| {
-        let snapshot = service.shared.store.snapshot()?;
-        if let Some(StateValue::Settlement(entry)) =
-            snapshot.get(&StateKey::Settlement(settlement::Key::Clearing(currency)))?
-            && let settlement::State::Clearing(clearing) = *entry
-            && let Some(account) = clearing.account_of(bank)
-            && let Some(StateValue::Sealed(keys)) = snapshot.get(&StateKey::Sealed(sealed::Key(bank)))?
-        {
-            let readers = [keys.key].into_iter().chain(keys.auditor).map(|key| HexText(Hex(key.to_vec()))).collect();
-            return Ok(DepositAddress { account: AccountText(account), readers });
-        }
-        Err(Failure::not_found(format!(
-            "{bank} takes no deposits in {currency}: it is not in that clearing, or has published no sealing key"
-        )))
-    };
-    service.long_read(read).await
+    service.long_read(move |service| deposit_address(service, &query)).await
+}
+
+/// The same at once. It reads two entries, and every payment's review may ask for it.
+pub(crate) fn deposit_address(service: &Service, query: &DepositAddressQuery) -> Result<DepositAddress, Failure> {
+    let bank = query.bank.0;
+    let currency = query.currency.0;
+    let snapshot = service.shared.store.snapshot()?;
+    if let Some(StateValue::Settlement(entry)) =
+        snapshot.get(&StateKey::Settlement(settlement::Key::Clearing(currency)))?
+        && let settlement::State::Clearing(clearing) = *entry
+        && let Some(account) = clearing.account_of(bank)
+        && let Some(StateValue::Sealed(keys)) = snapshot.get(&StateKey::Sealed(sealed::Key(bank)))?
+    {
+        let readers = [keys.key].into_iter().chain(keys.auditor).map(|key| HexText(Hex(key.to_vec()))).collect();
+        return Ok(DepositAddress { account: AccountText(account), readers });
+    }
+    Err(Failure::not_found(format!(
+        "{bank} takes no deposits in {currency}: it is not in that clearing, or has published no sealing key"
+    )))
 }
 
 /// Returns a deposit.

@@ -21,8 +21,12 @@ pub async fn get_location(service: Arc<Service>, account: String) -> Result<Acco
     if other_banks(&service)?.is_some() {
         return Err(Failure::not_found("only the shared ledger locates accounts: this is a private ledger"));
     }
+    Ok(AccountLocation { account: AccountText(account), is_in_books: is_in_books(&service, account)? })
+}
+
+/// On the shared ledger, whether an id can only be in its bank's own books.
+pub(crate) fn is_in_books(service: &Service, account: AccountId) -> Result<bool, Failure> {
     let exists = service.shared.store.state(&StateKey::Account(account))?.is_some();
     let is_member = service.shared.store.state(&StateKey::Institution(account.institution))?.is_some();
-    let is_in_books = is_member && directory(&service)?.locate(account, exists) == Location::Books;
-    Ok(AccountLocation { account: AccountText(account), is_in_books })
+    Ok(is_member && directory(service)?.locate(account, exists) == Location::Books)
 }

@@ -64,7 +64,7 @@ pub async fn get_outbound(
     if service.gateways.is_none()
         && let Some(deposit) = outbound_deposits::awaited(&service, &caller.scope, vec![id], query.wait).await?.pop()
     {
-        return Ok(deposit);
+        return Ok(advised(deposit));
     }
     // The wait itself would reveal a payment outside the scope.
     if !caller.scope.is_all() {
@@ -90,7 +90,7 @@ pub async fn query_outbound(
         let ids = request.payments.iter().map(|payment| payment.0).collect();
         let deposits = outbound_deposits::awaited(&service, &caller.scope, ids, request.wait).await?;
         if !deposits.is_empty() {
-            return Ok(OutboundAnswer::new(deposits));
+            return Ok(OutboundAnswer::new(deposits.into_iter().map(advised).collect()));
         }
     }
     if !caller.scope.is_all() {
@@ -110,6 +110,14 @@ pub async fn prove_outbound(service: Arc<Service>, caller: Caller, id: String) -
     forward(&service, path(OUTBOUND_PROOF, &id.to_string()), None, None).await
 }
 
+/// A payment with what its payer should do next.
+fn advised(mut payment: OutboundPayment) -> OutboundPayment {
+    if payment.state == syndic_api_schema::gateway::OutboundState::Returned {
+        payment.findings = vec![syndic_rules::findings::after_return(payment.reason_code.as_deref())];
+    }
+    payment
+}
+
 /// A payment whose payer is in the scope. Any other gets the same problem as an unknown id.
 pub(crate) async fn visible(
     service: &Service,
@@ -119,9 +127,9 @@ pub(crate) async fn visible(
 ) -> Result<OutboundPayment, Failure> {
     match forward::<OutboundPayment>(service, path(OUTBOUND, &id.to_string()), None, wait).await {
         Ok(payment) if payment.payment.0 != id => Err(Failure::failed("the gateway answered about another payment")),
-        Ok(payment) if scope.has(payment.payer.0) => Ok(payment),
+        Ok(payment) if scope.has(payment.payer.0) => Ok(advised(payment)),
         Err(failure) if failure.0.code != ProblemKind::NotFound => Err(failure),
-        _ => Err(Failure::not_found(format!("there is no payment {id} to another bank"))),
+        _ => Err(Failure::not_found(format!("there is no payment {id} to another bank")).with_instance(id)),
     }
 }
 
@@ -133,6 +141,7 @@ async fn all_visible(
 ) -> Result<OutboundAnswer, Failure> {
     let mut answer: OutboundAnswer = forward(service, OUTBOUND_QUERY.to_owned(), Some(json!(request)), wait).await?;
     answer.payments.retain(|payment| scope.has(payment.payer.0));
+    answer.payments = answer.payments.into_iter().map(advised).collect();
     Ok(answer)
 }
 

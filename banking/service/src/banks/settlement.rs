@@ -128,3 +128,17 @@ pub async fn get_tariff(service: Arc<Service>, query: TariffQuery) -> Result<Poi
     };
     service.long_read(read).await
 }
+
+/// The query for each clearing.
+pub(crate) fn all_clearings(service: &Service) -> Result<Vec<SettlementQuery>, Failure> {
+    let snapshot = service.shared.store.snapshot()?;
+    let mut queries = Vec::new();
+    for stored in snapshot.scan(syndic_storage::StatePrefix::Assets, None)? {
+        if let (StateKey::Asset(currency), _) = stored?
+            && entry(&snapshot, Key::Clearing(currency))?.is_some()
+        {
+            queries.push(SettlementQuery { currency: syndic_api_schema::text::AssetText(currency) });
+        }
+    }
+    Ok(queries)
+}

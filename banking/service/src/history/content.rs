@@ -30,7 +30,7 @@ impl Api {
         let message = self.looking_up(|state| explain(&refusal.reason, None, state));
         // Only then is the batch worth reading: the instruction tells the asset.
         let mut batches = BatchReader::new(self);
-        let instructions = if message.contains("minor units") { batches.instructions(id) } else { None };
+        let instructions = if needs_asset(&refusal.reason) { batches.instructions(id) } else { None };
         match instructions.and_then(|all| all.get(usize::from(refusal.instruction))) {
             Some(refused) => self.looking_up(|state| explain(&refusal.reason, Some(refused), state)),
             None => message,
@@ -108,4 +108,13 @@ impl<'a> BatchReader<'a> {
         let place = usize::from(at.place);
         (batch.ids.get(place) == Some(id)).then(|| batch.batch.content.transactions.get(place)).flatten()
     }
+}
+
+/// Whether a refusal's message has an amount whose asset only the refused instruction names.
+fn needs_asset(reason: &syndic_types::receipt::RefusalReason) -> bool {
+    let without = syndic_types::families::refusal::Money::new(&|_| None);
+    let mut with = syndic_types::families::refusal::Money::new(&|_| None);
+    with.pays_in = "ANY".parse().ok();
+    with.receives_in = with.pays_in;
+    reason.message(&with) != reason.message(&without)
 }

@@ -64,3 +64,8 @@ pub(crate) fn conclusion_term(payment: Uetr) -> Term {
 pub(crate) fn release_term(order: &str) -> Term {
     term((10u8, order))
 }
+
+/// The transactions that granted or revoked a restricted key.
+pub(crate) fn grant_term(key: syndic_types::families::restricted_key::Key) -> Term {
+    term((13u8, key))
+}

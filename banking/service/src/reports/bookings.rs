@@ -28,6 +28,28 @@ const READ_MAX: usize = 10_000;
 /// The page size with which `syndic statement` of release 0.2.0 reads bookings.
 pub const RELEASED_STATEMENT_LIMIT: u32 = 5_000;
 
+/// Who reads a list of bookings. Two released verifiers of statements refuse what the evidence does not prove, such as
+/// the end-to-end id that a return inherits from its payment.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Reader {
+    Current,
+    /// `syndic statement` of release 0.3.0.
+    StatementOf030,
+    /// `syndic statement` of release 0.2.0, which also needs the provider as the counterparty of a conversion's credit.
+    StatementOf020,
+}
+
+/// Lists or searches bookings.
+pub async fn list_bookings(
+    service: Arc<Service>,
+    caller: Caller,
+    query: BookingsQuery,
+    reader: Reader,
+) -> Result<BookingPage, Failure> {
+    let search = Search::new(caller.scope, query)?;
+    service.scan(move |service| search.bookings(service, reader)).await
+}
+
 /// Lists or searches payments, oldest first.
 pub async fn list_payments(
     service: Arc<Service>,
@@ -70,18 +92,18 @@ impl Search {
         Ok(Self { scope, institution, is_newest_first: query.newest_first == Some(true), cursor, query })
     }
 
-    pub fn bookings(&self, service: &Service, names_providers: bool) -> Result<BookingPage, Failure> {
+    pub fn bookings(&self, service: &Service, reader: Reader) -> Result<BookingPage, Failure> {
         let written = |(mut booking, leg): (Booking, Leg)| {
-            if names_providers && booking.direction == Direction::Credit {
+            if reader == Reader::StatementOf020 && booking.direction == Direction::Credit {
                 booking.counterparty = leg.from.map(AccountText);
             }
             booking
         };
         let Page { items, next, missing_through } = self.page(service, |posted| {
             let mut all = posted.bookings(|account| self.shows(account));
-            // A statement's evidence proves only the id that a reversal states itself. A search for the order finds it anyway.
-            let is_listing = self.query.end_to_end_id.is_none();
-            for (booking, _) in all.iter_mut().filter(|(booking, _)| is_listing && booking.returns.is_some()) {
+            for (booking, _) in
+                all.iter_mut().filter(|(booking, _)| reader != Reader::Current && booking.returns.is_some())
+            {
                 let own = posted.instructions.and_then(|all| all.get(usize::from(booking.payment.0.instruction)));
                 booking.end_to_end_id = own.and_then(|own| own.purpose()?.end_to_end_id).map(Into::into);
             }

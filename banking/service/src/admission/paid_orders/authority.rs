@@ -36,7 +36,8 @@ pub(super) fn opens_payout(instruction: &Instruction) -> bool {
 }
 
 impl Service {
-    /// Replaces a refusal of the signers by that of a used key, or says which keys a payout needs. Other errors are unchanged.
+    /// Replaces a refusal of the signers by that of a used key, names an expired key, or says which keys a payout needs.
+    /// Other errors are unchanged.
     pub fn explain_authority(&self, scope: &Scope, mut error: SubmitError, orders: &Orders) -> SubmitError {
         if lacks_authority(&error)
             && let SubmitError::DryRun { refusal, message, .. } = &mut error
@@ -49,6 +50,9 @@ impl Service {
                 && refused.is_some_and(|(_, instruction)| opens_payout(instruction))
             {
                 PAYOUT_NEEDS_OWN_KEYS.clone_into(message);
+            } else if let Some(expired) = self.expired_key(&refusal.reason, &orders.1) {
+                *message = expired.to_string();
+                refusal.reason = expired;
             }
         }
         error

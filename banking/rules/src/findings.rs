@@ -1,0 +1,259 @@
+//! Every finding, with its code, severity, values and English text. The pages translate them by code.
+
+use crate::assets::Decimals;
+use syndic_api_schema::reason::{PAID_BEFORE, Reason};
+use syndic_api_schema::review::FindingSeverity::{self, Note, Stop, Warning};
+use syndic_api_schema::review::{ALLOW_UNPAID, Finding, TO_BANK};
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::institution::InstitutionCode;
+
+/// The code of a check that could not be made.
+pub const NOT_CHECKED: &str = "not_checked";
+const NO_ACCOUNT: &str = "no_account";
+
+const OTHER_LEDGER: &str =
+    "use an account on this ledger, or pay by a transfer, a payment file or a payment request that names no payer";
+const MANDATE_BETWEEN_LEDGERS: &str = "between ledgers, only a payer on a private ledger can grant a mandate, at its own \
+    bank's node, and never to a creditor in a core banking system; otherwise pay each bill with a transfer";
+const BEFORE_CLOSING: &str = "have it paid, or cancelled and set up for another account, before closing the account";
+
+/// A finding while it is put together.
+pub(crate) struct Draft(pub(crate) Finding);
+
+impl Draft {
+    fn new(code: &str, severity: FindingSeverity, message: String) -> Self {
+        let mut finding = Finding::default();
+        finding.code = code.to_owned();
+        finding.severity = severity;
+        finding.message = message;
+        Self(finding)
+    }
+
+    pub(crate) fn value(mut self, name: &str, value: impl ToString) -> Self {
+        self.0.values.insert(name.to_owned(), value.to_string());
+        self
+    }
+
+    fn advice(mut self, advice: &str) -> Self {
+        self.0.advice = Some(advice.to_owned());
+        self
+    }
+
+    pub(crate) fn overridden_by(mut self, name: &str) -> Self {
+        self.0.overridden_by = Some(name.to_owned());
+        self
+    }
+
+    fn refused_as(mut self, code: &str) -> Self {
+        self.0.refusal = Some(code.to_owned());
+        self
+    }
+}
+
+pub(crate) fn not_checked(
+    severity: FindingSeverity,
+    check: &str,
+    subject: &str,
+    reason: impl std::fmt::Display,
+) -> Draft {
+    Draft::new(NOT_CHECKED, severity, format!("cannot check {subject}: {reason}")).value("check", check)
+}
+
+pub(crate) fn key_used(transaction: &str) -> Draft {
+    let message = format!("transaction {transaction} has used the idempotency key, so this one cannot be applied");
+    Draft::new("key_used", Note, message).value("transaction", transaction)
+}
+
+pub(crate) fn refund_to_settlement_account(account: AccountId) -> Draft {
+    let message = format!(
+        "{account} is a bank's settlement account, so a transfer to it reaches none of the customers who paid through it"
+    );
+    Draft::new("refund_to_settlement_account", Stop, message)
+        .value("account", account)
+        .value("bank", account.institution)
+        .advice("to refund a customer, return their payment")
+        .overridden_by(TO_BANK)
+}
+
+pub(crate) fn payment_to_settlement_account(account: AccountId) -> Draft {
+    let message =
+        format!("{account} is a bank's settlement account: the money goes to the bank, not to any of its customers");
+    Draft::new("payment_to_settlement_account", Warning, message)
+        .value("account", account)
+        .value("bank", account.institution)
+        .advice("to pay a customer, return their payment or ask for their account number")
+        .overridden_by(TO_BANK)
+}
+
+pub(crate) fn condition_on_settlement_account(account: AccountId, protocol: u32) -> Draft {
+    let bank = account.institution;
+    let message = format!(
+        "a `paid` condition names {account}, the settlement account of {bank}. Before protocol {protocol}, a payment to or \
+         from a customer of {bank} meets that condition too, even if it is returned"
+    );
+    Draft::new("condition_on_settlement_account", Warning, message)
+        .value("account", account)
+        .value("bank", bank)
+        .value("protocol", protocol)
+        .advice("name another account")
+}
+
+pub(crate) fn account_out_of_reach(account: AccountId, is_mandate: bool) -> Draft {
+    let message = format!("there is no account {account} on this ledger, and this cannot reach its bank's own books");
+    Draft::new("account_out_of_reach", Stop, message)
+        .value("account", account)
+        .advice(if is_mandate { MANDATE_BETWEEN_LEDGERS } else { OTHER_LEDGER })
+        .refused_as(NO_ACCOUNT)
+}
+
+/// `is_limited` says that an instruction cannot cross ledgers, as opposed to a misuse of the bank's internal accounts.
+pub(crate) fn not_admitted(reason: String, is_limited: bool, is_mandate: bool) -> Draft {
+    let draft = Draft::new("not_admitted", Stop, reason).refused_as("malformed");
+    match (is_mandate, is_limited) {
+        (true, _) => draft.advice(MANDATE_BETWEEN_LEDGERS),
+        (false, true) => draft.advice(OTHER_LEDGER),
+        (false, false) => draft,
+    }
+}
+
+pub(crate) fn payee_needs_deposit(account: AccountId) -> Draft {
+    let message = format!("there is no account {account} on this ledger; its bank may keep it in its own books");
+    Draft::new("payee_needs_deposit", Warning, message)
+        .value("account", account)
+        .advice("check the number, and pay it by a deposit, as a single payment of any SDK or of the command line does")
+        .refused_as(NO_ACCOUNT)
+}
+
+pub(crate) fn bank_not_upgraded(account: AccountId) -> Draft {
+    let message =
+        format!("there is no account {account} on this ledger, and the gateway of its bank takes no deposits yet");
+    Draft::new("bank_not_upgraded", Warning, message)
+        .value("account", account)
+        .value("bank", account.institution)
+        .advice("check the number, or ask the payee for another way to pay")
+        .refused_as(NO_ACCOUNT)
+}
+
+pub(crate) fn asset_not_taken(account: AccountId, asset: AssetCode) -> Draft {
+    let message = format!(
+        "there is no account {account} on this ledger, and its bank takes no {asset} for customers in its own books"
+    );
+    Draft::new("asset_not_taken", Warning, message)
+        .value("account", account)
+        .value("bank", account.institution)
+        .value("asset", asset)
+        .advice("check the number, or pay in a currency that the bank clears")
+        .refused_as(NO_ACCOUNT)
+}
+
+/// An alias that names `count` accounts, which is not one.
+pub fn payee_unknown(payee: &str, count: usize) -> Finding {
+    let message = match count {
+        0 => format!("{payee:?} is no valid account id, and no bank has registered it as an alias"),
+        _ => format!("{payee:?} names {count} accounts"),
+    };
+    Draft::new("payee_unknown", Stop, message)
+        .value("payee", payee)
+        .advice("ask the payee for its account id")
+        .refused_as(NO_ACCOUNT)
+        .0
+}
+
+pub(crate) fn return_of_pay_out(case: &str, status: &str) -> Draft {
+    Draft::new("return_of_pay_out", Stop, format!("this is the debit of the pay-out {case}, which is {status}"))
+        .value("case", case)
+        .value("status", status)
+        .advice("if it is still owed, give it back under Cases in the console")
+}
+
+fn closure(code: &str, severity: FindingSeverity, account: AccountId, message: String) -> Draft {
+    Draft::new(code, severity, message).value("account", account).overridden_by(ALLOW_UNPAID)
+}
+
+pub(crate) fn closure_strands_payment(account: AccountId, payments: &str) -> Draft {
+    let message = format!("once {account} is closed, this can never be paid: {payments}");
+    closure("closure_strands_payment", Stop, account, message).advice(BEFORE_CLOSING)
+}
+
+pub(crate) fn closure_has_payment(account: AccountId, payments: &str) -> Draft {
+    closure("closure_has_payment", Note, account, format!("this is outstanding: {payments}"))
+}
+
+pub(crate) fn closure_ends_mandate(
+    account: AccountId,
+    reference: &str,
+    payer: AccountId,
+    creditor: AccountId,
+) -> Draft {
+    let message = format!("the mandate {reference} from {payer} to {creditor} cannot be used once {account} is closed");
+    closure("closure_ends_mandate", Note, account, message)
+        .value("reference", reference)
+        .value("payer", payer)
+        .value("creditor", creditor)
+}
+
+pub(crate) fn closure_strands_vouchers(account: AccountId, units: u64, asset: &str, decimals: &Decimals) -> Draft {
+    let message = format!("vouchers of {} cannot be redeemed once {account} is closed", decimals.text(units, asset));
+    closure("closure_strands_vouchers", Stop, account, message)
+        .value("amount", units)
+        .value("asset", asset)
+        .advice("wait until they are redeemed or have expired")
+}
+
+pub(crate) fn closure_blocks_obligation(
+    account: AccountId,
+    debtor: InstitutionCode,
+    creditor: InstitutionCode,
+    amount: &str,
+) -> Draft {
+    let message = format!(
+        "{debtor} owes {creditor} {amount}, which waits until the bank joins the clearing with another account"
+    );
+    closure("closure_blocks_obligation", Stop, account, message)
+        .value("debtor", debtor)
+        .value("creditor", creditor)
+        .advice("wait until it is settled")
+}
+
+pub(crate) fn closure_has_pending_payments(account: AccountId, count: usize, first: &str) -> Draft {
+    let message = format!(
+        "{account} has {count} pending payment(s) to other banks, such as {first}; a payment that is returned after the \
+         account is closed goes to the bank's suspense account"
+    );
+    closure("closure_has_pending_payments", Warning, account, message).value("count", count).value("payment", first)
+}
+
+pub(crate) fn closure_strands_pay_out(account: AccountId, case: &str) -> Draft {
+    let message = format!("the pay-out {case} is being given back to {account}, and a closed account cannot take it");
+    closure("closure_strands_pay_out", Stop, account, message)
+        .value("case", case)
+        .advice("finish that under Cases in the console first")
+}
+
+/// What to do after another bank has returned a payment. A missing or invalid code counts as `MS03`, no reason given.
+pub fn after_return(reason_code: Option<&str>) -> Finding {
+    let reason = reason_code.and_then(|code| code.parse().ok()).unwrap_or(Reason::MS03);
+    // A new key would pay the other lines of a list again.
+    let (code, advice) = match reason {
+        Reason::AM05 => ("returned_as_duplicate", PAID_BEFORE),
+        _ => ("payment_returned", "to pay again, use a new key; in a list, keep the key and use a new line id"),
+    };
+    Draft::new(code, Warning, format!("the payment was returned with {reason} ({})", reason.meaning()))
+        .value("reason_code", reason)
+        .advice(advice)
+        .0
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_duplicate_is_not_to_be_paid_again() {
+        let advice = |code| after_return(code).advice.unwrap();
+        assert_eq!(advice(Some("AM05")), PAID_BEFORE);
+        assert!(advice(Some("AC04")).starts_with("to pay again"));
+        assert_eq!(after_return(Some("?")).values["reason_code"], "MS03");
+    }
+}
