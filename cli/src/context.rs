@@ -7,6 +7,8 @@ use serde::Serialize;
 use std::io;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use syndic_back_office::failure::{Failure, OLD_NODE_HINT};
+use syndic_back_office::review;
+use syndic_client::api::review::{Finding, FindingSeverity};
 use syndic_client::client::Client;
 use syndic_client::time_text::ChainTime;
 
@@ -52,6 +54,10 @@ pub(crate) struct GlobalArguments {
     #[arg(skip)]
     warnings: Arc<Mutex<Vec<String>>>,
 
+    /// The findings that were shown, which the next answer of `--json` lists.
+    #[arg(skip)]
+    findings: Arc<Mutex<Vec<Finding>>>,
+
     /// Whether answers are progress, for standard error.
     #[arg(skip)]
     is_quiet: bool,
@@ -72,6 +78,19 @@ impl GlobalArguments {
     pub(crate) fn warn(&self, warning: String) {
         output::note(format_args!("warning: {warning}"));
         self.warnings.lock().unwrap_or_else(PoisonError::into_inner).push(warning);
+    }
+
+    /// Prints a finding of a review, once, and adds it to the answer of `--json` as `findings`.
+    pub(crate) fn show_finding(&self, finding: &Finding) {
+        let mut shown = self.findings.lock().unwrap_or_else(PoisonError::into_inner);
+        if shown.iter().any(|other| other.message == finding.message) {
+            return;
+        }
+        shown.push(finding.clone());
+        match finding.severity {
+            FindingSeverity::Note => output::note(format_args!("note:  {}", review::text(finding))),
+            _ => self.warn(review::text(finding)),
+        }
     }
 
     /// Answers: the object with `--json`, else the text, and then whether it is filtered or stale. Says whether somebody
@@ -124,6 +143,10 @@ impl GlobalArguments {
         let warnings = std::mem::take(&mut *self.warnings.lock().unwrap_or_else(PoisonError::into_inner));
         if self.json && !warnings.is_empty() {
             answer = with_field(answer, "warnings", &warnings.into());
+        }
+        let findings = std::mem::take(&mut *self.findings.lock().unwrap_or_else(PoisonError::into_inner));
+        if self.json && !findings.is_empty() {
+            answer = with_field(answer, "findings", &serde_json::json!(findings));
         }
         if self.json && is_stale {
             answer = with_field(answer, "is_stale", &true.into());

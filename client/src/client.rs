@@ -21,6 +21,7 @@ mod options;
 mod pages;
 mod payment_checks;
 mod reading;
+mod reviews;
 mod set_aside;
 #[cfg(test)]
 pub(crate) mod test_server;

@@ -9,7 +9,9 @@ use crate::interbank::{Line, LineKind, Party, Uetr, clean_text};
 use futures::future::try_join_all;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use syndic_api_schema::location::{AccountLocation, LOCATION};
+use syndic_api_schema::families::direct::views;
+use syndic_api_schema::location::{AccountLocation, LOCATION, PayeeRoute};
+use syndic_api_schema::mirror::Read;
 use syndic_api_schema::payment_details::{DetailsError, PaymentDetails, SEALED_TEXT};
 use syndic_api_schema::routes::path;
 use syndic_types::account::AccountId;
@@ -68,7 +70,7 @@ impl PayerSecret {
         Self(blake3::derive_key("syndic 2026 payer secret v1", signature.as_bytes()))
     }
 
-    fn hash(&self, value: &impl codec::Encode) -> blake3::Hash {
+    pub(crate) fn hash(&self, value: &impl codec::Encode) -> blake3::Hash {
         blake3::keyed_hash(&self.0, &codec::encode(value))
     }
 
@@ -135,6 +137,15 @@ pub fn transfer_of(line: payout::Line) -> Transfer {
     let payout::Line { payer: from, payee: to, asset, amount, order, end_to_end_id, remittance } = line;
     let (amount, order) = (TransferAmount::Exact(amount), Some(order));
     Transfer { from, to, asset, amount, order, end_to_end_id, remittance, refundable_until: None }
+}
+
+impl DepositAddress {
+    /// Seals a line from an account of the shared ledger to the bank.
+    pub(crate) fn seal(&self, from: AccountId, line: &Line, seed: &[u8; 32]) -> Result<direct::SealedLine, RouteError> {
+        seal_deposit(self.chain, Source::Account(from), line, &self.readers, seed).map_err(|error| {
+            RouteError::Unsupported(format!("a message to {} cannot be sealed: {error}", line.payee.account))
+        })
+    }
 }
 
 impl Route {
@@ -215,7 +226,48 @@ impl Client {
     ///
     /// # Errors
     /// No answer, or a payee's bank takes no deposits in the asset.
-    pub async fn routes(&self, mut payees: BTreeSet<(AccountId, AssetCode)>) -> Result<Routes, RouteError> {
+    pub async fn routes(&self, payees: BTreeSet<(AccountId, AssetCode)>) -> Result<Routes, RouteError> {
+        let mut routes = Routes::new();
+        for asset in payees.iter().map(|(_, asset)| *asset).collect::<BTreeSet<_>>() {
+            let accounts: Vec<AccountId> =
+                payees.iter().filter(|(_, of)| *of == asset).map(|(payee, _)| *payee).collect();
+            let ids: Vec<String> = accounts.iter().map(ToString::to_string).collect();
+            let Some(locations) = self.locate_payees(asset, &ids).await? else {
+                return self.routes_at_older_node(payees).await;
+            };
+            let mut addresses = BTreeMap::new();
+            for (payee, location) in accounts.into_iter().zip(locations) {
+                let route = match (location.route, location.deposit, location.finding) {
+                    (PayeeRoute::Proxy, ..) => Route::Proxy { has_details: location.takes_details },
+                    (PayeeRoute::Deposit, Some(deposit), _) => {
+                        let address = match addresses.remove(&payee.institution) {
+                            Some(known) => known,
+                            None => Arc::new(self.read_address(&deposit).await?),
+                        };
+                        addresses.insert(payee.institution, Arc::clone(&address));
+                        Route::Deposit(address)
+                    }
+                    (PayeeRoute::Unreachable, _, Some(finding)) if finding.code == "asset_not_taken" => {
+                        return Err(RouteError::Unsupported(finding.message));
+                    }
+                    // The ledger refuses a transfer to an account that it does not have.
+                    _ => continue,
+                };
+                routes.insert((payee, asset), route);
+            }
+        }
+        Ok(routes)
+    }
+
+    async fn read_address(&self, deposit: &views::DepositAddress) -> Result<DepositAddress, ClientError> {
+        let readers: Result<Vec<SealingKey>, _> =
+            deposit.readers.iter().map(|key| Read::<SealingKey>::read_as(key, "readers")).collect();
+        let readers = readers.map_err(|error| self.unreadable(&error.to_string()))?;
+        Ok(DepositAddress { chain: self.chain().await?, account: deposit.account.0, readers })
+    }
+
+    /// The same from the routes of release 0.4.0.
+    async fn routes_at_older_node(&self, mut payees: BTreeSet<(AccountId, AssetCode)>) -> Result<Routes, RouteError> {
         if let Some(gateway) = self.gateway().await? {
             payees.retain(|(payee, _)| gateway.is_proxy(*payee));
             let has_details = !payees.is_empty()

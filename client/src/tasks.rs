@@ -18,6 +18,7 @@ mod payout;
 mod reading;
 mod requests;
 mod result;
+mod review;
 mod run;
 mod values;
 mod vouchers;

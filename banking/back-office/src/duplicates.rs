@@ -16,7 +16,7 @@ use syndic_client::api::duplicates::{
     PaymentCheckStatus as Status, PaymentChecksRequest,
 };
 use syndic_client::api::payment_record::PaymentRecordKind;
-use syndic_client::api::problem::ProblemKind;
+use syndic_client::api::problem::{ProblemKind, SEARCH_INDEX};
 use syndic_client::client::{Client, ClientError};
 use syndic_client::tasks::keys::is_unavailable;
 use syndic_client::time_text::utc;
@@ -55,9 +55,9 @@ fn incomplete(gap: &str, remedy: Option<&str>) -> Failure {
 struct Waiting(Option<Instant>, String);
 
 impl Waiting {
-    async fn pause(&mut self, reason: String, patience: Duration) -> Result<(), Failure> {
+    async fn pause(&mut self, reason: String, is_indexing: bool, patience: Duration) -> Result<(), Failure> {
         // A node that builds its index says how many blocks are left, and gets the time while that number changes.
-        if self.0.is_none() || (reason.ends_with("blocks are left") && reason != self.1) {
+        if self.0.is_none() || (is_indexing && reason != self.1) {
             feedback::note(format_args!("note:  waiting for a node that is up to date: {reason}"));
             self.0 = Some(Instant::now());
         }
@@ -82,10 +82,11 @@ impl Checker<'_> {
                 Err(ClientError::Problem(problem)) => problem,
                 answer => return Ok(Some(answer?.checks)),
             };
+            let is_indexing = problem.instance.as_deref() == Some(SEARCH_INDEX);
             let is_lacking = matches!(problem.status, LACKS_HISTORY_STATUS | NO_INDEXES_STATUS);
             if !is_lacking && problem.code != ProblemKind::NotReady {
                 return Err(ClientError::Problem(problem).into());
-            } else if self.accepts_gaps && !problem.detail.ends_with("blocks are left") {
+            } else if self.accepts_gaps && !is_indexing {
                 return Ok(None);
             } else if is_lacking {
                 return Err(incomplete(
@@ -93,7 +94,7 @@ impl Checker<'_> {
                     problem.hint.as_deref(),
                 ));
             }
-            waiting.pause(problem.detail, self.patience).await?;
+            waiting.pause(problem.detail, is_indexing, self.patience).await?;
         }
     }
 }

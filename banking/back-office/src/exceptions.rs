@@ -4,8 +4,12 @@ use crate::bookings::Period;
 use crate::customers;
 use crate::download::Download;
 use crate::failure::Failure;
-use syndic_client::api::work_list::{ExceptionList, PaymentException};
-use syndic_client::client::Client;
+use crate::search_index::when_indexed;
+use syndic_client::api::text::AccountText;
+use syndic_client::api::work_list::{
+    ExceptionList, ExceptionsQuery, PaymentException, RECOURSE_CLAIMS, RecourseClaims,
+};
+use syndic_client::client::{Client, ClientError};
 use syndic_client::sealing::Opener;
 use syndic_rules::exceptions::{self, Unseal, Wanted};
 use syndic_types::families::direct;
@@ -14,9 +18,40 @@ use syndic_types::instruction::Actor;
 const NOT_ON_LEDGER: &str = "orders that a node turned down at submission, such as a direct debit without funds, never \
     reach the ledger; only the sender's output or result file lists them";
 
-/// Lists them. The keys name the customers behind settlement accounts.
+/// The node's own list; none if it refuses, because it is too old or the list too long for one request. The same rules
+/// then run here.
+fn served<T>(answer: Result<T, ClientError>) -> Result<Option<T>, Failure> {
+    match answer {
+        Err(ClientError::Problem(_)) => Ok(None),
+        answer => Ok(Some(answer?)),
+    }
+}
+
+/// Lists the refunds of direct debits that a private ledger's bank has paid and not got back.
+pub async fn recourse_claims(client: &Client) -> Result<RecourseClaims, Failure> {
+    match served(when_indexed(|| client.fetch(RECOURSE_CLAIMS, &())).await)? {
+        Some(claims) => Ok(claims),
+        None => Ok(syndic_rules::recourse::claims(&Download(client)).await?),
+    }
+}
+
+/// Lists exceptions. The keys name the customers behind settlement accounts.
 pub async fn list(client: &Client, owner: Actor, period: &Period, keys: &[Opener]) -> Result<ExceptionList, Failure> {
     period.query()?;
+    // Sealing keys never leave this machine.
+    if keys.is_empty() {
+        let mut query = ExceptionsQuery::default();
+        match owner {
+            Actor::Account(account) => query.account = Some(AccountText(account)),
+            Actor::Institution(code) => query.institution = Some(code.to_string()),
+        }
+        query.from = period.from.map(|day| day.to_string());
+        query.to = period.to.map(|day| day.to_string());
+        query.time_zone = Some(period.timezone.name.clone());
+        if let Some(list) = served(when_indexed(|| client.exceptions(&query)).await)? {
+            return Ok(list);
+        }
+    }
     let chain = client.chain().await?;
     let unseal =
         |direct: &direct::Instruction, settlement| Some(customers::open(chain, direct, settlement, keys)?.0.account);

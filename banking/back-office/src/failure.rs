@@ -2,10 +2,12 @@
 
 use serde::Serialize;
 use std::fmt;
-use syndic_client::api::problem::ProblemKind;
+use syndic_client::api::problem::{Problem, ProblemKind};
 use syndic_client::api::refusal::ORDER_REPEATED;
+use syndic_client::api::review::Finding;
 use syndic_client::client::ClientError;
 use syndic_client::profile::ProfileError;
+use syndic_client::pull::PullError;
 use syndic_client::routing::RouteError;
 use syndic_client::submission::SubmitError;
 
@@ -50,6 +52,8 @@ pub struct Failure {
     pub payment_transaction: Option<String>,
     /// For a used order key: whether it was used for this very payment.
     pub already_done: Option<bool>,
+    /// The findings of the review that stopped the command.
+    pub findings: Box<[Finding]>,
     /// What is left to say.
     pub unsaid: Unsaid,
 }
@@ -77,6 +81,8 @@ pub struct Report<'a> {
     payment_transaction: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     already_done: Option<bool>,
+    #[serde(skip_serializing_if = "<[Finding]>::is_empty")]
+    findings: &'a [Finding],
     exit_status: u8,
 }
 
@@ -89,6 +95,7 @@ impl Failure {
             code: None,
             payment_transaction: None,
             already_done: None,
+            findings: Box::default(),
             unsaid: Unsaid::Everything,
         }
     }
@@ -150,6 +157,7 @@ impl Failure {
             code: self.code.as_deref(),
             payment_transaction: self.payment_transaction.as_deref(),
             already_done: self.already_done,
+            findings: &self.findings,
             exit_status: self.exit as u8,
         }
     }
@@ -179,11 +187,17 @@ fn remedy(code: &str) -> Option<&'static str> {
         }
         "hold_asset_not_paused" => "run the command without --after-pause",
         "institution_not_removed" => "members remove an institution with `syndic proposal create --remove CODE`",
+        "key_expired" => "the account's own keys grant it again with `syndic restricted-key grant`",
         "no_claim" => "`syndic distribution claims ACCOUNT` lists what is unpaid",
         "principal_due" => "`syndic distribution claim` pays the principal and burns the units",
         "quote_is_firm" => "wait until the quote expires or is used up",
         _ => return None,
     })
+}
+
+/// Whether a node has no such route. It then names the path where it otherwise names an account or a transaction.
+fn is_unknown_path(problem: &Problem) -> bool {
+    problem.code == ProblemKind::NotFound && problem.instance.as_ref().is_some_and(|path| path.starts_with("/v1/"))
 }
 
 impl From<ClientError> for Failure {
@@ -207,9 +221,7 @@ impl From<ClientError> for Failure {
             }
             ClientError::Answer { .. } => Self::new(Exit::Unreachable, text)
                 .hint("check the URL: the server may not be a Syndic node, or may run an incompatible version"),
-ClientError::Problem(problem) if problem.detail.starts_with("unknown path /v1/") => {
-Self::usage(text).hint(OLD_NODE_HINT).code(problem.code.code())
-}
+            ClientError::Problem(problem) if is_unknown_path(&problem) => Self::usage(text).hint(OLD_NODE_HINT).code(problem.code.code()),
             ClientError::Problem(problem) => {
                 let exit = match problem.code {
                     ProblemKind::TryLater | ProblemKind::NotReady | ProblemKind::Failed => Exit::Unknown,
@@ -301,20 +313,31 @@ impl From<syndic_rules::source::Error> for Failure {
     }
 }
 
+impl From<PullError> for Failure {
+    fn from(error: PullError) -> Self {
+        match error {
+            PullError::Route(error) => error.into(),
+            PullError::Submit(error) => error.into(),
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use syndic_client::api::problem::Problem;
     use syndic_client::api::transaction::Refusal;
 
     #[test]
     fn only_a_missing_route_means_an_old_node() {
-        let hint = |detail: &str| {
-            Failure::from(ClientError::Problem(Box::new(Problem::new(ProblemKind::NotFound, detail)))).hint
+        let hint = |instance: &str| {
+            Failure::from(ClientError::Problem(Box::new(
+                Problem::new(ProblemKind::NotFound, "").with_instance(instance),
+            )))
+            .hint
         };
-        assert_eq!(hint("unknown path /v1/fee-tariffs").as_deref(), Some(OLD_NODE_HINT));
-        for detail in ["unknown path /wallet/v1/status", "there is no account AB11-1001"] {
-            assert_ne!(hint(detail).as_deref(), Some(OLD_NODE_HINT));
+        assert_eq!(hint("/v1/fee-tariffs").as_deref(), Some(OLD_NODE_HINT));
+        for instance in ["/wallet/v1/status", "AB11-1001"] {
+            assert_ne!(hint(instance).as_deref(), Some(OLD_NODE_HINT));
         }
     }
 

@@ -16,7 +16,7 @@ use syndic_client::api::payment_status::PaymentStatus;
 use syndic_client::api::reason::{PAID_BEFORE, Reason};
 use syndic_client::api::text::DigestText;
 use syndic_client::api::transaction::{Direction, Posting, TransactionState, TransactionStatus};
-use syndic_client::client::Client;
+use syndic_client::client::{Client, ClientError};
 use syndic_client::interbank::private_ledger::{position_account, suspense_account};
 use syndic_client::outbound::Delivery;
 use syndic_rules::quoting;
@@ -87,34 +87,6 @@ pub(crate) fn pays_internal_account(payer: AccountId, payee: AccountId) -> bool 
     let is_internal =
         |own: AccountId| [position_account(own.institution), suspense_account(own.institution)].contains(&own);
     is_internal(payee) && !is_internal(payer)
-}
-
-/// The payments of customers to accounts with the number of a position or suspense account. A repayment after a restore is
-/// left out, because the node judges it by its signers.
-fn to_internal_accounts(instructions: &[Instruction]) -> Vec<Parties> {
-    let is_repayment = |instruction: &Instruction| {
-        matches!(instruction, Instruction::Transfer(own) if own.to == position_account(own.to.institution)
-            && own.order.as_ref().is_some_and(|order| order.run.as_str() == "restore"))
-    };
-    let others = instructions.iter().filter(|each| !is_repayment(each));
-    let parties = others.flat_map(|each| paid_by(each).into_iter().chain(scheduled_by(each)));
-    parties.filter(|(payer, payee)| pays_internal_account(*payer, *payee)).collect()
-}
-
-/// Refuses a customer's payment to the bank's position or suspense account, as the node would once it is signed.
-pub async fn check_payees(client: &Client, instructions: &[Instruction]) -> Result<(), Failure> {
-    let parties = to_internal_accounts(instructions);
-    if parties.is_empty() {
-        return Ok(());
-    }
-    let Some(gateway) = client.gateway().await? else { return Ok(()) };
-    match parties.into_iter().find(|(payer, payee)| payee.institution == gateway.bank.0 && !gateway.is_proxy(*payer)) {
-        Some((_, payee)) => Err(Failure::usage(format!(
-            "{payee} is the bank's own position or suspense account, which customers cannot use; no file was written"
-        ))
-        .hint("check the payee's account number")),
-        None => Ok(()),
-    }
 }
 
 /// The instructions whose payees only the ledger knows, such as a refund or an escrow, and that may have paid another bank.
@@ -279,14 +251,19 @@ async fn in_suspense(client: &Client, deliveries: &[Delivery]) -> BTreeSet<Strin
     all.into_iter().filter(|each| each.status == PaymentStatus::InSuspense).filter_map(|each| each.id).collect()
 }
 
-/// Adds how to find the right id, if a failure says that an id names no payment to another bank.
-pub fn with_id_hint(failure: impl Into<Failure>, payment: OutboundId) -> Failure {
-    let failure: Failure = failure.into();
-    if failure.exit != Exit::Usage || !failure.error.contains("to another bank") {
-        return failure;
-    }
-    let transaction = payment.0.instruction.transaction;
-    failure.hint(format!("`syndic tx {transaction}` lists the ids of the transaction's payments to other banks"))
+/// How to find the right id, if one names no payment to another bank.
+pub fn id_hint(payment: OutboundId) -> String {
+    format!(
+        "`syndic tx {}` lists the ids of the transaction's payments to other banks",
+        payment.0.instruction.transaction
+    )
+}
+
+/// Adds that hint if a node says that it has no such payment.
+pub fn with_id_hint(error: ClientError, payment: OutboundId) -> Failure {
+    let is_unknown =
+        error.problem().is_some_and(|problem| problem.status == 404 && problem.instance == Some(payment.to_string()));
+    if is_unknown { Failure::from(error).hint(id_hint(payment)) } else { error.into() }
 }
 
 /// The failure of a command that could not open a proxy account, and so sent nothing.
@@ -512,10 +489,12 @@ mod tests {
 
     #[test]
     fn only_an_id_that_names_no_payment_gets_the_hint_to_list_them() {
+        use syndic_client::api::problem::{Problem, ProblemKind};
         let id = deliveries(&[split("AB", &["CD"])])[0].payment;
-        let hint = |error: &str| with_id_hint(Failure::usage(error), id).hint;
-        assert!(hint("there is no payment 11:0.0 to another bank").unwrap().starts_with("`syndic tx 1111"));
-        assert_eq!(hint("it is not a private ledger"), None);
+        let hint = |problem: Problem| with_id_hint(ClientError::Problem(Box::new(problem)), id).hint;
+        let not_found = Problem::new(ProblemKind::NotFound, "");
+        assert!(hint(not_found.clone().with_instance(id.to_string())).unwrap().starts_with("`syndic tx 1111"));
+        assert_eq!(hint(not_found), None);
     }
 
     #[test]
@@ -561,30 +540,5 @@ mod tests {
             let exit = outbound.verdict("http://127.0.0.1:7100").err().map(|failure| failure.exit);
             assert_eq!((exit, outbound.unsettled()), expected.unzip(), "{states:?}");
         }
-    }
-
-    #[test]
-    fn a_customers_payment_to_an_internal_account_is_found_before_signing() {
-        use syndic_types::instruction::{Order, Transfer, TransferAmount};
-        let found = |from: AccountId, to: AccountId, run: &str| {
-            let transfer = Transfer {
-                from,
-                to,
-                asset: "DEM".parse().unwrap(),
-                amount: TransferAmount::Exact(Amount::new(1)),
-                order: Some(Order { run: run.parse().unwrap(), id: "1".parse().unwrap() }),
-                end_to_end_id: None,
-                remittance: None,
-                refundable_until: None,
-            };
-            to_internal_accounts(&[Instruction::Transfer(transfer)]).len()
-        };
-        let customer: AccountId = "AB11-1001".parse().unwrap();
-        let (position, suspense) = (position_account(customer.institution), suspense_account(customer.institution));
-        assert_eq!([found(customer, position, "r"), found(customer, suspense, "restore")], [1, 1]);
-        assert_eq!(
-            [found(customer, position, "restore"), found(suspense, position, "r"), found(suspense, customer, "r")],
-            [0; 3]
-        );
     }
 }

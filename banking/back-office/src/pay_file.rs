@@ -24,6 +24,7 @@ pub mod outcome;
 pub mod outputs;
 pub mod paid;
 pub mod payouts;
+pub mod pulls;
 pub mod report;
 pub mod routes;
 pub mod sending;

@@ -272,7 +272,8 @@ pub(super) async fn sign_terms(
     // A party's payments are checked when its first key signs, and are pending from then on.
     let has_signed = |own: &Agreement| own.id.0 == id && own.signatures.iter().any(|signed| signed.party.0 == party);
     let signing = &signing.unchecked_if(known.iter().any(has_signed));
-    crate::submission::funding::warn_of_conditions(global, client, &terms).await?;
+    let unsigned = Instruction::Sign { terms: terms.clone(), party, keys: Default::default() };
+    crate::submission::review::show(global, client, vec![unsigned.into()]).await?;
     let sentences = sentences(names, &terms);
     signed_terms::sign((global, client, names.book), (signing, is_confirmed), &sentences, |keys| {
         Instruction::Sign { terms, party, keys }.into()

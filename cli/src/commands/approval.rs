@@ -246,13 +246,7 @@ impl Session<'_> {
         if !signing.allow_similar {
             self.check_similar(&shown, signing).await?;
         }
-        for instruction in &shown.instructions {
-            if let AnyInstruction::Agreement(own) = instruction
-                && let syndic_types::families::agreement::Instruction::Sign { terms, .. } = &**own
-            {
-                crate::submission::funding::warn_of_conditions(self.global, &self.client, terms).await?;
-            }
-        }
+        crate::submission::review::show(self.global, &self.client, shown.instructions.clone()).await?;
         // A transaction file shows the request when it is signed.
         if signing.unsigned.is_none() {
             output::note(shown.text());

@@ -197,7 +197,7 @@ impl Name {
             return Ok((asset, client.route(self.payer, asset).await?));
         }
         match self.asset(client).await {
-            Err(failure) if failure.has_code("no_mandate") && pulling::can_pull(client, &self.id()?).await? => {
+            Err(failure) if failure.has_code("no_mandate") && client.takes_pulls(self.payer).await? => {
                 Err(failure.hint("this ledger does not know the mandates of another: to collect there, add --asset"))
             }
             asset => Ok((asset?, Route::Local)),
@@ -275,8 +275,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &MandateCommand) -> R
                 remittance: remittance.as_deref().map(|text| parse("--remittance", text)).transpose()?,
             };
             if route != Route::Local {
-                let pull = pulling::Pull { client: &client, signing: &name.signing, route, id: name.id()?, collect };
-                return pull.run(global, &book).await;
+                return pulling::collect(global, (&client, &book), &name.signing, &route, (&name.id()?, &collect))
+                    .await;
             }
             if let Some(claim) = &name.signing.idempotency_key {
                 collect.order = order_of_command(&client, claim, &name.id()?, &collect).await?;

@@ -4,6 +4,7 @@ mod asking;
 mod checking;
 mod deciding;
 mod judging;
+mod pulling;
 mod rejection;
 mod sealed;
 mod stored;
@@ -32,6 +33,7 @@ use syndic_back_office::pay_file::journal::{Journal, Noted};
 use syndic_back_office::pay_file::orders::Order;
 use syndic_back_office::pay_file::outcome::Outcome;
 use syndic_back_office::pay_file::paid::Payments;
+use syndic_back_office::pay_file::pulls::{self, Pulls, moved};
 use syndic_back_office::pay_file::report::{self, ResultFile, Summary, beside};
 use syndic_back_office::pay_file::sending::{CHUNK_ORDERS, Placed, Sender};
 use syndic_back_office::pay_file::status_report::Results;
@@ -147,6 +149,10 @@ async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> R
     let decimals_of = |asset: AssetCode| book.known_decimals(asset.as_str()).unwrap_or_default();
     let Checked { run, written, mut orders, faults, doubts, mut accounts, keys, mut warnings, protocol } =
         command.check(&client, &book, &input, purpose).await?;
+    let distant: Vec<Order> = orders.extract_if(.., |order| order.is_pull()).collect();
+    let creditors = accounts.signers(&distant, &keys);
+    let pulls = Pulls::new(&client, &run, &distant, &creditors, Duration::from_secs(command.timeout))?;
+    let mut pulled = command.check_pulls(&pulls, (&input, &distant), (purpose, protocol), &mut warnings).await?;
     let plan = command.plan(&input, &orders, purpose, protocol, &mut warnings)?;
     input.forget_rows();
     let chain = client.chain().await?;
@@ -196,17 +202,18 @@ async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> R
     let stopped = command.check_faults(&faults).and(judged).and_then(|()| payees.verdict());
     let stopped = stopped.and_then(|()| command.check_operators(&accounts, &keys));
     let opened: Vec<String> = accounts.missing.iter().map(ToString::to_string).collect();
-    let sum_up = |outcomes: &BTreeMap<usize, Outcome>, earlier: &EarlierRows, warnings: Vec<String>| Summary {
-        run: run.to_string(),
-        skipped: faults.len(),
-        edited,
-        similar: decided.questions.len(),
-        returned: earlier.returned,
-        recalled: earlier.recalled,
-        warnings,
-        opened: opened.clone(),
-        ..report::sum_up(&orders, outcomes, &decimals_of)
-    };
+    let sum_up =
+        |orders: &[Order], outcomes: &BTreeMap<usize, Outcome>, earlier: &EarlierRows, warnings: Vec<String>| Summary {
+            run: run.to_string(),
+            skipped: faults.len(),
+            edited,
+            similar: decided.questions.len(),
+            returned: earlier.returned,
+            recalled: earlier.recalled,
+            warnings,
+            opened: opened.clone(),
+            ..report::sum_up(orders, outcomes, &decimals_of)
+        };
     let mut later =
         Forecast::of_stored(&client, &book, &accounts, &plan.stored(&to_send), &command.stored.replace, run.as_str())
             .await?;
@@ -227,7 +234,9 @@ async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> R
             .await;
         warnings.extend(command.track(&payments, &orders, &input, &mut earlier).await);
         note_opened(&opened, "would be opened first");
-        let summary = Summary { is_dry_run: true, shortfalls, ..sum_up(&outcomes, &earlier, warnings) };
+        let (places, pull_places) = pulls::merge(&mut orders, distant.clone());
+        let outcomes = moved(outcomes, &places).into_iter().chain(moved(pulled, &pull_places)).collect();
+        let summary = Summary { is_dry_run: true, shortfalls, ..sum_up(&orders, &outcomes, &earlier, warnings) };
         return answer(
             global,
             &summary,
@@ -271,12 +280,16 @@ async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> R
         .follow((&payments, &accounts), (orders.as_slice(), written.result.as_path()), &mut outcomes, &mut earlier)
         .await;
     warnings.extend(command.track(&payments, &orders, &input, &mut earlier).await);
-    let file = ResultFile {
-        columns,
-        remarks: std::mem::take(&mut earlier.remarks),
-        resemblances: decided.resemblances,
-        doubts,
-    };
+    let mut resemblances = decided.resemblances;
+    if !distant.is_empty() {
+        pulled = pulls.collect().await;
+        let (places, pull_places) = pulls::merge(&mut orders, distant.clone());
+        outcomes = moved(outcomes, &places).into_iter().chain(moved(pulled, &pull_places)).collect();
+        resemblances = moved(resemblances, &places);
+        earlier.remarks = moved(earlier.remarks, &places);
+        earlier.undone = moved(earlier.undone, &places);
+    }
+    let file = ResultFile { columns, remarks: std::mem::take(&mut earlier.remarks), resemblances, doubts };
     let result = report::write_result(&written.result, &orders, &outcomes, &file, &decimals_of);
     let results =
         Results { run: run.as_str(), orders: &orders, outcomes: &outcomes, returned: &earlier.undone, faults: &faults };
@@ -286,7 +299,7 @@ async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> R
         status_report: written.status_report.filter(|_| reported.is_ok()).map(|path| path.display().to_string()),
         milliseconds: u64::try_from(started.elapsed().as_millis()).ok(),
         stored_files: files,
-        ..sum_up(&outcomes, &earlier, warnings)
+        ..sum_up(&orders, &outcomes, &earlier, warnings)
     };
     answer(global, &summary, result.and(reported).and_then(|()| verdict(&summary, &written.result)))
 }

@@ -14,7 +14,6 @@ use syndic_back_office::failure::{Exit, Failure};
 use syndic_back_office::sending::instructions_of;
 use syndic_back_office::signing_key::SigningKey;
 use syndic_back_office::statuses::{self, is_unknown_route};
-use syndic_client::api::bank_records::{BankCase, CASES};
 use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery};
 use syndic_client::api::gateway::OutboundId;
 use syndic_client::api::number::Whole;
@@ -26,7 +25,6 @@ use syndic_client::outbound::Delivery;
 use syndic_rules::returns::Exchanged;
 use syndic_types::account::AccountId;
 use syndic_types::families::payment_return::{Action, Instruction, Original};
-use syndic_types::families::staff::is_cash;
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Amount;
 use syndic_types::payment_record::PaymentRecordId;
@@ -391,28 +389,6 @@ pub(super) async fn await_notice(
     Err(Failure::reported(exit))
 }
 
-/// Refuses to return the debit of a pay-out that staff have begun to pay, or to give back under the case's own key.
-async fn check_pay_out(client: &Client, original: &Original) -> Result<(), Failure> {
-    let PaymentId { transaction, instruction } = original.id;
-    if !is_cash(original.payee)
-        || !matches!(
-            instructions_of(client, transaction).await?.get(usize::from(instruction)),
-            Some(syndic_types::instruction::Instruction::Hold(_))
-        )
-    {
-        return Ok(());
-    }
-    let case: BankCase = match client.fetch(&format!("{CASES}/{transaction}:{instruction}"), &()).await {
-        Err(error) if is_unknown_route(&error) => return Ok(()),
-        case => case?,
-    };
-    if case.steps.iter().any(|step| matches!(step.kind.as_str(), "claimed" | "closed" | "unverified")) {
-        let error = format!("this is the debit of the pay-out {}, which is {}; nothing was sent", case.id, case.status);
-        return Err(Failure::usage(error).hint("if it is still owed, give it back under Cases in the console"));
-    }
-    Ok(())
-}
-
 /// The hint for a return whose number was used. `so_far` is the amount that is left and the number of returns, if known.
 fn repeat_hint(whole: u64, so_far: Option<(u64, u32)>, text: impl Fn(u64) -> String) -> String {
     const RETRY: &str = "if this was a retry, nothing is left to do";
@@ -486,7 +462,6 @@ impl Return {
         all: &[Candidate],
     ) -> Result<Action, Failure> {
         let original = &chosen.original;
-        check_pay_out(client, original).await?;
         let asked = self.amount.as_ref().map(|amount| book.amount(amount, original.asset.as_str())).transpose()?;
         let (amount, sequence) = self.amount_and_sequence(client, chosen, asked).await?;
         let Some(part) = chosen.part.filter(|_| chosen.is_repeat) else {

@@ -95,7 +95,8 @@ pub(crate) async fn run(global: &GlobalArguments, transfer: &Transfer) -> Result
     let needs_reference = transfer.refundable_days.is_some() && transfer.order.is_none() || transfer.seal;
     let signing =
         if needs_reference { with_reference(&client, &transfer.signing).await? } else { transfer.signing.clone() };
-    let signing = SigningArguments { pays_bank: transfer.to_bank, ..signing };
+    let signing =
+        SigningArguments { confirmed: transfer.to_bank.then_some(syndic_client::api::review::TO_BANK), ..signing };
     payment.refundable_until = transfer.refundable_days.map(|days| refundable_until(days, &signing));
     if !transfer.seal || client.route(payment.to, payment.asset).await?.is_deposit() {
         let mut details = PaymentDetails::default();

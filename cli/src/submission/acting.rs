@@ -81,9 +81,9 @@ pub(crate) struct SigningArguments {
     #[arg(skip)]
     pub(crate) sealed_payee: Option<syndic_types::account::AccountId>,
 
-    /// Whether a payment to a settlement account is confirmed to be for the bank itself.
+    /// The override of the review that an option of the command has confirmed.
     #[arg(skip)]
-    pub(crate) pays_bank: bool,
+    pub(crate) confirmed: Option<&'static str>,
 
     /// Whether this command made the reference, so that nobody has its transaction yet.
     #[arg(skip)]
@@ -162,9 +162,7 @@ pub(crate) async fn act_signed(
     mut instructions: Vec<Instruction>,
 ) -> Result<String, Failure> {
     let Signed { signing, keys, secret } = signed;
-    if !signing.pays_bank {
-        syndic_back_office::funding::check(client, &instructions).await?;
-    }
+    super::review::check(global, client, signing, &instructions, keys.iter().map(SigningKey::public).collect()).await?;
     similar::check(global, client, assets, signing, &instructions).await?;
     if let Some(key) = signing.idempotency_key.clone() {
         attach(&mut instructions, key);
@@ -176,10 +174,6 @@ pub(crate) async fn act_signed(
     // A repeat may have reached a node that is further ahead, so only its outcome can tell.
     if !signing.is_repeat() {
         check_schemes(client, keys).await?;
-        super::reach::check(client, &instructions, &Vec::from_iter(keys.iter().map(SigningKey::public))).await?;
-    }
-    if signing.unsigned.is_some() {
-        syndic_back_office::outbound::check_payees(client, &instructions).await?;
     }
     let proxies = Proxies::of(client, &instructions).await?;
     proxies.open(client, Duration::from_secs(signing.timeout)).await?;

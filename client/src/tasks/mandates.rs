@@ -2,13 +2,17 @@
 
 use super::error::TaskError;
 use super::keys::order_of_task;
+use super::other_banks::OTHER_SIGNER;
 use super::requests::{Collect, GrantMandate, MandateName};
-use super::result::TaskResult;
+use super::result::{CALL_AGAIN, TaskOutcome, TaskResult};
 use super::run::{Call, Moment};
 use super::values::{milliseconds, optional, required};
 use crate::client::Client;
 use crate::client::deadline::within;
+use crate::interbank::Reason;
+use crate::pull::{Pull, PullError, PullState, Pulled, explain};
 use crate::routing::Route;
+use crate::submission::{SubmitError, VALIDITY_DEFAULT};
 use syndic_api_schema::families::mandate::{
     DORMANT_AFTER_DEFAULT, MANDATES, MandatePage, MandateStatus, MandatesQuery,
 };
@@ -93,7 +97,8 @@ impl Client {
         .await
     }
 
-    /// Collects a direct debit. The idempotency key becomes the collection's order id.
+    /// Collects a direct debit. The idempotency key becomes the collection's order id. For a payer on another bank's private
+    /// ledger, it waits until that bank has paid or declined.
     ///
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
@@ -113,14 +118,86 @@ impl Client {
                 remittance: optional("remittance", request.remittance)?,
                 amount: self.amount_of("amount", request.amount, asset).await?,
             };
-            if self.route(payer, asset).await? != Route::Local {
-                let reason = "it is on another ledger: use `syndic mandate collect --asset`, or send a payment request";
-                return Err(TaskError::input("payer", reason));
+            let route = self.route(payer, asset).await?;
+            if route != Route::Local {
+                return self.pull(&call, &route, &id, &collect).await;
             }
             let instruction = Instruction::from(mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)));
             self.perform(&call, self.moment().await?, vec![instruction], false).await
         })
         .await
+    }
+
+    async fn pull(
+        &self,
+        call: &Call<'_>,
+        route: &Route,
+        mandate: &MandateId,
+        collect: &mandate::Collect,
+    ) -> Result<TaskResult, TaskError> {
+        if collect.payee != mandate.creditor {
+            return Err(TaskError::input("payee", "the payer is on another ledger, so only the creditor can be paid"));
+        }
+        if !self.takes_pulls(mandate.payer).await? {
+            return Err(TaskError::input(
+                "payer",
+                "it is on no private ledger, so it has no mandate: send it a payment request",
+            ));
+        }
+        let moment = self.moment().await?;
+        let secret = route.is_deposit().then(|| call.secret()).transpose()?;
+        // The wait must end before the task's own deadline cuts off its last read.
+        let timeout = call.left().mul_f32(0.9);
+        let pull = Pull {
+            client: self,
+            signers: call.signers,
+            secret,
+            route,
+            mandate,
+            collect,
+            now: moment.now,
+            valid_for: VALIDITY_DEFAULT,
+            timeout,
+        };
+        // The keys of the attempts follow from the arguments, so only this claim ties the caller's key to them.
+        let by = Actor::Account(mandate.creditor);
+        let name = idempotency::Instruction::Claim { by, key: required("idempotency_key", &pull.name())? };
+        let tied = self.perform(call, moment, vec![call.claim(by)?, name.into()], false).await?;
+        match tied.outcome {
+            TaskOutcome::Done | TaskOutcome::AlreadyDone => {}
+            TaskOutcome::KeyConflict if secret.is_some() => {
+                return Ok(TaskResult { message: OTHER_SIGNER.to_owned(), ..tied });
+            }
+            _ => return Ok(tied),
+        }
+        let Pulled { request, state } = match pull.run().await {
+            Ok(pulled) => pulled,
+            Err(PullError::Submit(error @ (SubmitError::RefusedBeforeSending(_) | SubmitError::Refused(_)))) => {
+                return TaskResult::not_applied(error, false);
+            }
+            // An attempt may be under way.
+            Err(error) => return Ok(TaskResult::unknown(None, error)),
+        };
+        let transaction = Some(request.transaction);
+        Ok(match state {
+            PullState::Paid => {
+                TaskResult::new(TaskOutcome::Done, transaction, format!("collected as request {request}"))
+            }
+            PullState::PaidBefore => TaskResult::already_done(transaction, true),
+            PullState::Pending(reason) => TaskResult::new(
+                TaskOutcome::Pending,
+                transaction,
+                format!("the collection is pending ({reason}): {CALL_AGAIN}"),
+            ),
+            PullState::Declined(reason) => {
+                let (text, advice) = explain(reason);
+                let outcome = if reason == Reason::AM05 { TaskOutcome::KeyConflict } else { TaskOutcome::Refused };
+                TaskResult {
+                    code: Some(reason.to_string()),
+                    ..TaskResult::new(outcome, transaction, format!("{text}; {advice}"))
+                }
+            }
+        })
     }
 
     /// Ends a mandate. The payer signs.

@@ -68,7 +68,9 @@ impl Client {
             }
             let secret = route.is_deposit().then(|| call.secret()).transpose()?;
             instructions.extend(route.instructions(transfer, &details, secret.as_ref())?);
-            let mut result = self.perform(&call, self.moment().await?, instructions.clone(), false).await?;
+            let to_bank = request.to_bank == Some(true);
+            let mut result =
+                self.perform_reviewed(&call, self.moment().await?, instructions.clone(), (false, to_bank)).await?;
             if matches!(route, Route::Proxy { .. }) && lacks_account(&result) {
                 self.confirm_payee(payer, payee, None, call.left()).await?;
                 result = self.perform(&call, self.moment().await?, instructions, false).await?;
@@ -105,7 +107,7 @@ impl Client {
     /// Nothing was sent; see [`TaskError`].
     pub async fn split(&self, request: Split<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
         within(call.timeout, async {
-            let Split { payer, asset, parts, remittance, end_to_end_id } = request;
+            let Split { payer, asset, parts, remittance, end_to_end_id, to_bank } = request;
             if !(1..=PARTS_MAX).contains(&parts.len()) {
                 return Err(TaskError::input("parts", format!("expected 1 to {PARTS_MAX}, got {}", parts.len())));
             }
@@ -131,7 +133,7 @@ impl Client {
                     "a payee is at another bank, which may return its part: use pay_out",
                 ));
             }
-            self.perform(&call, self.moment().await?, instructions, false).await
+            self.perform_reviewed(&call, self.moment().await?, instructions, (false, to_bank == Some(true))).await
         })
         .await
     }
@@ -249,7 +251,7 @@ impl Client {
                 let mut instructions = call
                     .claims(Actor::Account(request.payee), vec![numbered(&bare, stated.unwrap_or(Amount::ZERO), 0)])?;
                 instructions.push(numbered(&original, amount, sequence));
-                let result = self.perform(&call, moment, instructions, true).await?;
+                let result = self.perform_reviewed(&call, moment, instructions, (true, false)).await?;
                 match result.code.as_deref() {
                     Some("return_repeated") if sequence < RETURNS_MAX => sequence += 1,
                     Some("return_exceeds_payment") if stated.is_none() => {

@@ -223,6 +223,15 @@ impl Client {
             self.check_renamed(&lines, &mut results).await?;
         }
         if !results.iter().flatten().any(|result| result.outcome == TaskOutcome::KeyConflict) {
+            let is_plain = |index: &usize| results.get(*index) == Some(&None) && sealed.get(*index) == Some(&None);
+            let plain: Vec<usize> = (0..lines.len()).filter(is_plain).collect();
+            let reviewed: Vec<&Line> = plain.iter().filter_map(|index| lines.get(*index)).collect();
+            let findings = self.review_lines(call, &reviewed, request.to_bank == Some(true)).await?;
+            for (index, findings) in plain.iter().zip(&findings) {
+                if let Some(result) = results.get_mut(*index) {
+                    *result = TaskResult::stopped_by(findings);
+                }
+            }
             let (mut unpaid, mut open, mut deposits) = (Vec::new(), Vec::new(), Vec::new());
             for ((line, deposit), result) in lines.iter().zip(sealed).zip(&mut results) {
                 match deposit {
@@ -240,6 +249,11 @@ impl Client {
                 *result = Some(paid);
             }
             self.deposit_lines(call, deposits).await;
+            for (index, findings) in plain.into_iter().zip(findings) {
+                if let Some(Some(result)) = results.get_mut(index) {
+                    result.findings = findings;
+                }
+            }
         }
         let not_sent =
             || TaskResult::refused("not_sent", "not sent, because another line has a key conflict".to_owned());

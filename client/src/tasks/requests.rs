@@ -74,6 +74,8 @@ requests! {
         payee_name: &'a str,
         /// The payer's name. It is sent only if the payment leaves the shared ledger.
         payer_name: &'a str,
+        /// Confirms that a payment to a settlement account is meant for the bank itself, and refunds none of its customers.
+        to_bank: bool,
     }
 
     /// One payment of a list.
@@ -101,7 +103,10 @@ requests! {
         asset: AssetCode,
         /// 1 to 10,000 lines.
         lines: &'a [PayoutLine<'a>],
-    } optional {}
+    } optional {
+        /// Confirms that a payment to a settlement account is meant for the bank itself, and refunds none of its customers.
+        to_bank: bool,
+    }
 
     /// Reserves an amount for a payee. The payer signs.
     #[derive(Debug)]
@@ -227,6 +232,8 @@ requests! {
         remittance: &'a str,
         /// The order number, which every part carries.
         end_to_end_id: &'a str,
+        /// Confirms that a payment to a settlement account is meant for the bank itself, and refunds none of its customers.
+        to_bank: bool,
     }
 
     /// Asks a customer for a payment, a hold or a mandate. The payee signs.

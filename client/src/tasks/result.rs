@@ -8,10 +8,11 @@ use std::fmt;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::reason::{PAID_BEFORE, Reason};
 use syndic_api_schema::refusal::{ORDER_REPEATED, Refusal};
+use syndic_api_schema::review::Finding;
 use syndic_api_schema::transaction::TransactionStatus;
 use syndic_types::transaction::TransactionId;
 
-const CALL_AGAIN: &str = "call again with the same idempotency key and arguments";
+pub(super) const CALL_AGAIN: &str = "call again with the same idempotency key and arguments";
 /// A new key would pay the other lines of a list again.
 const PAY_AGAIN: &str = "to pay again, use a new key; in a list, keep the key and use a new line id";
 
@@ -79,6 +80,8 @@ pub struct TaskResult {
     pub details_known: bool,
     /// The details in which the earlier payment of an order key differs.
     pub differs: Vec<String>,
+    /// What the node's review found, or what it advises after a return. A node of release 0.4.0 or earlier gives none.
+    pub findings: Vec<Finding>,
 }
 
 impl TaskResult {
@@ -95,8 +98,17 @@ impl TaskResult {
         if self.is_done() { Ok(self) } else { Err(TaskError::NotDone(Box::new(self.clone()))) }
     }
 
-    fn new(outcome: TaskOutcome, transaction: Option<TransactionId>, message: String) -> Self {
-        Self { outcome, transaction, height: None, code: None, message, details_known: true, differs: Vec::new() }
+    pub(super) fn new(outcome: TaskOutcome, transaction: Option<TransactionId>, message: String) -> Self {
+        Self {
+            outcome,
+            transaction,
+            height: None,
+            code: None,
+            message,
+            details_known: true,
+            differs: Vec::new(),
+            findings: Vec::new(),
+        }
     }
 
     pub(super) fn done(status: &TransactionStatus) -> Self {
@@ -126,6 +138,19 @@ impl TaskResult {
         Self { code: Some(code.to_owned()), ..Self::new(TaskOutcome::Refused, None, message) }
     }
 
+    /// The result of a task that is not sent, if one of these findings stops it.
+    pub(super) fn stopped_by(findings: &[Finding]) -> Option<Self> {
+        let stop = findings.iter().find(|finding| finding.stops())?;
+        let advice = stop.advice.as_ref().map(|advice| format!("; {advice}")).unwrap_or_default();
+        let confirm = stop
+            .overridden_by
+            .as_ref()
+            .map(|name| format!("; or, if it is intended, set `{name}`"))
+            .unwrap_or_default();
+        let result = Self::refused(stop.refusal_code(), format!("{}{advice}{confirm}", stop.message));
+        Some(Self { findings: findings.to_vec(), ..result })
+    }
+
     pub(super) fn unknown(transaction: Option<TransactionId>, reason: impl fmt::Display) -> Self {
         Self::new(TaskOutcome::Unknown, transaction, format!("the outcome is not known ({reason}): {CALL_AGAIN}"))
     }
@@ -136,9 +161,11 @@ impl TaskResult {
             return self.pending(delivery);
         }
         let Some(reason) = delivery.reason() else { return self.clone() };
-        let advice = if reason == Reason::AM05 { PAID_BEFORE } else { PAY_AGAIN };
+        let findings = delivery.answer.as_ref().map(|answer| answer.findings.clone()).unwrap_or_default();
+        let of_older_node = if reason == Reason::AM05 { PAID_BEFORE } else { PAY_AGAIN };
+        let advice = findings.iter().find_map(|finding| finding.advice.as_deref()).unwrap_or(of_older_node);
         let message = format!("the payment was {delivery}, and its amount goes back to the payer: {advice}");
-        Self { outcome: TaskOutcome::Returned, code: Some(reason.to_string()), message, ..self.clone() }
+        Self { outcome: TaskOutcome::Returned, code: Some(reason.to_string()), message, findings, ..self.clone() }
     }
 
     pub(super) fn pending(&self, state: impl fmt::Display) -> Self {

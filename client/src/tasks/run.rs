@@ -100,7 +100,8 @@ impl Client {
         super::keys::submit(self, &signed, call.left(), false).await
     }
 
-    pub(super) async fn perform(
+    /// The same with the result of a task.
+    pub(super) async fn perform_unreviewed(
         &self,
         call: &Call<'_>,
         moment: Moment,

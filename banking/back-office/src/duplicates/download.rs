@@ -40,7 +40,7 @@ impl Checker<'_> {
         let (client, mut waiting, mut nodes_left) = (self.client, Waiting::default(), self.client.nodes().len());
         let mut evidence = loop {
             if let Some(problem) = client.staleness().await? {
-                waiting.pause(problem, self.patience).await?;
+                waiting.pause(problem, false, self.patience).await?;
             } else {
                 let mut evidence = Evidence { now: now().get(), ..Evidence::default() };
                 self.read_records(request, &mut evidence).await?;

@@ -109,7 +109,9 @@ impl Accounts {
         }
         progress.finish();
         // Only their own bank knows them.
-        for order in orders.iter().filter(|order| order.is_deposit() && !payers.contains(&order.payee)) {
+        for order in
+            orders.iter().filter(|order| (order.is_deposit() || order.is_pull()) && !payers.contains(&order.payee))
+        {
             accounts.missing.remove(&order.payee);
             accounts.hidden.insert(order.payee);
         }

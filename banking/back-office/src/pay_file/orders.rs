@@ -61,6 +61,8 @@ pub struct Debit {
     pub mandate: Text<MANDATE_REFERENCE_BYTES_MAX>,
     /// Who receives the money: the creditor, or its sub-merchant.
     pub to: AccountId,
+    /// The route to a debtor on another bank's private ledger.
+    pub pull: Option<Route>,
 }
 
 /// What a file says.
@@ -122,6 +124,11 @@ impl Order {
     /// Whether it goes from the shared ledger into a bank's own books. No payout can have such a line.
     pub fn is_deposit(&self) -> bool {
         self.routed.as_ref().is_some_and(|own| own.route.is_deposit())
+    }
+
+    /// Whether it is a direct debit from another ledger, which the debtor's bank makes on request.
+    pub fn is_pull(&self) -> bool {
+        self.debit.as_ref().is_some_and(|debit| debit.pull.is_some())
     }
 
     /// Whether the end-to-end id only repeats the order id. Releases up to 0.3.0 may have sent the same row without one.
@@ -214,6 +221,11 @@ fn separate_shared_ids(orders: &mut [Order]) -> Result<Vec<usize>, String> {
     Ok(lines)
 }
 
+/// A row's fault with the code that the ledger would refuse it with. A status report gives the ISO 20022 code for that.
+pub fn refused_as(code: &'static str, fault: Fault) -> Fault {
+    Fault { code, ..fault }
+}
+
 /// One row while it is read.
 struct Cells<'a> {
     columns: &'a Columns<'a>,
@@ -231,13 +243,16 @@ impl Cells<'_> {
         let (layout, row) = (self.columns.layout, self.row);
         let (code, column) =
             (self.columns.asset(row).unwrap_or_default(), layout.amount.asset_column.as_deref().unwrap_or_default());
-        let asset: AssetCode =
-            code.parse().map_err(|reason| Fault::at(row, column, format!("the asset {code:?}: {reason}")))?;
-        let decimals =
-            (self.known.decimals_of)(code).ok_or_else(|| Fault::at(row, "", format!("there is no asset {asset}")))?;
+        let asset: AssetCode = code.parse().map_err(|reason| {
+            refused_as("no_asset", Fault::at(row, column, format!("the asset {code:?}: {reason}")))
+        })?;
+        let decimals = (self.known.decimals_of)(code)
+            .ok_or_else(|| refused_as("no_asset", Fault::at(row, "", format!("there is no asset {asset}"))))?;
         let (column, written) = (&layout.amount.column, self.columns.cell(row, &layout.amount.column));
         let amount = match Amount::from_decimal(amount, decimals, '.') {
-            Ok(amount) if amount.is_zero() => return Err(Fault::at(row, column, "the amount is zero")),
+            Ok(amount) if amount.is_zero() => {
+                return Err(refused_as("amount_zero", Fault::at(row, column, "the amount is zero")));
+            }
             Ok(amount) => amount,
             Err(DecimalError::NotANumber) => {
                 return Err(Fault::at(row, column, format!("invalid amount {written:?}: it is negative")));
@@ -249,7 +264,10 @@ impl Cells<'_> {
         let (from, to) = (self.account(&layout.payer), self.account(&layout.payee));
         let (from, to) = (from?, to?);
         if from == to {
-            return Err(Fault::at(row, "", format!("payer and payee are the same account, {from}")));
+            return Err(refused_as(
+                "self_transfer",
+                Fault::at(row, "", format!("payer and payee are the same account, {from}")),
+            ));
         }
         let order = Order {
             line: row.line,
@@ -269,7 +287,8 @@ impl Cells<'_> {
                 .map(String::into_boxed_str),
         };
         let Some(column) = &layout.mandate else { return Ok(order) };
-        let debit = Debit { mandate: self.required(Some(column), "the direct debit names no mandate")?, to };
+        let debit =
+            Debit { mandate: self.required(Some(column), "the direct debit names no mandate")?, to, pull: None };
         Ok(Order { payer: self.known.creditor.unwrap_or(to), payee: from, debit: Some(Box::new(debit)), ..order })
     }
 
@@ -277,10 +296,11 @@ impl Cells<'_> {
     fn account(&self, party: &Party) -> Result<AccountId, Fault> {
         let [bank, account] = self.columns.party(self.row, party);
         self.resolved(bank, account).map_err(|(part, reason)| {
-            match if part == Part::Bank { &party.institution_column } else { &party.account_column } {
+            let fault = match if part == Part::Bank { &party.institution_column } else { &party.account_column } {
                 Some(column) => Fault::at(self.row, column, reason),
                 None => Fault::at(self.row, "", format!("in the layout: {reason}")),
-            }
+            };
+            refused_as("no_account", fault)
         })
     }
 

@@ -2,16 +2,20 @@
 
 use super::columns::Fault;
 use super::input::Input;
+use super::orders::refused_as;
 use super::orders::{Order, Routed};
 use crate::failure::Failure;
-use crate::funding;
+use crate::review::{self, Plan};
 use crate::sending::send_all;
 use crate::signing_key::SigningKey;
 use crate::signing_key::secret_of;
 use futures::{StreamExt, TryStreamExt};
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use syndic_client::api::payment_details::{PartyAddress, PaymentDetails, files};
+use syndic_client::api::review::PlannedPayment;
+use syndic_client::api::text::{AccountText, AssetText};
 use syndic_client::client::Client;
 use syndic_client::routing::{Route, check_details, transfer_of};
 use syndic_iso20022::particulars::{self, Address, Particulars};
@@ -43,27 +47,60 @@ fn complete(order: &mut Order, mut found: Particulars, reads_v2: bool) -> Result
     Ok(is_partial)
 }
 
-/// Makes a fault of each direct debit whose payer is on another ledger.
-async fn refuse_distant_debits(
+/// Finds the route to each debtor on another ledger, and makes a fault of each direct debit that cannot be pulled.
+async fn route_debits(client: &Client, orders: &mut Vec<Order>, faults: &mut Vec<Fault>) -> Result<(), Failure> {
+    let debtors = orders.iter().filter(|order| order.debit.is_some()).map(|order| (order.payee, order.asset));
+    let routes = client.routes(debtors.collect()).await?;
+    let mut takes_pulls = BTreeMap::new();
+    for (debtor, _) in routes.keys() {
+        if let Entry::Vacant(unknown) = takes_pulls.entry(debtor.institution) {
+            unknown.insert(client.takes_pulls(*debtor).await?);
+        }
+    }
+    orders.retain_mut(|order| {
+        let debtor = order.payee;
+        let Some((debit, route)) = order.debit.as_mut().zip(routes.get(&(debtor, order.asset))) else { return true };
+        let (code, reason) = if takes_pulls.get(&debtor.institution) != Some(&true) {
+            (
+                "no_mandate",
+                format!("{debtor} is in a core banking system, so it has no mandate: send it a payment request"),
+            )
+        } else if debit.to != order.payer {
+            ("mandate_other_payee", format!("{debtor} is on another ledger, so only the creditor itself can be paid"))
+        } else {
+            debit.pull = Some(route.clone());
+            return true;
+        };
+        faults.push(refused_as(code, Fault::on_line(order.line, "", reason)));
+        false
+    });
+    Ok(())
+}
+
+/// Makes a fault of each credit transfer that its review stops. Gives the warnings about the others.
+async fn review_transfers(
     client: &Client,
     orders: &mut Vec<Order>,
     faults: &mut Vec<Fault>,
-) -> Result<(), Failure> {
-    let debits = orders.iter().filter(|order| order.debit.is_some());
-    let payers: BTreeSet<_> = debits.map(|order| (order.payer, order.asset)).collect();
-    if payers.is_empty() {
-        return Ok(());
+) -> Result<Vec<String>, Failure> {
+    let parties = |order: &Order| order.debit.is_none().then_some((order.payer, order.payee, order.asset));
+    let distinct = Vec::from_iter(orders.iter().filter_map(parties).collect::<BTreeSet<_>>());
+    let planned =
+        |&(payer, payee, asset)| PlannedPayment::new(AccountText(payer), AccountText(payee), AssetText(asset));
+    let plan = Plan { payments: distinct.iter().map(planned).collect(), ..Plan::default() };
+    let mut stops = BTreeMap::new();
+    let mut warnings = BTreeSet::new();
+    for finding in review::findings(client, &plan).await? {
+        match finding.payment.and_then(|index| distinct.get(index as usize)) {
+            Some(payment) if finding.stops() => _ = stops.insert(*payment, review::text(&finding)),
+            _ => _ = warnings.insert(review::text(&finding)),
+        }
     }
-    let routes = client.routes(payers).await?;
-    for Order { line, payer, asset, .. } in orders.extract_if(.., |own| routes.contains_key(&(own.payer, own.asset))) {
-        let advice = format!("use `syndic mandate collect --asset {asset}`, or send a payment request");
-        faults.push(Fault::on_line(
-            line,
-            "",
-            format!("a file cannot debit {payer}, which is on another ledger: {advice}"),
-        ));
-    }
-    Ok(())
+    orders.retain(|order| {
+        let stop = parties(order).and_then(|payment| stops.get(&payment));
+        stop.map(|reason| faults.push(Fault::on_line(order.line, "", reason))).is_none()
+    });
+    Ok(warnings.into_iter().collect())
 }
 
 /// Finds the routes of orders, which must be in the file's order. One whose details cannot arrive whole becomes a fault.
@@ -74,12 +111,18 @@ pub async fn assign(
     (orders, faults): (&mut Vec<Order>, &mut Vec<Fault>),
     opens_accounts: bool,
 ) -> Result<Vec<String>, Failure> {
-    refuse_distant_debits(client, orders, faults).await?;
-    let parties = |order: &Order| order.debit.is_none().then_some((order.payer, order.payee, order.asset));
-    let mistaken = funding::mistaken_refunds(client, orders.iter().filter_map(parties).collect()).await?;
-    for order in orders.extract_if(.., |order| parties(order).is_some_and(|own| mistaken.contains(&own))) {
-        faults.push(Fault::on_line(order.line, "", funding::explanation(order.payee)));
-    }
+    route_debits(client, orders, faults).await?;
+    let mut warnings = review_transfers(client, orders, faults).await?;
+    warnings.extend(route_transfers(client, input, (orders, faults), opens_accounts).await?);
+    Ok(warnings)
+}
+
+async fn route_transfers(
+    client: &Client,
+    input: &Input<'_>,
+    (orders, faults): (&mut Vec<Order>, &mut Vec<Fault>),
+    opens_accounts: bool,
+) -> Result<Vec<String>, Failure> {
     let mut payees = BTreeSet::new();
     payees.extend(orders.iter().filter(|order| order.debit.is_none()).map(|order| (order.payee, order.asset)));
     let routes = client.routes(payees).await?;

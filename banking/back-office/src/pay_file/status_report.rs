@@ -46,10 +46,9 @@ impl Results<'_> {
                     .binary_search_by_key(&line, |fault| fault.line)
                     .ok()
                     .and_then(|place| self.faults.get(place));
-                let reason = fault.map_or("", |fault| &fault.reason);
-                let is_account =
-                    ["no account", "invalid IBAN", "invalid account"].iter().any(|words| reason.contains(words));
-                Status::Rejected(if is_account { iso_code("no_account") } else { NARRATIVE }, reason)
+                fault.map_or(Status::Rejected(NARRATIVE, ""), |fault| {
+                    Status::Rejected(iso_code(fault.code), &fault.reason)
+                })
             }
         }
     }

@@ -111,7 +111,7 @@ async fn in_time<T>(reading: impl Future<Output = Result<T, ClientError>>) -> Re
 }
 
 /// Prints a list, or why it is missing. Says whether it may have entries.
-pub(super) fn tell(what: &str, fate: &str, lines: Result<Vec<String>, String>) -> bool {
+fn tell(what: &str, fate: &str, lines: Result<Vec<String>, String>) -> bool {
     match lines {
         Err(reason) => output::note(format_args!("warning: cannot list the {what}, which {fate}: {reason}")),
         Ok(lines) if lines.is_empty() => return false,

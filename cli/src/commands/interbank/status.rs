@@ -5,7 +5,7 @@ use clap::Args;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::coverage::none_visible;
 use syndic_back_office::failure::{Exit, Failure};
-use syndic_back_office::outbound::with_id_hint;
+use syndic_back_office::outbound::{id_hint, with_id_hint};
 use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::interbank::views::{ChannelStatus, InterbankQuery, OpenBundle};
 use syndic_client::api::gateway::{OutboundId, OutboundPayment, OutboundRequest, OutboundState};
@@ -106,7 +106,7 @@ async fn payments(global: &GlobalArguments, client: &Client, command: &Status) -
     };
     if let Some(missing) = command.payments.iter().find(|id| found.iter().all(|payment| payment.payment.0 != **id)) {
         let error = none_visible(client, &format!("{missing} is not a payment to another bank"));
-        return Err(with_id_hint(Failure::usage(error), *missing));
+        return Err(Failure::usage(error).hint(id_hint(*missing)));
     }
     // The text falls back to the smallest unit if the credential may not list assets.
     let book = AssetBook::load(client).await.unwrap_or_default();

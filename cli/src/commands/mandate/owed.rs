@@ -2,17 +2,16 @@
 
 use crate::context::GlobalArguments;
 use syndic_back_office::assets::AssetBook;
-use syndic_back_office::download::Download;
+use syndic_back_office::exceptions::recourse_claims;
 use syndic_back_office::failure::Failure;
 use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::work_list::RecourseClaims;
 use syndic_client::client::Client;
 use syndic_client::time_text::utc;
-use syndic_rules::recourse;
 use syndic_types::numbers::Timestamp;
 
 pub(super) async fn run(global: &GlobalArguments, client: &Client, book: &AssetBook) -> Result<(), Failure> {
-    let claims = recourse::claims(&Download(client)).await?;
+    let claims = recourse_claims(client).await?;
     let RecourseClaims { owed, overpaid, .. } = &claims;
     global.answer(&claims, || {
         let mut rows = table(["refunded", "creditor", "UETR", "owed", "state"]);

@@ -163,7 +163,9 @@ impl PayFile {
         let able: BTreeSet<AccountId> = signers.into_keys().collect();
         orders.retain(|order| {
             let fault = self.fault_of(order, &accounts, &keys, &able);
-            fault.map(|reason| faults.push(Fault::on_line(order.line, "", reason))).is_none()
+            fault
+                .map(|(code, reason)| faults.push(orders::refused_as(code, Fault::on_line(order.line, "", reason))))
+                .is_none()
         });
         accounts.set_new_payees_aside();
         faults.sort_by_key(|fault| fault.line);
@@ -288,19 +290,25 @@ impl PayFile {
         accounts: &Accounts,
         keys: &[SigningKey],
         able: &BTreeSet<AccountId>,
-    ) -> Option<String> {
+    ) -> Option<(&'static str, String)> {
         for account in [order.payer, order.payee].into_iter().filter(|account| accounts.missing.contains(account)) {
             if is_rounded(&account.number.to_string()) {
-                return Some(format!(
-                    "there is no account {account}, and a spreadsheet may have rounded its number: compare it with \
+                return Some((
+                    "no_account",
+                    format!(
+                        "there is no account {account}, and a spreadsheet may have rounded its number: compare it with \
                      the original and, if it is correct, open it with `syndic account open`"
+                    ),
                 ));
             }
             // The gateway opens a proxy account, and only to be credited.
             let is_proxy = accounts.gateway.as_ref().is_some_and(|gateway| gateway.is_proxy(account));
             let is_opened = if is_proxy { account == credited(order) } else { self.open_accounts };
             if !is_opened {
-                return Some(format!("there is no account {account}: check the number with the account holder"));
+                return Some((
+                    "no_account",
+                    format!("there is no account {account}: check the number with the account holder"),
+                ));
             }
         }
         if accounts.missing.contains(&order.payer) || able.contains(&order.payer) {
@@ -311,7 +319,7 @@ impl PayFile {
             return None;
         }
         let needs = if order.debit.is_some() { "; a restricted key needs `--allow collect,transfer`" } else { "" };
-        Some(format!("the given keys cannot sign for {}{needs}", order.payer))
+        Some(("unauthorised", format!("the given keys cannot sign for {}{needs}", order.payer)))
     }
 
     fn keys(&self) -> Result<Vec<SigningKey>, Failure> {

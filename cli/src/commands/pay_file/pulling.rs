@@ -1,0 +1,46 @@
+//! The checks of the direct debits that other banks' private ledgers make.
+
+use super::{PayFile, Purpose, note_warnings};
+use std::collections::BTreeMap;
+use syndic_back_office::failure::Failure;
+use syndic_back_office::pay_file::input::Input;
+use syndic_back_office::pay_file::orders::Order;
+use syndic_back_office::pay_file::outcome::Outcome;
+use syndic_back_office::pay_file::pulls::{Pulls, paid_before};
+
+impl PayFile {
+    /// Fails if the rows may not be pulled now. Gives the outcomes of those that were collected before.
+    pub(super) async fn check_pulls(
+        &self,
+        pulls: &Pulls<'_>,
+        (input, orders): (&Input<'_>, &[Order]),
+        (purpose, protocol): (Purpose, u32),
+        warnings: &mut Vec<String>,
+    ) -> Result<BTreeMap<usize, Outcome>, Failure> {
+        if orders.is_empty() {
+            return Ok(BTreeMap::new());
+        }
+        let earlier = pulls.earlier().await?;
+        let paid = earlier.iter().filter(|(_, (_, is_paid))| *is_paid);
+        let outcomes = paid.map(|(place, (request, _))| (*place, paid_before(*request))).collect();
+        let plan = self.plan(input, orders, purpose, protocol, warnings)?;
+        plan.check_dates(&outcomes)?;
+        if plan.stores_any() {
+            return Err(self.input.fault(
+                "a direct debit from another ledger cannot wait for a date or an approval; nothing was collected",
+            ));
+        }
+        if !self.allow_similar {
+            pulls.check_similar(&earlier).await?;
+        }
+        if self.dry_run {
+            let warning = format!(
+                "{} debtors are on other ledgers, so only their banks can check their mandates and funds",
+                orders.len()
+            );
+            note_warnings(std::slice::from_ref(&warning));
+            warnings.push(warning);
+        }
+        Ok(outcomes)
+    }
+}
