@@ -16,7 +16,7 @@ use axum::body::Body;
 use axum::extract::{MatchedPath, Query, Request, State};
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri, header};
 use axum::middleware::Next;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use axum_server::tls::TlsInfo;
 use futures::future::BoxFuture;
 use futures::{FutureExt, StreamExt};

@@ -2,14 +2,12 @@
 
 use super::Access;
 use syndic_api_schema::access::StaffRead;
-use syndic_api_schema::gateway::PROXY_RECORD;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
 use syndic_service::access::caller::unauthenticated;
 use syndic_service::banks::own::own_bank;
 use syndic_service::failure::{Failure, unreadable};
 use syndic_types::families::restricted_key::{Key, Permission};
-use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
 use syndic_types::state::{StateKey, StateValue};
 

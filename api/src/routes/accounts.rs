@@ -7,12 +7,11 @@ use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
 use syndic_api_schema::account::{
-    Account, AccountPage, AccountStatus, AccountsAnswer, AccountsQuery, AccountsRequest, Balance, Balances,
-    FreezeGrade, HistoryEntry, HistoryPage, RestrictedAccount,
+    Account, AccountPage, AccountsAnswer, AccountsQuery, AccountsRequest, Balance, Balances, FreezeGrade, HistoryEntry,
+    HistoryPage,
 };
-use syndic_api_schema::instruction::weighted_keys;
 use syndic_api_schema::number::Whole;
-use syndic_api_schema::page::{AfterQuery, BeforeQuery, PAGE_LIMIT_MAX};
+use syndic_api_schema::page::{AfterQuery, BeforeQuery};
 use syndic_api_schema::routes;
 use syndic_api_schema::transaction::{Posting, TransactionState};
 use syndic_service::access::caller::{Caller, Scope};
@@ -35,7 +34,7 @@ use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Height;
 use syndic_types::receipt::Place;
-use syndic_types::state::{self, AccountState, StateKey, StateValue};
+use syndic_types::state::{StateKey, StateValue};
 
 /// After about so many bytes a page of history ends: one transaction may have thousands of postings.
 const PAGE_SIZE_MAX: usize = 4 * 1024 * 1024;

@@ -11,12 +11,10 @@ use syndic_api_schema::families::attestation::{ATTESTATIONS, Attestation, Attest
 use syndic_api_schema::families::contract::{
     CONTRACTS, ContractModule, ContractPage, ContractRecord, MODULES, ModuleQuery, RECORDS, RecordQuery,
 };
-use syndic_api_schema::mirror::Written;
 use syndic_service::Service;
 use syndic_service::access::caller::Caller;
 use syndic_service::failure::Failure;
 use syndic_service::objects::agreements;
-use syndic_types::hash::Digest;
 
 /// Lists agreements and escrows, or returns one by its id.
 ///

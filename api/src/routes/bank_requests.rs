@@ -13,19 +13,16 @@ use syndic_api_schema::bank::{BANK_REQUEST, BANK_REQUESTS, BankRequest, BankRequ
 use syndic_api_schema::bank::{BankRequestStatus, reference_of};
 use syndic_api_schema::bank_records::{MarkedRequestPage, PARTIAL_HEADER, REQUEST_BY_REFERENCE};
 use syndic_api_schema::problem::ProblemKind;
-use syndic_api_schema::text::AccountText;
 use syndic_bank_store::{PAGE_LENGTH, Store};
 use syndic_node_core::process::clock;
-use syndic_service::access::caller::{Caller, forbidden};
+use syndic_service::access::caller::Caller;
 use syndic_service::cases::checks;
 use syndic_service::cases::follow;
-use syndic_service::cases::listing::{check_bank, check_staff, is_staff};
+use syndic_service::cases::listing::{check_staff, is_staff};
 use syndic_service::cases::requests;
 use syndic_service::failure::{Failure, parsed};
 use syndic_service::state::ledger_view::LedgerView;
-use syndic_types::account::AccountId;
 use syndic_types::hash::Digest;
-use syndic_types::instruction::Actor;
 use tokio::time::Instant;
 
 /// Sends a request to the bank that runs this node.

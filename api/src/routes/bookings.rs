@@ -15,7 +15,6 @@ use syndic_service::failure::Failure;
 use syndic_service::reports::bookings;
 use syndic_service::reports::bookings::RELEASED_STATEMENT_LIMIT;
 use syndic_service::reports::bookings::Reader;
-use syndic_service::reports::bookings::Search;
 
 /// Lists or searches bookings, oldest first.
 ///

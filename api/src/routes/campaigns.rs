@@ -7,7 +7,6 @@ use axum::extract::State;
 use std::sync::Arc;
 use syndic_api_schema::families::campaign::{CAMPAIGNS, Campaigns, CampaignsQuery};
 use syndic_api_schema::redemption::{REDEMPTIONS, RedemptionPage, RedemptionsQuery};
-use syndic_api_schema::text::AccountText;
 use syndic_service::Service;
 use syndic_service::failure::Failure;
 use syndic_service::reports::campaigns;

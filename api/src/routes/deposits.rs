@@ -13,7 +13,6 @@ use syndic_service::Service;
 use syndic_service::access::caller::Caller;
 use syndic_service::banks::deposits;
 use syndic_service::failure::Failure;
-use syndic_types::parties::NamesParties;
 
 /// Returns the account and the keys for a deposit.
 ///

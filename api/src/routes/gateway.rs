@@ -11,7 +11,6 @@ use syndic_api_schema::gateway::{
     GATEWAY, GatewayInfo, OUTBOUND, OUTBOUND_PROOF, OUTBOUND_QUERY, OutboundAnswer, OutboundPayment, OutboundProof,
     OutboundQuery, OutboundRequest, PAYEES, PayeeAnswer, PayeeQuery, PayeeRequest,
 };
-use syndic_api_schema::routes::path;
 use syndic_service::Service;
 use syndic_service::access::caller::Caller;
 use syndic_service::banks::outbound;

@@ -7,7 +7,6 @@ use axum::extract::State;
 use std::sync::Arc;
 use syndic_api_schema::families::kyc::{KYC, Kyc, KycQuery};
 use syndic_api_schema::families::sealed::{SEALING_KEYS, SealingKeyList};
-use syndic_api_schema::mirror::Written;
 use syndic_service::Service;
 use syndic_service::access::caller::Caller;
 use syndic_service::banks::kyc;

@@ -14,7 +14,6 @@ use syndic_service::Service;
 use syndic_service::access::caller::Caller;
 use syndic_service::duplicates::checks;
 use syndic_service::failure::Failure;
-use syndic_types::hash::Digest;
 
 /// Checks many keys against the payments for which they are meant.
 ///

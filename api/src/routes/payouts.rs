@@ -15,7 +15,6 @@ use syndic_service::failure::Failure;
 use syndic_service::history::missing::unless_missing;
 use syndic_service::objects::payouts;
 use syndic_service::state::parameters::epoch;
-use syndic_types::hash::Digest;
 use syndic_types::instruction::Actor;
 use syndic_types::proof::{LineProof, Statement};
 

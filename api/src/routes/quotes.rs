@@ -7,7 +7,6 @@ use axum::extract::State;
 use std::sync::Arc;
 use syndic_api_schema::families::firm_quote::{QUOTE_STATUS, QuoteStatus, QuoteStatusQuery};
 use syndic_api_schema::families::fx::{ProviderQuotesQuery, QUOTES, QuotePage};
-use syndic_api_schema::mirror::Written;
 use syndic_service::Service;
 use syndic_service::access::caller::Caller;
 use syndic_service::banks::quotes;

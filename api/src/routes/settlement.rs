@@ -9,7 +9,6 @@ use syndic_api_schema::families::settlement::views::{
     Clearing, CycleReport, OBLIGATIONS, ObligationPage, ObligationsQuery, PointTariff, REPORTS, ReportQuery,
     SETTLEMENT, SettlementQuery, TARIFFS, TariffQuery,
 };
-use syndic_api_schema::mirror::Written;
 use syndic_service::Service;
 use syndic_service::access::caller::Caller;
 use syndic_service::banks::settlement;
