@@ -141,13 +141,13 @@ class Network(Api):
         try:
             self._testnet("up", "--no-payment", f"--base-port={self.base_port}", f"--epoch={EPOCH_SECONDS}")
             self.cli("checkpoint", str(self.checkpoint), f"--genesis={self.genesis}")
-            self._open_tls_api()
+            self.open_tls_api()
             yield
         finally:
             if self.genesis.exists():
                 self._testnet("down")
 
-    def _open_tls_api(self) -> None:
+    def open_tls_api(self) -> None:
         self.administer("certificate", "new", "--host=127.0.0.1")
         # A node does not start a TLS API without any credential.
         self.administer("token", "create", "first", "--role=reader")

@@ -9,7 +9,7 @@ import subprocess
 import threading
 import time
 import uuid
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
 from decimal import Decimal
@@ -251,15 +251,20 @@ class Account:
 
 
 @contextmanager
-def running() -> Iterator[None]:
+def running(
+    nodes: int = 5, private: Sequence[str] = ("AB", "CD"), cores: Sequence[str] = tuple(CORES)
+) -> Iterator[None]:
+    """With fewer than five nodes, the last banks have only accounts."""
+    systems = [CORES[bank] for bank in cores]
+    without_nodes = f"--accounts-only {','.join(BANKS[nodes:])}" if BANKS[nodes:] else ""
     services = shlex.quote(str(CHECKOUT / "scripts/services.sh"))
     with ExitStack() as stack:
         database = run(f"{services} postgres-start postgres {BASE_PORT + 70}").splitlines()[0]
         stack.callback(run, f"{services} postgres-stop postgres")
         stack.callback(run, "syndic testnet down")
-        run("syndic testnet up --nodes 5 --private AB,CD --epoch 0 --no-payment")
+        run(f"syndic testnet up --nodes {nodes} {without_nodes} --private {','.join(private)} --epoch 0 --no-payment")
         public_key(KEY)
-        for bank in BANKS[:2]:
+        for bank in private:
             customers = (Account(PRIVATE, bank, number) for number in range(3000, 4000))
             with Path(f"testnet/private-{bank}/customers.csv").open("a") as file:
                 file.writelines(f"{own},{own.name},,,,,\n" for own in customers)
@@ -267,15 +272,16 @@ def running() -> Iterator[None]:
                 file.write(SENDING)
             for action in ("stop", "start"):
                 run(f"syndic testnet gateway {action} {bank}")
-        for config in concurrently(lambda core: core.configure(database), CORES.values()):
+        for config in concurrently(lambda core: core.configure(database), systems):
             log = stack.enter_context(Path(f"{config}.log").open("w"))
             gateway = subprocess.Popen(["syndic-gateway", "run", "--config", config], stdout=log, stderr=log)
             stack.callback(stack.enter_context(gateway).kill)
-        until("the core systems' gateways", lambda: all(core.is_ready() for core in CORES.values()))
+        until("the core systems' gateways", lambda: all(core.is_ready() for core in systems))
 
-        def upgraded(offset: int) -> set[str]:
-            banks = HTTP.get(f"{url(offset)}/v1/banks").json()["banks"]
+        def upgraded(node: str) -> set[str]:
+            banks = HTTP.get(f"{node}/v1/banks").json()["banks"]
             return {own["institution"] for own in banks if own.get("profile", {}).get("line_version") == 2}
 
-        until("every ledger to list the cores", lambda: all(upgraded(own) >= set(CORES) for own in (100, 120, 130)))
+        ledgers = [url(100), *(Account(PRIVATE, bank, 1).node for bank in private)]
+        until("every ledger to list the cores", lambda: all(upgraded(node) >= set(cores) for node in ledgers))
         yield
