@@ -104,7 +104,7 @@ export class Client {
     });
   }
 
-  /** Sends a request that has a body and is safe to repeat. Those to the bank store are signed like reads. */
+  /** Sends a request that has a body and is safe to repeat. Bank records, reviews and locations are signed like reads. */
   post<Path extends PostPath>(path: Path, body: PostBody<Path>, signal?: AbortSignal): Promise<PostResult<Path>> {
     return this.postJson(path, { signal }, body as Values);
   }

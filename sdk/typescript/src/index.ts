@@ -19,6 +19,7 @@ export * as codecs from './generated/codecs.js';
 export type * from './generated/types.js';
 export { giftLink, parseGiftLink } from './gift-link.js';
 export { agreementId, derivedAccount, sealBid, singleKey } from './identifiers.js';
+export { instructionJson } from './instruction-json.js';
 export * from './instructions.js';
 export { formatKeyFile, readKeyFile } from './key-file.js';
 export { type KeyScheme, publicKeyOf } from './keys/scheme.js';

@@ -20,6 +20,8 @@ export async function signedReadHeader({ account, signer }: Reader, url: string,
   return `Syndic-Signature ${claim},key=${signer.fullKey ?? signer.publicKey},signature=${signature}`;
 }
 
-/** A signature covers only the URL, so the routes of the bank store take the body's hash as their query. */
+const SIGNED_POSTS = ['/v1/till-records', '/v1/reviews', '/v1/locations/query'];
+
+/** A signature covers only the URL, so the routes that can be signed take the body's hash as their query. */
 export const bodyDigest = (route: string, body: string): { sha256: string } | undefined =>
-  route === '/v1/till-records' || route.startsWith('/v1/bank/') ? { sha256: toHex(sha256(utf8(body))) } : undefined;
+  SIGNED_POSTS.includes(route) || route.startsWith('/v1/bank/') ? { sha256: toHex(sha256(utf8(body))) } : undefined;

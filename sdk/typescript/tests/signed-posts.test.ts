@@ -8,7 +8,7 @@ import { ALICE, NODE_TIME } from './scripted-node.js';
 
 const NODE = 'http://node.test';
 
-test('the signature of a POST to the bank store covers its path and its body', async () => {
+test('the signature of a POST covers its path and its body', async () => {
   const sent: { url: string; body: string; header: string }[] = [];
   const fetch: sdk.Fetch = (url, { body, headers }) => {
     if (typeof body === 'string') sent.push({ url, body, header: new Headers(headers).get('Authorization') ?? '' });
@@ -19,9 +19,11 @@ test('the signature of a POST to the bank store covers its path and its body', a
   const record = { account: ALICE, till: signer.publicKey, kind: 'sale', id: '1', version: 1, time: '1', body: '' };
   await client.post('/v1/till-records', record);
   await client.postTo('/v1/bank/cases/{case}', { path: { case: 'a:1' } }, { text: '已付款' });
+  await client.post('/v1/reviews', { instructions: [{ kind: 'account-close', account: ALICE }] });
+  await client.post('/v1/locations/query', { asset: 'DEM', payees: [] });
 
   const paths = sent.map(({ url }) => new URL(url).pathname);
-  assert.deepEqual(paths, ['/v1/till-records', '/v1/bank/cases/a%3A1']);
+  assert.deepEqual(paths, ['/v1/till-records', '/v1/bank/cases/a%3A1', '/v1/reviews', '/v1/locations/query']);
   for (const { url, body, header } of sent) {
     assert.equal(new URL(url).search, `?sha256=${createHash('sha256').update(body).digest('hex')}`);
     const [, time, nonce, signature] = /time=(\d+),nonce=(\w+),.*signature=ed25519:(\w+)/.exec(header) ?? [];

@@ -1199,6 +1199,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/exceptions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists what needs a person: returns, recalls, refused payments, waiting approvals and expiring keys.
+         * @description This is the list of `syndic exceptions`. A list that would take more than about 300,000 rows to make is refused: ask
+         *     for a shorter period then.
+         */
+        get: operations["list_exceptions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/fee-tariffs": {
         parameters: {
             query?: never;
@@ -1503,6 +1524,27 @@ export interface paths {
         get: operations["get_kyc"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/locations/query": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Says where payees' accounts are kept, and how to pay them.
+         * @description A payee is an account id, an IBAN or another alias. Before you seal a deposit, check that `account` is the id that you
+         *     asked for, and that the settlement account is of the same bank.
+         */
+        post: operations["locate_payees"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2300,6 +2342,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/recourse-claims": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the refunds of direct debits that a private ledger's bank has paid and not got back.
+         * @description This is the list of `syndic mandate owed`.
+         */
+        get: operations["list_recourse_claims"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/redemptions": {
         parameters: {
             query?: never;
@@ -2445,6 +2507,54 @@ export interface paths {
         get: operations["list_returned_payments"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/returns/prepare": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Builds the unsigned return of a payment.
+         * @description The node fills in the payment's details and the return's number. Sign and submit the answer like that of
+         *     `POST /v1/transactions/prepare`. To retry, send the same request again: once the return is made, the answer is 409
+         *     `duplicate`, with its transaction as `instance`. If the key was used for another request, it is 422 with the refusal
+         *     `idempotency_key_conflict`.
+         */
+        post: operations["prepare_return"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/reviews": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Reviews a transaction before it is signed.
+         * @description The findings say what the ledger would accept although it is probably a mistake, such as a refund to a settlement
+         *     account or a closure that strands vouchers, and what cannot reach another ledger. They are advice: a node admits a
+         *     transaction whether or not it was reviewed. This is no dry run, so it does not check funds or signatures.
+         *
+         *     The findings show only what the caller may read. A check that cannot be made gives the finding `not_checked`. At the
+         *     public listener, sign the request to have the account's history checked.
+         */
+        post: operations["review_transaction"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2789,7 +2899,7 @@ export interface paths {
          * Builds an unsigned transaction from instructions.
          * @description For clients that do not implement the wire format: sign `signing_bytes`, then submit `content` with the signatures.
          *     `meaning` is derived from the encoded content, not from the request. To retry safely, send the `reference` and
-         *     `valid_until` of the first response.
+         *     `valid_until` of the first response. `findings` has the result of the review, as `POST /v1/reviews` gives it.
          */
         post: operations["prepare_transaction"];
         delete?: never;
@@ -6427,10 +6537,13 @@ export interface components {
             bookmark?: components["schemas"]["HexText"];
             /** @description The bundle's sequence number. */
             bundle?: components["schemas"]["Whole"];
-            /** @description The sender of the gifts. */
-            by?: components["schemas"]["AccountText"];
-            /** @description What happened to the agreement. */
-            change?: components["schemas"]["AgreementChange"];
+            /** @description An account or an institution, depending on `kind`. */
+            by?: string;
+            /**
+             * @description What happened to an agreement or a hold.
+             * @enum {string}
+             */
+            change?: "signed" | "activated" | "approved" | "revealed" | "cancel-requested" | "completed" | "cancelled" | "reserved" | "increased" | "captured" | "released" | "expired" | "fenced";
             /** @description The channel. */
             channel?: components["schemas"]["InterbankChannel"];
             /**
@@ -6449,8 +6562,8 @@ export interface components {
              * @description How many.
              */
             count?: number;
-            /** @description The institution that is owed. */
-            creditor?: components["schemas"]["InstitutionText"];
+            /** @description An account or an institution, depending on `kind`. */
+            creditor?: string;
             /** @description The currency. */
             currency?: components["schemas"]["AssetText"];
             /** @description The number of the cycle, from 1. */
@@ -6551,11 +6664,8 @@ export interface components {
             sealed?: components["schemas"]["PaymentText"];
             /** @description The instruction that sent the bundle. */
             sent?: components["schemas"]["PaymentText"];
-            /**
-             * Format: int32
-             * @description The number of the capture, return or payment, from 1.
-             */
-            sequence?: number;
+            /** @description A number, or for an interbank bundle a string of digits. */
+            sequence?: unknown;
             /** @description The sum of the accepted lines, in minor units. */
             settled?: components["schemas"]["Whole"];
             /** @description What happened to the contract. */
@@ -6599,6 +6709,17 @@ export interface components {
             since?: components["schemas"]["Whole"];
             /** @description Up to 100 transactions, oldest first. */
             transactions: components["schemas"]["DigestText"][];
+        };
+        /** @description The exceptions that were found. */
+        ExceptionList: {
+            /** @description The exceptions. */
+            exceptions: components["schemas"]["PaymentException"][];
+            /** @description The first day whose returns, recalls and refusals were searched. */
+            from?: string;
+            /** @description Why it could not. */
+            gaps: string[];
+            /** @description Whether the node could see everything. */
+            is_complete: boolean;
         };
         /** @description A payment that the ledger has made, will make, or was once asked to make. */
         ExistingPayment: {
@@ -6790,6 +6911,43 @@ export interface components {
             /** @description As a mandate's purpose states it, such as `0.60% + 0.10 EUR, max 5.00 EUR`. */
             text: string;
         };
+        /** @description Something that the user should know about a transaction. */
+        Finding: {
+            /** @description What to do about it, in English. */
+            advice?: string;
+            /**
+             * @description What was found, such as `refund_to_settlement_account`. `not_checked` says that a check could not be made. Later
+             *     releases add codes: for an unknown one, act on `severity`, and show `message` and `advice`.
+             */
+            code: string;
+            /**
+             * Format: int32
+             * @description The index of the instruction that it is about.
+             */
+            instruction?: number;
+            /** @description The finding in English. */
+            message: string;
+            /** @description The entry of `overrides` with which the user can go on anyway. */
+            override?: string;
+            /**
+             * Format: int32
+             * @description The index in `payments` of the payment that it is about.
+             */
+            payment?: number;
+            /** @description The code with which the node or the ledger would refuse the transaction, if it would. */
+            refusal?: string;
+            /** @description What to do with it. */
+            severity: components["schemas"]["FindingSeverity"];
+            /** @description The values in the message, by name, for a translation. Amounts are in minor units. */
+            values: {
+                [key: string]: string;
+            };
+        };
+        /**
+         * @description What a client does with a finding.
+         * @enum {string}
+         */
+        FindingSeverity: "note" | "warning" | "stop";
         /**
          * @description Releases what an expired firm quote still reserves. Any key may sign; nodes send it by themselves. Needs protocol 4.
          * @example {
@@ -7740,18 +7898,13 @@ export interface components {
             changes?: components["schemas"]["Change"][];
             /** @description The public key of the redemption code. */
             code?: string;
-            /**
-             * @description The number of documents (`record-batch`), of sponsored accounts (`sponsor`) or of allowed payments
-             *     (`request-create`).
-             */
-            count?: components["schemas"]["Whole"];
+            count?: components["schemas"]["Whole"] | unknown;
             /**
              * Format: int32
              * @description The asset's number of decimal places.
              */
             decimals?: number;
-            /** @description The deposit reserved for each sealed bid, in minor units. */
-            deposit?: components["schemas"]["Whole"];
+            deposit?: components["schemas"]["Whole"] | unknown;
             /** @description A document's hash: `sha256:` or `blake3:` and 64 hexadecimal digits. */
             document?: string;
             /** @description The payer's own id for the payment, passed to the payee unchanged. */
@@ -7780,16 +7933,14 @@ export interface components {
             issuer?: string;
             /** @description Transfer the whole available balance except this amount. */
             keep?: components["schemas"]["Whole"];
-            /** @description The keys that will control the account. */
-            keys?: components["schemas"]["WeightedKey"][];
+            keys?: components["schemas"]["WeightedKey"][] | unknown;
             /** @enum {string} */
             kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "card-cancel" | "card-convert" | "card-issue" | "card-pay" | "card-refund" | "card-reissue" | "checkout-accept" | "checkout-offer" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "direct-accept" | "direct-claim" | "direct-credit" | "direct-deposit" | "direct-expire" | "direct-message" | "direct-refuse" | "direct-reject" | "directory-adopt" | "directory-announce" | "directory-open-proxy" | "directory-publish" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "interbank-accept" | "interbank-expire" | "interbank-reject" | "interbank-send" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "notice-pull-code" | "notice-pull-mandate" | "notice-refuse" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-line" | "payout-open" | "payout-prepare" | "payout-release" | "payout-store" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "rights-consent" | "rights-grant" | "rights-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standby-set" | "standby-take-over" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
             /** @description The account's display name. */
             label?: string;
             /** @description The asset's display name. */
             name?: string;
-            /** @description A note shown with the gift, offer, auction or payment request. */
-            note?: string;
+            note?: string | unknown;
             /** @description The offer id: the id of the creating transaction, a colon, and the instruction index. */
             offer?: string;
             /** @description The order id within the run. */
@@ -7841,11 +7992,7 @@ export interface components {
             salt?: string;
             /** @description The commitment to a sealed bid: the digest that `docs/reference/wire-format.md` calls the seal. */
             seal?: string;
-            /**
-             * Format: int32
-             * @description The refund's sequence number, starting at 1.
-             */
-            sequence?: number;
+            sequence?: number | unknown;
             /**
              * Format: int32
              * @description The number of shares in the gift.
@@ -7853,14 +8000,12 @@ export interface components {
             shares?: number;
             /** @description The starting price of a Dutch auction, in minor units. */
             start?: components["schemas"]["Whole"];
-            /** @description The minimum bid increment (English auction) or the size of each price drop (Dutch auction), in minor units. */
-            step?: components["schemas"]["Whole"];
+            step?: components["schemas"]["Whole"] | unknown;
             /** @description The hash of the document that this one replaces. */
             supersedes?: string;
             /** @description The asset's supply cap. */
             supply_max?: components["schemas"]["Whole"];
-            /** @description The voucher's terms. */
-            terms?: components["schemas"]["VoucherTerms"];
+            terms?: components["schemas"]["VoucherTerms"] | unknown;
             /**
              * Format: int32
              * @description The total key weight required to authorize a transaction.
@@ -9529,6 +9674,8 @@ export interface components {
             amount: components["schemas"]["Whole"];
             /** @description The currency. */
             asset: components["schemas"]["AssetText"];
+            /** @description With `returned`, what the payer should do next. */
+            findings?: components["schemas"]["Finding"][];
             /** @description The account at the other bank. */
             payee: components["schemas"]["AccountText"];
             /** @description The account that paid. */
@@ -9774,6 +9921,35 @@ export interface components {
              */
             result?: components["schemas"]["NameMatch"];
         };
+        /** @description Where a payee's account is kept, and how to pay it. */
+        PayeeLocation: {
+            /** @description Its account id; absent if an alias names no account, or several. */
+            account?: components["schemas"]["AccountText"];
+            /** @description With `deposit`: the settlement account, and the keys to which the deposit is sealed. */
+            deposit?: components["schemas"]["DepositAddress"];
+            /** @description With `unreachable`: why. */
+            finding?: components["schemas"]["Finding"];
+            /** @description The payee as it was given. */
+            payee: string;
+            /** @description How to pay it. */
+            route: components["schemas"]["PayeeRoute"];
+            /** @description Whether a payment to it can carry names, addresses and structured remittance information. */
+            takes_details: boolean;
+            /** @description Whether a direct debit from it is collected by a pull, because its mandates are on its bank's private ledger. */
+            takes_pulls: boolean;
+        };
+        /** @description The answer for each payee. */
+        PayeeLocations: {
+            /** @description The payees, in request order. */
+            payees: components["schemas"]["PayeeLocation"][];
+        };
+        /** @description The payees to resolve. */
+        PayeeLocationsRequest: {
+            /** @description The asset that is to be paid. */
+            asset: components["schemas"]["AssetText"];
+            /** @description Up to 1000 account ids, IBANs or other aliases. At the public listener, aliases need a signed request. */
+            payees: string[];
+        };
         /** @description A payee at another bank. Repeating the request is safe. */
         PayeeRequest: {
             /** @description The payee's name, at most 140 characters. Without it, the proxy account is opened and no enquiry is sent. */
@@ -9788,6 +9964,11 @@ export interface components {
              */
             wait?: number;
         };
+        /**
+         * @description How a payment reaches an account.
+         * @enum {string}
+         */
+        PayeeRoute: "local" | "deposit" | "proxy" | "unreachable";
         /** @description An account, and the assets whose balances are wanted. */
         PayerQuery: {
             /** @description The account. */
@@ -9917,6 +10098,37 @@ export interface components {
         PaymentDetailsRequest: {
             /** @description Up to 1000 payments. */
             payments: components["schemas"]["PaymentText"][];
+        };
+        /** @description One thing that needs a person. A field that does not apply is empty. */
+        PaymentException: {
+            /** @description The account or institution that it concerns. */
+            account: string;
+            /** @description What to do. */
+            action: string;
+            /** @description The amount as a decimal, such as `12.50`. */
+            amount: string;
+            /** @description The asset. */
+            asset: string;
+            /** @description The other party. */
+            counterparty: string;
+            /** @description What happened, in words. */
+            detail: string;
+            /** @description The end-to-end id. */
+            end_to_end_id: string;
+            /** @description Its kind, such as `returned`, `recalled`, `refused` or `key-expiring`. Later releases may add values. */
+            kind: string;
+            /** @description The order id. */
+            order: string;
+            /** @description The id of the payment or the stored file. */
+            payment: string;
+            /** @description The code of the refusal, or the ISO 20022 reason code. */
+            reason_code: string;
+            /** @description The reference of a standing order, a mandate or an approval request; or a key. */
+            reference: string;
+            /** @description The run of the order key. */
+            run: string;
+            /** @description When it happened or when it is due, in RFC 3339. */
+            time: string;
         };
         /** @description Why a payment was not made. */
         PaymentFailure: {
@@ -10595,6 +10807,19 @@ export interface components {
             /** @description The period. */
             period: components["schemas"]["PeriodText"];
         };
+        /** @description A payment of a list. */
+        PlannedPayment: {
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /** @description Its order id. */
+            order?: components["schemas"]["IdText"];
+            /** @description The account that is paid. */
+            payee: components["schemas"]["AccountText"];
+            /** @description The account that pays. */
+            payer: components["schemas"]["AccountText"];
+            /** @description The run of its order key. With `order`, it lets the node recognise a payment that was already made. */
+            run?: components["schemas"]["RunText"];
+        };
         /** @description Points that expire together. */
         PointLot: {
             /** @description The amount, in minor units. */
@@ -10859,12 +11084,19 @@ export interface components {
              */
             instruction: number;
         };
-        /** @description An unsigned transaction, with the bytes to sign and a description. */
+        /** @description An unsigned transaction, with the bytes to sign, a description and the findings of its review. */
         PrepareAnswer: {
             /** @description The encoded unsigned content, in hexadecimal digits; send it back with the signatures. */
             content: string;
+            /**
+             * @description The findings of its review, as `POST /v1/reviews` gives them without overrides. Do not sign if one has the
+             *     severity `stop`, unless the user confirms it.
+             */
+            findings?: components["schemas"]["Finding"][];
             /** @description The transaction's id. */
             id: string;
+            /** @description The instructions, if the node chose them. Compare them with your request before you sign. */
+            instructions?: components["schemas"]["InstructionFields"][];
             /** @description A human-readable description of each instruction, derived from `content`. */
             meaning: string[];
             /** @description The transaction's reference. */
@@ -10903,6 +11135,26 @@ export interface components {
              *     the `reference` and `valid_until` of an earlier response produces the same transaction on every node.
              */
             valid_until?: components["schemas"]["Whole"];
+        };
+        /** @description A return to be built from its payment's record. */
+        PrepareReturnRequest: {
+            /** @description How much to give back, in minor units. By default, all that is left. */
+            amount?: components["schemas"]["Whole"];
+            /** @description Names this return among the requests of the payment's payee. The SDKs' task `return_payment` uses the same keys. */
+            idempotency_key: components["schemas"]["IdempotencyKeyText"];
+            /** @description The payment, as `TRANSACTION`, `TRANSACTION:INDEX` or `TRANSACTION:INDEX.PART`. It must name exactly one. */
+            payment: string;
+            /** @description Why, in words. */
+            reason?: components["schemas"]["ReasonText"];
+            /** @description Why, as an ISO 20022 code. */
+            reason_code?: components["schemas"]["ReasonCode"];
+            /** @description The public keys of the payment's payee that will sign. */
+            signers: string[];
+            /**
+             * Format: int32
+             * @description The validity period, in seconds: 1 to 3600 (default 300).
+             */
+            valid_for_seconds?: number;
         };
         /** @description An error response (RFC 9457 problem details). */
         Problem: {
@@ -11350,6 +11602,41 @@ export interface components {
             /** @description The topic of the record. At most 70 bytes of UTF-8. */
             topic?: string;
         };
+        /** @description A refund of a direct debit that the creditor's side still owes to the payer's bank. */
+        RecourseClaim: {
+            /** @description What is still owed, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The currency. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The creditor. */
+            creditor: string;
+            /** @description The id of the refund. */
+            refund: string;
+            /** @description `recall-pending`, `recalled`, `recall-declined`, `recall-failed`, `collection-rejected` or `unknown`. */
+            state: string;
+            /** @description When the bank paid it, in milliseconds since 1970. */
+            time: components["schemas"]["Whole"];
+            /** @description The collection's UETR, by which the creditor's bank knows it. */
+            uetr: string;
+        };
+        /** @description What is owed to a bank's guarantee account, and what it has received in excess. */
+        RecourseClaims: {
+            /** @description The refunds that were repaid more than once. */
+            overpaid: components["schemas"]["RecourseExcess"][];
+            /** @description The refunds that are not repaid in full. */
+            owed: components["schemas"]["RecourseClaim"][];
+        };
+        /** @description The excess of a refund that was repaid twice, such as by the creditor and by its bank. */
+        RecourseExcess: {
+            /** @description The excess, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The currency. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The ids of the repayments. */
+            payments: string[];
+            /** @description The collection's UETR. */
+            uetr: string;
+        };
         /** @description An account's last key recovery. */
         RecoveryProgress: {
             /** @description From when a pending or disputed one can be completed, in milliseconds since 1970. */
@@ -11771,6 +12058,24 @@ export interface components {
         };
         /** @description An HTTPS URL, or an HTTP URL on loopback. At most 140 bytes of UTF-8. */
         ReturnUrlText: string;
+        /** @description The result of a review. Its findings are advice: a node admits a transaction whether or not it was reviewed. */
+        Review: {
+            /** @description The findings. They show only what the caller may read. */
+            findings: components["schemas"]["Finding"][];
+            /** @description False if a finding has the code `not_checked`. */
+            is_complete: boolean;
+        };
+        /** @description What to review. Nothing is signed, queued or stored. */
+        ReviewRequest: {
+            /** @description The instructions of one transaction, up to 64. */
+            instructions?: components["schemas"]["InstructionFields"][];
+            /** @description What the user has confirmed: `to_bank` or `allow_unpaid`. A finding with one of these as its `override` does not stop. */
+            overrides?: string[];
+            /** @description Up to 1000 plain payments, such as the rows of a file or the lines of a payout. */
+            payments?: components["schemas"]["PlannedPayment"][];
+            /** @description The public keys that will sign, if they are known. */
+            signers?: string[];
+        };
         /**
          * @description Agrees that a key recovery of the frozen account prevails 30 days after an objection. The account's keys sign.
          *     Needs protocol 5.
@@ -14299,7 +14604,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Text"];
+                    "application/json": Record<string, never>;
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -25475,6 +25780,184 @@ export interface operations {
             };
         };
     };
+    list_exceptions: {
+        parameters: {
+            query?: {
+                /** @description An account. */
+                account?: components["schemas"]["AccountText"];
+                /** @description An institution, for all its accounts. */
+                institution?: string;
+                /** @description The first day, such as `2026-11-01`. By default, the period has 30 days. */
+                from?: string;
+                /** @description The last day, which is included. By default, the period has no end. */
+                to?: string;
+                /** @description The time zone in which days begin and times are shown, such as `Asia/Shanghai` or `+08:00` (default UTC). */
+                time_zone?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The exceptions. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ExceptionList"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_fee_tariffs: {
         parameters: {
             query: {
@@ -28085,6 +28568,180 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Kyc"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    locate_payees: {
+        parameters: {
+            query?: {
+                /** @description The SHA-256 hash of the body, in hexadecimal. It is required at the public listener. */
+                sha256?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PayeeLocationsRequest"];
+            };
+        };
+        responses: {
+            /** @description The answer for each payee. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PayeeLocations"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -35708,6 +36365,173 @@ export interface operations {
             };
         };
     };
+    list_recourse_claims: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The claims. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecourseClaims"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     list_redemptions: {
         parameters: {
             query: {
@@ -36994,6 +37818,348 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["TrackedPaymentPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    prepare_return: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PrepareReturnRequest"];
+            };
+        };
+        responses: {
+            /** @description The unsigned transaction, with its instructions. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PrepareAnswer"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    review_transaction: {
+        parameters: {
+            query?: {
+                /** @description The SHA-256 hash of the body, in hexadecimal. It is required at the public listener. */
+                sha256?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReviewRequest"];
+            };
+        };
+        responses: {
+            /** @description The findings. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Review"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
