@@ -3,7 +3,6 @@ package org.syndic;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,8 +12,11 @@ import org.syndic.api.Account;
 import org.syndic.api.Asset;
 import org.syndic.api.Balance;
 import org.syndic.api.Booking;
+import org.syndic.api.ExceptionList;
 import org.syndic.api.Hold;
+import org.syndic.api.PayeeLocation;
 import org.syndic.api.PaymentCheck;
+import org.syndic.api.Review;
 import org.syndic.api.Status;
 import org.syndic.api.TransactionStatus;
 import org.syndic.proof.Proven;
@@ -30,7 +32,6 @@ import org.syndic.wire.AccountId;
 import org.syndic.wire.Amount;
 import org.syndic.wire.AssetCode;
 import org.syndic.wire.Digest;
-import org.syndic.wire.Unsigned;
 import org.syndic.wire.Wire;
 
 /**
@@ -96,14 +97,22 @@ public final class Client {
 
     /** Returns the duplicate check of each payment. The fields are those of {@code POST /v1/payment-checks}. */
     public List<PaymentCheck> checkPayments(List<Map<String, String>> payments, Map<String, ?> options) {
-        Map<String, Object> body = new HashMap<>(options);
-        body.put("payments", payments);
-        return tasks.transport().read(Request.post("/v1/payment-checks", Json.of(body)), json -> {
-            if (json.path("checks").size() != payments.size()) {
-                throw new NoResponseException("the response does not have one check for each payment");
-            }
-            return Json.list(json, "checks", PaymentCheck.class);
-        });
+        return EarlierPayments.check(tasks.transport(), payments, options);
+    }
+
+    /** Has a node review what is about to be signed. It is empty if the node is of release 0.4.0 or older. */
+    public Optional<Review> review(ReviewRequest request) {
+        return new Reviews(tasks.transport()).review(request);
+    }
+
+    /** Says how to pay each account id, IBAN or other alias. It is empty if the node is of release 0.4.0 or older. */
+    public Optional<List<PayeeLocation>> locatePayees(AssetCode asset, List<String> payees) {
+        return Routes.locate(tasks.transport(), asset, payees);
+    }
+
+    /** Lists what needs a person, such as returns, recalls and expiring keys. Release 0.4.0 lacks the route. */
+    public ExceptionList exceptions(ExceptionQuery query) {
+        return read(query.request(), ExceptionList.class, Map.of());
     }
 
     /** On a private ledger: opens a payee at another bank, and asks that bank whether the name is the holder's. */
@@ -131,7 +140,7 @@ public final class Client {
         return request.run(request.start(tasks));
     }
 
-    /** Collects a direct debit under a mandate. */
+    /** Collects a direct debit under a mandate. For a payer on another ledger, it waits for that bank's answer. */
     public TaskResult collect(CollectRequest request) {
         return request.run(request.start(tasks));
     }
@@ -280,12 +289,12 @@ public final class Client {
 
     /** Submits any number of new transactions in batches. They execute independently and in any order. */
     public List<Outcome> submitAll(List<Wire.SignedTransaction> transactions, Duration timeout) {
-        return observe(new Submitter(transport, timeout).submit(transactions, false, Set.of()));
+        return clock.observe(new Submitter(transport, timeout).submit(transactions, false, Set.of()));
     }
 
     /** Is like {@link #submitAll}, for transactions that may have been submitted before. */
     public List<Outcome> resubmitAll(List<Wire.SignedTransaction> transactions, Duration timeout) {
-        return observe(new Submitter(transport, timeout).submit(transactions, true, Set.of()));
+        return clock.observe(new Submitter(transport, timeout).submit(transactions, true, Set.of()));
     }
 
     /** Makes later requests wait until the node has executed this block, such as that of another process's payment. */
@@ -300,8 +309,7 @@ public final class Client {
 
     /** Returns the status of a transaction without submitting it. The expiry time tells expired from unknown. */
     public TransactionStatus transaction(Digest id, Instant validUntil) {
-        String millis = Long.toUnsignedString(Unsigned.toMillis(validUntil));
-        Request request = Request.get("/v1/transactions/" + id).with("valid_until", millis);
+        Request request = Request.get("/v1/transactions/" + id).with("valid_until", validUntil);
         return read(request, TransactionStatus.class, Map.of("id", id));
     }
 
@@ -339,9 +347,7 @@ public final class Client {
 
     /** Returns a hold or a fence, if there is one. */
     public Optional<Hold> hold(Wire.HoldId id) {
-        Map<String, ?> names = Map.of("payer", id.payer(), "payee", id.payee(), "reference", id.reference());
-        return transport.find(
-                Request.get("/v1/holds/lookup").with(names), json -> Json.convert(Json.about(json, names), Hold.class));
+        return Holds.find(transport, id);
     }
 
     /**
@@ -378,15 +384,7 @@ public final class Client {
 
     /** Is like {@link #submit}, but stops at a dry-run refusal with one of the codes, even after a lost response. */
     Outcome submitUnless(Set<String> conclusive, Wire.SignedTransaction transaction, Duration timeout) {
-        return observe(new Submitter(transport, timeout).submit(List.of(transaction), false, conclusive)).get(0);
-    }
-
-    /** An expired transaction may mean that the node's clock has jumped. */
-    private List<Outcome> observe(List<Outcome> outcomes) {
-        if (outcomes.stream().anyMatch(Outcome.Expired.class::isInstance)) {
-            clock.invalidate();
-        }
-        return outcomes;
+        return clock.observe(new Submitter(transport, timeout).submit(List.of(transaction), false, conclusive)).get(0);
     }
 
     private <T> T read(Request request, Class<T> type, Map<String, ?> subject) {

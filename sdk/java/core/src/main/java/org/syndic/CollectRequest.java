@@ -3,6 +3,9 @@ package org.syndic;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.syndic.api.PayeeLocation;
+import org.syndic.api.PayeeLocation.Route;
 import org.syndic.task.TaskResult;
 import org.syndic.wire.AccountId;
 import org.syndic.wire.Amount;
@@ -97,9 +100,26 @@ public final class CollectRequest extends TaskRequest<CollectRequest> {
         var id = new Wire.MandateId(Arguments.required("payer", payer), Arguments.required("creditor", creditor),
                 Arguments.required("reference", reference));
         Amount collected = task.amount("amount", amount, Arguments.required("asset", asset));
-        var collect = new Wire.MandateAction.Collect(new Wire.MandateCollect(payee == null ? creditor : payee,
-                asset, collected, EarlierPayments.collectionOrder(task, creditor), endToEndId, remittance));
-        var instruction = new Wire.Instruction.Mandate(new Wire.MandateInstruction.Mandate(id, collect));
-        return TaskResults.of(task.submit((now, start) -> List.of(instruction)), false);
+        var collect = new Wire.MandateCollect(payee == null ? creditor : payee, asset, collected,
+                EarlierPayments.collectionOrder(task, creditor), endToEndId, remittance);
+        Optional<PayeeLocation> location = Routes.locate(task.context().transport(), asset, List.of(payer.toString()))
+                .map(found -> found.get(0));
+        if (location.isPresent() && Set.of(Route.DEPOSIT, Route.PROXY).contains(location.get().route())) {
+            return pull(task, location.get(), id, collect);
+        }
+        var instruction = new Wire.Instruction.Mandate(
+                new Wire.MandateInstruction.Mandate(id, new Wire.MandateAction.Collect(collect)));
+        return task.perform((now, start) -> List.of(instruction), false);
+    }
+
+    private TaskResult pull(Task task, PayeeLocation location, Wire.MandateId id, Wire.MandateCollect collect) {
+        if (!collect.payee().equals(creditor)) {
+            throw new IllegalArgumentException("payee: the payer is on another ledger, so only the creditor is paid");
+        }
+        if (!location.takesPulls()) {
+            throw new IllegalArgumentException(
+                    "payer: " + payer + " is on no private ledger, so it has no mandate: send it a payment request");
+        }
+        return new Pull(task, location.deposit(), id, collect).run();
     }
 }

@@ -37,6 +37,17 @@ final class EarlierPayments {
 
     private EarlierPayments() { }
 
+    static List<PaymentCheck> check(Transport transport, List<Map<String, String>> payments, Map<String, ?> options) {
+        Map<String, Object> body = new HashMap<>(options);
+        body.put("payments", payments);
+        return transport.read(Request.post("/v1/payment-checks", Json.of(body)), json -> {
+            if (json.path("checks").size() != payments.size()) {
+                throw new NoResponseException("the response does not have one check for each payment");
+            }
+            return Json.list(json, "checks", PaymentCheck.class);
+        });
+    }
+
     /** Returns the instruction of an earlier transaction that paid the payee. Its key may stand elsewhere. */
     static Optional<Integer> place(Transport transport, Digest id, AccountId payee) {
         try {

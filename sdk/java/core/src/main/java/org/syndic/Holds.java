@@ -3,6 +3,7 @@ package org.syndic;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -66,6 +67,12 @@ public final class Holds {
         if (!isRefused(outcome, NOTHING_HELD)) {
             outcome.orThrow();
         }
+    }
+
+    static Optional<Hold> find(Transport transport, Wire.HoldId id) {
+        Map<String, ?> names = Map.of("payer", id.payer(), "payee", id.payee(), "reference", id.reference());
+        return transport.find(
+                Request.get("/v1/holds/lookup").with(names), json -> Json.convert(Json.about(json, names), Hold.class));
     }
 
     private Outcome submit(Wire.HoldId id, Wire.HoldAction action, Signer... signers) {

@@ -22,6 +22,7 @@ import java.util.function.Function;
 import org.syndic.wire.AccountId;
 import org.syndic.wire.Amount;
 import org.syndic.wire.AssetCode;
+import org.syndic.wire.Bytes;
 import org.syndic.wire.Digest;
 import org.syndic.wire.InstitutionCode;
 import org.syndic.wire.PublicKey;
@@ -42,6 +43,7 @@ final class Json {
                     .addDeserializer(AccountId.class, new FromText<>(AccountId::parse))
                     .addDeserializer(Amount.class, new FromText<>(Amount::parseMinorUnits))
                     .addDeserializer(AssetCode.class, new FromText<>(AssetCode::new))
+                    .addDeserializer(Bytes.class, new FromText<>(Bytes::fromHex))
                     .addDeserializer(Digest.class, new FromText<>(Digest::parse))
                     .addDeserializer(InstitutionCode.class, new FromText<>(InstitutionCode::new))
                     .addDeserializer(PublicKey.class, new FromText<>(PublicKey::parse))

@@ -3,6 +3,7 @@ package org.syndic;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.syndic.wire.Digest;
 
@@ -62,9 +63,12 @@ final class NodeClock {
         return sample.time().plusNanos(System.nanoTime() - sample.monotonicNanos());
     }
 
-    /** Makes the next estimate ask a node. */
-    void invalidate() {
-        freshness = new Deadline(Duration.ZERO);
+    /** Makes the next estimate ask a node if a transaction has expired: the node's clock may have jumped. */
+    List<Outcome> observe(List<Outcome> outcomes) {
+        if (outcomes.stream().anyMatch(Outcome.Expired.class::isInstance)) {
+            freshness = new Deadline(Duration.ZERO);
+        }
+        return outcomes;
     }
 
     private Reading take(JsonNode json) {

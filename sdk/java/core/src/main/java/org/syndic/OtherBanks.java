@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.syndic.api.Finding;
 import org.syndic.task.PayeeCheck;
 import org.syndic.task.TaskOutcome;
 import org.syndic.task.TaskResult;
@@ -20,19 +21,20 @@ import org.syndic.wire.AccountId;
 import org.syndic.wire.Digest;
 import org.syndic.wire.Wire;
 
-/** Payments from a private ledger to customers of other banks. Such a payment is done only once it is settled. */
+/** Payments to accounts on other ledgers. Such a payment is done only once it is settled. */
 record OtherBanks(Transport transport) {
     private static final int PAYMENTS_PER_REQUEST = 1000;
     private static final Duration WAIT_MAX = Duration.ofSeconds(5);
     private static final String UNIDENTIFIED = "the node does not name the transaction that paid";
 
-    record Outbound(String payment, AccountId payee, String state, Optional<String> reasonCode) { }
+    record Outbound(
+            String payment, AccountId payee, String state, Optional<String> reasonCode, List<Finding> findings) { }
 
     record Order(String id, Optional<Digest> transaction, Optional<Integer> instruction) { }
 
     record Payee(long height, Optional<String> result, Optional<String> reasonCode) { }
 
-    /** A payment to a proxy account, with the result that the private ledger gave it. */
+    /** A payment to a proxy or settlement account, with the result that this ledger gave it. */
     private record Debit(AccountId payee, TaskResult result) { }
 
     static boolean lacksAccount(TaskResult result) {
@@ -50,7 +52,10 @@ record OtherBanks(Transport transport) {
         return !proxies(List.of(payee)).isEmpty();
     }
 
-    /** Adds advice to a refusal if only a deposit could reach the payee. It is empty if the node cannot tell. */
+    /**
+     * For a node that gives no findings: adds advice to a refusal if only a deposit could reach the payee. It is empty
+     * if the node cannot tell.
+     */
     Optional<TaskResult> explained(TaskResult result, AccountId payee) {
         if (!lacksAccount(result)) {
             return Optional.of(result);
@@ -89,7 +94,7 @@ record OtherBanks(Transport transport) {
         }
     }
 
-    /** Returns the result of a task whose instruction with this index paid a proxy account. */
+    /** Returns the result of a task whose instruction with this index paid a proxy or settlement account. */
     TaskResult delivered(TaskResult result, int instruction, AccountId payee) {
         if (!result.isDone()) {
             return result;
@@ -104,7 +109,7 @@ record OtherBanks(Transport transport) {
         return await(Map.of(payment, new Debit(payee, result))).get(payment);
     }
 
-    /** Completes the results, by line id, of those of some lines to proxy accounts that were paid. */
+    /** Completes the results, by line id, of those of some lines to other ledgers that were paid. */
     void deliverLines(List<Wire.PayoutLine> lines, Map<String, TaskResult> results) {
         List<Wire.PayoutLine> paid = lines.stream().filter(line -> results.get(line.order().id()).isDone()).toList();
         Map<String, String> payments = new HashMap<>();
@@ -179,7 +184,7 @@ record OtherBanks(Transport transport) {
             ended.putIfAbsent(answer.payment(), debit.result());
         } else if ("returned".equals(answer.state())) {
             String code = answer.reasonCode().orElse("MS03");
-            ended.putIfAbsent(answer.payment(), TaskResults.returned(debit.result(), code));
+            ended.putIfAbsent(answer.payment(), TaskResults.returned(debit.result(), code, answer.findings()));
         }
     }
 

@@ -16,6 +16,7 @@ public final class PayOutRequest extends TaskRequest<PayOutRequest> {
     private AccountId payer;
     private AssetCode asset;
     private List<PayOutLine> lines;
+    private boolean toBank;
 
     /** Required. Sets the account that pays. */
     public PayOutRequest payer(AccountId value) {
@@ -48,6 +49,12 @@ public final class PayOutRequest extends TaskRequest<PayOutRequest> {
         return this;
     }
 
+    /** Confirms that a payment to a settlement account is meant for the bank itself, not for one of its customers. */
+    public PayOutRequest toBank(boolean value) {
+        toBank = value;
+        return this;
+    }
+
     PayoutResult run(Task task) {
         Arguments.required("payer", payer);
         Arguments.required("asset", asset);
@@ -64,6 +71,6 @@ public final class PayOutRequest extends TaskRequest<PayOutRequest> {
                 throw new IllegalArgumentException("line " + (payments.size() + 1) + ": " + e.getMessage(), e);
             }
         }
-        return new Payout(task, payments).run();
+        return new Payout(task, payments, toBank).run();
     }
 }

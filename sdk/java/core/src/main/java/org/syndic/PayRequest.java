@@ -1,7 +1,10 @@
 package org.syndic;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import org.syndic.api.PayeeLocation.DepositAddress;
 import org.syndic.task.TaskResult;
 import org.syndic.wire.AccountId;
 import org.syndic.wire.AssetCode;
@@ -9,12 +12,17 @@ import org.syndic.wire.Wire;
 
 /** The arguments of {@link Client#pay}. The payer signs. */
 public final class PayRequest extends TaskRequest<PayRequest> {
+    /** The transfer follows the claim of the key. */
+    private static final int TRANSFER_INDEX = 1;
+
     private AccountId payer;
     private AccountId payee;
     private AssetCode asset;
     private BigDecimal amount;
     private Optional<String> remittance = Optional.empty();
     private Optional<String> endToEndId = Optional.empty();
+    private PartyNames names = PartyNames.NONE;
+    private boolean toBank;
 
     /** Required. Sets the account that pays. */
     public PayRequest payer(AccountId value) {
@@ -72,19 +80,60 @@ public final class PayRequest extends TaskRequest<PayRequest> {
         return this;
     }
 
+    /** Sets the payee's name, of up to 140 characters. Only a payment to another ledger carries it. */
+    public PayRequest payeeName(String value) {
+        names = new PartyNames(names.payer(), Arguments.optional(value).orElse(""));
+        return this;
+    }
+
+    /** Sets the payer's name in the same way. A private ledger's gateway sends the one in its records instead. */
+    public PayRequest payerName(String value) {
+        names = new PartyNames(Arguments.optional(value).orElse(""), names.payee());
+        return this;
+    }
+
+    /** Confirms that a payment to a settlement account is meant for the bank itself, not for one of its customers. */
+    public PayRequest toBank(boolean value) {
+        toBank = value;
+        return this;
+    }
+
     TaskResult run(Task task) {
-        var transfer = Instructions.transfer(Arguments.required("payer", payer), Arguments.required("payee", payee),
-                Arguments.required("asset", asset), task.amount("amount", amount, asset));
-        remittance.ifPresent(transfer::remittance);
-        endToEndId.ifPresent(transfer::endToEndId);
+        var transfer = new Wire.Transfer(Arguments.required("payer", payer), Arguments.required("payee", payee),
+                Arguments.required("asset", asset), new Wire.TransferAmount.Exact(task.amount("amount", amount, asset)),
+                Optional.empty(), endToEndId, remittance, Optional.empty());
+        var owner = new Wire.Actor.Account(payer);
+        Routes routes = Routes.of(task, asset, List.of(payee));
         OtherBanks banks = task.otherBanks();
-        boolean isProxy = banks.isProxy(payee);
-        TaskResult result = task.run(new Wire.Actor.Account(payer), transfer.build());
-        if (isProxy && OtherBanks.lacksAccount(result)) {
-            banks.confirm(payer, payee, Optional.empty());
-            result = task.run(new Wire.Actor.Account(payer), transfer.build());
+        Optional<DepositAddress> address = routes.deposit(payee);
+        if (address.isPresent()) {
+            List<Wire.Instruction> sealed = task.deposits().instructions(address.get(), transfer, names);
+            TaskResult result = TaskResults.ofSealed(task.runReviewed(owner, sealed, toBank));
+            return banks.delivered(result, TRANSFER_INDEX, address.get().account());
         }
-        // The transfer follows the claim of the key.
-        return isProxy ? banks.delivered(result, 1, payee) : banks.explained(result, payee).orElse(result);
+        List<Wire.Instruction> instructions = new ArrayList<>(List.of(new Wire.Instruction.Transfer(transfer)));
+        if (!routes.isProxy(payee)) {
+            TaskResult result = task.runReviewed(owner, instructions, toBank);
+            return routes.isOfOlderNode() ? banks.explained(result, payee).orElse(result) : result;
+        }
+        if (!names.equals(PartyNames.NONE)) {
+            instructions.add(note(task, routes));
+        }
+        TaskResult result = task.runReviewed(owner, instructions, toBank);
+        if (OtherBanks.lacksAccount(result)) {
+            banks.confirm(payer, payee, Optional.empty());
+            result = task.run(owner, instructions.toArray(Wire.Instruction[]::new));
+        }
+        return banks.delivered(result, TRANSFER_INDEX, payee);
+    }
+
+    private Wire.Instruction note(Task task, Routes routes) {
+        boolean takesNames =
+                routes.isOfOlderNode() ? task.protocol() >= 5 : routes.locations().get(payee).takesDetails();
+        if (!takesNames) {
+            throw new IllegalArgumentException(
+                    "a payment to " + payee + " can carry names only once this ledger has protocol 5");
+        }
+        return names.note(payer, payee);
     }
 }

@@ -7,12 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import org.syndic.api.Finding;
+import org.syndic.api.PayeeLocation.DepositAddress;
 import org.syndic.api.ReceiptEvent;
 import org.syndic.task.PayoutResult;
 import org.syndic.task.TaskOutcome;
 import org.syndic.task.TaskResult;
-import org.syndic.wire.AccountId;
 import org.syndic.wire.Amount;
 import org.syndic.wire.Bytes;
 import org.syndic.wire.Digest;
@@ -25,7 +25,14 @@ final class Payout {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final Task task;
-    private final List<Wire.PayoutLine> lines;
+    private final boolean toBank;
+    private final Routes routes;
+    /** As this ledger sees them: a deposit pays a settlement account. */
+    private final List<Wire.PayoutLine> lines = new ArrayList<>();
+    /** Those of the lines whose payees are on other ledgers. */
+    private final List<Wire.PayoutLine> outbound = new ArrayList<>();
+    /** The instructions of the lines that need a deposit, by line id. */
+    private final Map<String, List<Wire.Instruction>> deposits = new HashMap<>();
     /** By line id. */
     private final Map<String, TaskResult> results = new HashMap<>();
     /** The lines that the ledger found to be paid although the check did not. */
@@ -46,32 +53,89 @@ final class Payout {
         }
     }
 
-    Payout(Task task, List<Wire.PayoutLine> lines) {
+    Payout(Task task, List<Wire.PayoutLine> requested, boolean toBank) {
         this.task = task;
-        this.lines = lines;
+        this.toBank = toBank;
+        routes = Routes.of(task, requested.get(0).asset(), requested.stream().map(Wire.PayoutLine::payee).toList());
+        Optional<Deposits> sealer = requested.stream().filter(line -> routes.deposit(line.payee()).isPresent())
+                .findAny().map(line -> task.deposits());
+        for (Wire.PayoutLine line : requested) {
+            Optional<DepositAddress> address = routes.deposit(line.payee());
+            address.ifPresent(bank -> deposits.put(
+                    id(line), sealer.orElseThrow().instructions(bank, transfer(line), PartyNames.NONE)));
+            Wire.PayoutLine shown = address.map(bank -> sealer.orElseThrow().publicLine(bank, line)).orElse(line);
+            lines.add(shown);
+            if (routes.isRemote(line.payee())) {
+                outbound.add(shown);
+            }
+        }
     }
 
     PayoutResult run() {
-        Set<AccountId> proxies = task.otherBanks().proxies(lines.stream().map(Wire.PayoutLine::payee).toList());
         results.putAll(OrderChecks.check(task.context().transport(), lines));
         results.putAll(EarlierPayments.decided(task.context().client(), lines, results));
         results.putAll(EarlierPayments.renamed(task.context().transport(), withoutResult(), lines));
-        List<Wire.PayoutLine> unpaid = withoutResult();
         if (results.values().stream().anyMatch(result -> result.outcome() == TaskOutcome.KEY_CONFLICT)) {
-            finishRest(TaskResults.refused(Optional.empty(), Optional.empty(), "not_sent",
+            finish(lines, TaskResults.refused(Optional.empty(), Optional.empty(), "not_sent",
                     "nothing was sent, because another line was paid earlier with other details"));
-        } else if (!unpaid.isEmpty()) {
-            pay(unpaid);
-            compareRepeated();
+        } else {
+            payPlain(withoutResult().stream().filter(line -> !deposits.containsKey(id(line))).toList());
+            deposit(withoutResult());
         }
-        List<Wire.PayoutLine> outbound = lines.stream().filter(line -> proxies.contains(line.payee())).toList();
-        payNewPayees(outbound.stream().filter(line -> OtherBanks.lacksAccount(results.get(id(line)))).toList());
         task.otherBanks().deliverLines(outbound, results);
-        if (outbound.isEmpty()) {
+        if (routes.isOfOlderNode() && outbound.isEmpty()) {
             explainRefusals();
         }
         return new PayoutResult(
                 lines.stream().map(line -> new PayoutResult.Line(id(line), results.get(id(line)))).toList());
+    }
+
+    /** Pays those of some lines that their review does not stop, and gives each line its findings. */
+    private void payPlain(List<Wire.PayoutLine> unpaid) {
+        if (unpaid.isEmpty()) {
+            return;
+        }
+        ReviewRequest request = task.reviewRequest(toBank);
+        unpaid.forEach(line -> request.payment(line.payer(), line.payee(), line.asset()));
+        List<List<Finding>> findings = task.reviews().findingsByPayment(request);
+        List<Wire.PayoutLine> passed = new ArrayList<>();
+        for (int i = 0; i < unpaid.size(); i++) {
+            Wire.PayoutLine line = unpaid.get(i);
+            TaskResults.stoppedBy(findings.get(i))
+                    .ifPresentOrElse(stopped -> results.put(id(line), stopped), () -> passed.add(line));
+        }
+        if (!passed.isEmpty()) {
+            pay(passed);
+            compareRepeated();
+        }
+        payNewPayees(passed.stream()
+                .filter(line -> routes.isProxy(line.payee()) && OtherBanks.lacksAccount(results.get(id(line))))
+                .toList());
+        for (int i = 0; i < unpaid.size(); i++) {
+            String id = id(unpaid.get(i));
+            results.put(id, TaskResults.with(results.get(id), findings.get(i)));
+        }
+    }
+
+    /** Pays each line in a transaction of its own, and stops at an unknown outcome. */
+    private void deposit(List<Wire.PayoutLine> unpaid) {
+        for (Wire.PayoutLine line : unpaid) {
+            TaskResult result;
+            try {
+                result = task.perform((now, start) -> deposits.get(id(line)), false);
+            } catch (RuntimeException e) {
+                // Other lines may be paid, so the caller needs a result.
+                result = TaskResults.unknown(Optional.empty(), Optional.empty(), e.toString());
+            }
+            boolean isConflict = result.outcome() == TaskOutcome.KEY_CONFLICT;
+            results.put(id(line),
+                    isConflict ? TaskResults.lineConflict(result.transaction(), result.differs()) : result);
+            if (result.outcome() == TaskOutcome.UNKNOWN) {
+                finish(unpaid, TaskResults.unknown(
+                        Optional.empty(), Optional.empty(), "not sent after an earlier line's unknown outcome"));
+                return;
+            }
+        }
     }
 
     private void explainRefusals() {
@@ -102,7 +166,7 @@ final class Payout {
             compareRepeated();
         } catch (RuntimeException e) {
             // Other lines may be paid, so the caller needs a result.
-            finishRest(TaskResults.refused(Optional.empty(), Optional.empty(), "no_account",
+            finish(refused, TaskResults.refused(Optional.empty(), Optional.empty(), "no_account",
                     "the first payment to this payee was not made: " + e.getMessage()));
         }
     }
@@ -120,7 +184,7 @@ final class Payout {
                         List.of(new Pair<>(first.asset(), total)), start, now.plus(LIFETIME),
                         Wire.PayoutMode.LINE_BY_LINE)))));
         if (!(opened instanceof Outcome.Applied)) {
-            finishRest(TaskResults.plain(opened));
+            finish(unpaid, TaskResults.plain(opened));
             return;
         }
         var payout = new Wire.PayoutId(first.payer(), new Wire.PaymentId(opened.id(), 0));
@@ -129,14 +193,14 @@ final class Payout {
                 List<Wire.PayoutLine> chunk = tree.chunks().get(i);
                 Outcome outcome = submit(new Wire.PayoutChunk(payout, tree.path(i), Wire.PayoutStep.PAY), chunk);
                 if (!(outcome instanceof Outcome.Applied applied)) {
-                    finishRest(TaskResults.plain(outcome));
+                    finish(unpaid, TaskResults.plain(outcome));
                     return;
                 }
                 take(chunk, applied);
             }
         } catch (RuntimeException e) {
             // Earlier chunks may be paid, so the caller needs a result.
-            finishRest(TaskResults.unknown(Optional.empty(), Optional.empty(), e.toString()));
+            finish(unpaid, TaskResults.unknown(Optional.empty(), Optional.empty(), e.toString()));
         }
     }
 
@@ -188,8 +252,14 @@ final class Payout {
         });
     }
 
-    private void finishRest(TaskResult result) {
-        lines.forEach(line -> results.putIfAbsent(id(line), result));
+    /** Gives a result to those of some lines that have none. */
+    private void finish(List<Wire.PayoutLine> some, TaskResult result) {
+        some.forEach(line -> results.putIfAbsent(id(line), result));
+    }
+
+    private static Wire.Transfer transfer(Wire.PayoutLine line) {
+        return new Wire.Transfer(line.payer(), line.payee(), line.asset(), new Wire.TransferAmount.Exact(line.amount()),
+                Optional.of(line.order()), line.endToEndId(), line.remittance(), Optional.empty());
     }
 
     private static String id(Wire.PayoutLine line) {

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
+import org.syndic.wire.Unsigned;
 
 /** An HTTP request without its node. It is a POST if it has a body. A read may ask the node to wait. */
 record Request(String target, String contentType, byte[] body, Duration waitTime) {
@@ -25,6 +27,11 @@ record Request(String target, String contentType, byte[] body, Duration waitTime
     Request with(String name, Object value) {
         String pair = escape(name) + "=" + escape(value.toString());
         return new Request(target + (target.contains("?") ? "&" : "?") + pair, contentType, body, waitTime);
+    }
+
+    /** Adds a time, in milliseconds since 1970. */
+    Request with(String name, Instant time) {
+        return with(name, Long.toUnsignedString(Unsigned.toMillis(time)));
     }
 
     Request with(Map<String, ?> parameters) {

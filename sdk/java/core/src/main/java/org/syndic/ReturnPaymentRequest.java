@@ -104,7 +104,7 @@ public final class ReturnPaymentRequest extends TaskRequest<ReturnPaymentRequest
         int sequence = earlier.size() + 1;
         while (true) {
             List<Wire.Instruction> attempt = instructions.apply(units, sequence);
-            var result = task.runAs(new Wire.Actor.Account(payee), unvarying, (now, start) -> attempt);
+            var result = task.runReviewedAs(new Wire.Actor.Account(payee), unvarying, attempt);
             String code = result.code().orElse("");
             // Another return has taken the number.
             if ("return_repeated".equals(code) && sequence < SEQUENCE_MAX) {

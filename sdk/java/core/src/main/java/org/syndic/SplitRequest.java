@@ -20,6 +20,7 @@ public final class SplitRequest extends TaskRequest<SplitRequest> {
     private AssetCode asset;
     private Optional<String> remittance = Optional.empty();
     private Optional<String> endToEndId = Optional.empty();
+    private boolean toBank;
 
     /** Required. Sets the account that pays. */
     public SplitRequest payer(AccountId value) {
@@ -68,6 +69,12 @@ public final class SplitRequest extends TaskRequest<SplitRequest> {
         return part(AccountId.parse(payee), Arguments.decimal("amount", amount));
     }
 
+    /** Confirms that a payment to a settlement account is meant for the bank itself, not for one of its customers. */
+    public SplitRequest toBank(boolean value) {
+        toBank = value;
+        return this;
+    }
+
     TaskResult run(Task task) {
         if (parts.isEmpty() || parts.size() > PARTS_MAX) {
             throw new IllegalArgumentException("a split has 1 to " + PARTS_MAX + " parts, not " + parts.size());
@@ -85,6 +92,6 @@ public final class SplitRequest extends TaskRequest<SplitRequest> {
             throw new IllegalArgumentException(
                     proxy.get() + " is at another bank, which could return its part alone: use pay or payOut");
         }
-        return task.run(new Wire.Actor.Account(payer), transfers.toArray(Wire.Instruction[]::new));
+        return task.runReviewed(new Wire.Actor.Account(payer), transfers, toBank);
     }
 }

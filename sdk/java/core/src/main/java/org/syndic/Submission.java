@@ -9,7 +9,6 @@ import org.syndic.api.Problem;
 import org.syndic.api.Refusal;
 import org.syndic.api.TransactionStatus;
 import org.syndic.wire.Digest;
-import org.syndic.wire.Unsigned;
 import org.syndic.wire.Wire;
 
 /** What is known about one transaction while it is being submitted. A lost response never counts as a refusal. */
@@ -65,9 +64,7 @@ final class Submission {
 
     /** Returns the request for its status. With the expiry time, any node can tell that it has expired. */
     Request lookup(Duration wait) {
-        return Request.get("/v1/transactions/" + id)
-                .with("wait", wait.toMillis())
-                .with("valid_until", Long.toUnsignedString(Unsigned.toMillis(validUntil)));
+        return Request.get("/v1/transactions/" + id).with("wait", wait.toMillis()).with("valid_until", validUntil);
     }
 
     void onAccepted() {

@@ -7,9 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.syndic.api.Finding;
+import org.syndic.task.TaskOutcome;
 import org.syndic.task.TaskResult;
 import org.syndic.wire.Amount;
 import org.syndic.wire.AssetCode;
+import org.syndic.wire.Digest;
 import org.syndic.wire.Encodable;
 import org.syndic.wire.Hash;
 import org.syndic.wire.Wire;
@@ -58,24 +61,56 @@ record Task(TaskContext context, String key, List<Signer> signers) {
 
     /** Runs instructions that are the same in every call, so that the ledger itself recognizes a repeat. */
     TaskResult run(Wire.Actor owner, Wire.Instruction... instructions) {
-        var all = Stream.concat(Stream.of(claim(owner, key)), Stream.of(instructions)).toList();
-        return TaskResults.of(submit((now, start) -> all), false);
+        return perform((now, start) -> claimed(owner, List.of(instructions)), false);
+    }
+
+    /** Is like {@link #run}, for payments that could reach the wrong party. Their review can stop them. */
+    TaskResult runReviewed(Wire.Actor owner, List<Wire.Instruction> instructions, boolean toBank) {
+        return performReviewed(claimed(owner, instructions), false, toBank);
     }
 
     /** Runs instructions that contain the time. A second key, the fingerprint, stands for the request without it. */
     TaskResult runTimed(Wire.Actor owner, Timed instructions) {
-        return runAs(owner, instructions.at(Instant.EPOCH, Instant.EPOCH), instructions);
+        List<Wire.Instruction> unvarying = instructions.at(Instant.EPOCH, Instant.EPOCH);
+        return perform((now, start) -> fingerprinted(owner, unvarying, instructions.at(now, start)), true);
     }
 
-    /** Runs instructions that vary between calls, with the fingerprint of their unvarying form. */
-    TaskResult runAs(Wire.Actor owner, List<Wire.Instruction> unvarying, Timed instructions) {
-        List<Encodable> hashed = new ArrayList<>(
-                List.of(Hash.text("task"), Hash.integer(unvarying.size() + 1), claim(owner, key)));
-        hashed.addAll(unvarying);
-        String fingerprint = Hash.NAME.of(hashed.toArray(Encodable[]::new)).toString();
-        List<Wire.Instruction> claims = List.of(claim(owner, key), claim(owner, fingerprint));
-        Timed all = (now, start) -> Stream.concat(claims.stream(), instructions.at(now, start).stream()).toList();
-        return TaskResults.of(submit(all), true);
+    /** Reviews and runs instructions that vary between calls, with the fingerprint of their unvarying form. */
+    TaskResult runReviewedAs(Wire.Actor owner, List<Wire.Instruction> unvarying, List<Wire.Instruction> instructions) {
+        return performReviewed(fingerprinted(owner, unvarying, instructions), true, false);
+    }
+
+    /** Submits one transaction, without a claim, and has it reviewed only to explain a refusal. */
+    TaskResult perform(Timed instructions, boolean hasFingerprint) {
+        List<Wire.Instruction> sent = new ArrayList<>();
+        TaskResult result = TaskResults.of(submit((now, start) -> {
+            sent.addAll(instructions.at(now, start));
+            return sent;
+        }), hasFingerprint);
+        if (result.outcome() != TaskOutcome.REFUSED) {
+            return result;
+        }
+        try {
+            return TaskResults.with(result, reviews().findings(reviewRequest(false).instructions(sent)));
+        } catch (RuntimeException e) {
+            // The refusal stands without its explanation.
+            return result;
+        }
+    }
+
+    Reviews reviews() {
+        return new Reviews(context.transport());
+    }
+
+    ReviewRequest reviewRequest(boolean toBank) {
+        var request = new ReviewRequest().signers(signers.stream().map(Signer::publicKey).toList());
+        return toBank ? request.overrides(ReviewRequest.TO_BANK) : request;
+    }
+
+    /** Asks a signer for the secret of its deposits, so call it only for a payee that needs one. */
+    Deposits deposits() {
+        Digest chain = context.clock().read(context.transport()).chain();
+        return context.transport().timer().excluding(() -> new Deposits(chain, signers));
     }
 
     /** Signs and submits one transaction, without a claim. */
@@ -92,7 +127,25 @@ record Task(TaskContext context, String key, List<Signer> signers) {
         return outcome;
     }
 
-    private static Wire.Instruction claim(Wire.Actor owner, String claimed) {
+    static Wire.Instruction claim(Wire.Actor owner, String claimed) {
         return new Wire.Instruction.Idempotency(new Wire.IdempotencyInstruction.Claim(owner, claimed));
+    }
+
+    private TaskResult performReviewed(List<Wire.Instruction> all, boolean hasFingerprint, boolean toBank) {
+        List<Finding> findings = reviews().findings(reviewRequest(toBank).instructions(all));
+        return TaskResults.stoppedBy(findings).orElseGet(
+                () -> TaskResults.with(TaskResults.of(submit((now, start) -> all), hasFingerprint), findings));
+    }
+
+    private List<Wire.Instruction> claimed(Wire.Actor owner, List<Wire.Instruction> instructions) {
+        return Stream.concat(Stream.of(claim(owner, key)), instructions.stream()).toList();
+    }
+
+    private List<Wire.Instruction> fingerprinted(
+            Wire.Actor owner, List<Wire.Instruction> unvarying, List<Wire.Instruction> instructions) {
+        List<Encodable> hashed = new ArrayList<>(List.of(Hash.text("task"), Hash.integer(unvarying.size() + 1)));
+        hashed.addAll(claimed(owner, unvarying));
+        String fingerprint = Hash.NAME.of(hashed.toArray(Encodable[]::new)).toString();
+        return claimed(owner, Stream.concat(Stream.of(claim(owner, fingerprint)), instructions.stream()).toList());
     }
 }

@@ -2,6 +2,7 @@ package org.syndic;
 
 import java.util.List;
 import java.util.Optional;
+import org.syndic.api.Finding;
 import org.syndic.api.Problem;
 import org.syndic.api.Refusal;
 import org.syndic.task.TaskOutcome;
@@ -10,7 +11,7 @@ import org.syndic.wire.Digest;
 
 /** Turns the outcome of a submission into the result of a task. */
 final class TaskResults {
-    private static final String REPEAT = "call again with the same idempotency key and arguments";
+    static final String REPEAT = "call again with the same idempotency key and arguments";
 
     private TaskResults() { }
 
@@ -91,20 +92,48 @@ final class TaskResults {
         return result(TaskOutcome.UNKNOWN, id, Optional.empty(), code, reason + "; " + REPEAT);
     }
 
-    static TaskResult pending(TaskResult debited, String reason) {
-        return result(TaskOutcome.PENDING, debited.transaction(), debited.height(), Optional.empty(),
-                "the payer is debited, and the payment is pending (" + reason + "); " + REPEAT);
+    /** Returns the result of a task that is not sent, if one of the findings stops it. */
+    static Optional<TaskResult> stoppedBy(List<Finding> findings) {
+        return findings.stream().filter(Finding::stops).findFirst().map(stop -> {
+            String message = stop.message() + stop.advice().map(advice -> "; " + advice).orElse("")
+                    + stop.override().map(name -> "; or, if it is intended, set `" + name + "`").orElse("");
+            Optional<String> code = stop.refusal().or(() -> Optional.of(stop.code()));
+            return with(result(TaskOutcome.REFUSED, Optional.empty(), Optional.empty(), code, message), findings);
+        });
     }
 
-    static TaskResult returned(TaskResult debited, String code) {
-        String advice = "AM05".equals(code)
+    static TaskResult with(TaskResult result, List<Finding> findings) {
+        return new TaskResult(result.outcome(), result.transaction(), result.height(), result.code(), result.message(),
+                result.detailsKnown(), result.differs(), List.copyOf(findings));
+    }
+
+    /** Corrects the advice for a conflict: the ledger compares a sealed request by a hash that depends on a signer. */
+    static TaskResult ofSealed(TaskResult result) {
+        if (result.outcome() != TaskOutcome.KEY_CONFLICT) {
+            return result;
+        }
+        String message = "the idempotency key was used for another request, or for this one with other signers: "
+                + "repeat the first call with its signers; a new key would make a second payment";
+        return new TaskResult(result.outcome(), result.transaction(), result.height(), result.code(), message,
+                result.detailsKnown(), result.differs(), result.findings());
+    }
+
+    static TaskResult pending(TaskResult debited, String reason) {
+        return with(result(TaskOutcome.PENDING, debited.transaction(), debited.height(), Optional.empty(),
+                "the payer is debited, and the payment is pending (" + reason + "); " + REPEAT), debited.findings());
+    }
+
+    static TaskResult returned(TaskResult debited, String code, List<Finding> findings) {
+        String forOlderNode = "AM05".equals(code)
                 ? "a payment with the same details was paid before: do not pay it again"
                 : "to pay again, use a new key; in a list, keep the key and use a new line id";
-        return result(TaskOutcome.RETURNED, debited.transaction(), debited.height(), Optional.of(code),
-                "the payment was returned with " + code + ", and its amount goes back to the payer; " + advice);
+        String advice = findings.stream().flatMap(each -> each.advice().stream()).findFirst().orElse(forOlderNode);
+        String message = "the payment was returned with " + code + ", and its amount goes back to the payer; " + advice;
+        return with(result(TaskOutcome.RETURNED, debited.transaction(), debited.height(), Optional.of(code), message),
+                findings);
     }
 
-    private static TaskResult result(
+    static TaskResult result(
             TaskOutcome outcome, Optional<Digest> id, Optional<Long> height, Optional<String> code, String message) {
         return new TaskResult(outcome, id, height, code, message, true, List.of());
     }

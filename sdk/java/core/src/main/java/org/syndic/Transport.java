@@ -29,8 +29,11 @@ final class Transport {
     private static final int READ_ROUNDS_MAX = 11;
     private static final int RESPONSE_BYTES_MAX = 32 * 1024 * 1024;
     private static final int PROBLEM_BYTES_MAX = 1024 * 1024;
-    /** Tasks read these routes only for the clock and for facts that do not change. */
-    private static final Pattern TIMELESS = Pattern.compile("/v1/(status|gateway|assets/[^/]+)");
+    /** Tasks read these routes only for the clock, for advice, and for facts that hardly change. */
+    private static final Pattern TIMELESS =
+            Pattern.compile("/v1/(status|gateway|assets/[^/]+|reviews|locations/query)");
+    /** A 404 from these routes is about the node, and not about something that a stale node has yet to see. */
+    private static final List<String> WITHOUT_SUBJECT = List.of("/v1/status", "/v1/gateway", Reviews.PATH, Routes.PATH);
 
     private final HttpClient http;
     private final List<Node> nodes;
@@ -183,6 +186,19 @@ final class Transport {
         }
     }
 
+    /** Is like {@link #read}, but returns nothing if the node is of a release that lacks the route. */
+    <T> Optional<T> ifServed(Request request, Function<JsonNode, T> convert) {
+        try {
+            return find(request, convert);
+        } catch (ProblemException e) {
+            // The path may match another route of such a node, which takes no POST.
+            if (e.problem().status() == 405) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
     static boolean isTemporary(Problem problem) {
         return problem.status() == 429 || problem.status() >= 500;
     }
@@ -218,7 +234,7 @@ final class Transport {
     private void checkStaleness(int node, Request request, HttpResponse<?> response, Stale policy) {
         int status = response.statusCode();
         boolean isSuccess = status / 100 == 2;
-        boolean isAbsent = status == 404 && !List.of("/v1/status", "/v1/gateway").contains(request.target());
+        boolean isAbsent = status == 404 && !WITHOUT_SUBJECT.contains(request.target());
         Optional<String> reason = StaleException.reason(response.headers());
         if (reason.isPresent() && (isAbsent || status == 503 || isSuccess && policy != Stale.REPORT)) {
             throw new StaleException(
@@ -257,7 +273,7 @@ final class Transport {
         }
         try (body) {
             JsonNode problem = Json.parse(body.readAll(deadline, PROBLEM_BYTES_MAX));
-            throw new ProblemException(Json.convert(problem, Problem.class));
+            throw new ProblemException(Json.convert(problem, Problem.class), problem.path("instance").asText());
         } catch (NoResponseException e) {
             // A proxy's error page says nothing about what the node did.
             throw new NoResponseException(node.url() + " responded with HTTP status " + response.statusCode(), e);

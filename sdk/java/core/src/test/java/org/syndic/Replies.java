@@ -1,6 +1,11 @@
 package org.syndic;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.syndic.api.Finding;
+import org.syndic.task.TaskResult;
 
 /** Bodies for a {@link ScriptedNode}. */
 final class Replies {
@@ -17,6 +22,21 @@ final class Replies {
     static String asset(String code, int decimals) {
         return ("{'asset': '%s', 'name': '', 'kind': 'currency', 'issuer': 'AB', 'decimals': %d, 'supply': '0', "
                 + "'can_freeze': false}").formatted(code, decimals);
+    }
+
+    static String finding(String code, String severity, String... moreFields) {
+        return "{'code': '%s', 'severity': '%s', 'values': {}, 'message': '%s found'%s}".formatted(code, severity, code,
+                Stream.of(moreFields).map(field -> ", " + field).collect(Collectors.joining()));
+    }
+
+    static String review(String... findings) {
+        return "{'is_complete': true, 'findings': " + List.of(findings) + "}";
+    }
+
+    /** Returns the outcome, the code and the codes of the findings. */
+    static String describe(TaskResult result) {
+        return result.outcome() + " " + result.code().orElse("") + " "
+                + result.findings().stream().map(Finding::code).toList();
     }
 
     static String booking(String account, String direction, int amount, int balance) {

@@ -8,7 +8,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -21,9 +23,9 @@ final class ScriptedNode implements AutoCloseable {
     private volatile boolean isCutOff;
     private final Queue<Reply> replies = new ConcurrentLinkedQueue<>();
     private final List<Received> received = new CopyOnWriteArrayList<>();
-    /** The reply about the ledger's gateway. Such requests are outside the script. */
-    private volatile Reply gateway =
-            new Reply(404, request -> "{\"status\": 404, \"code\": \"not-found\", \"detail\": \"scripted\"}");
+    /** The replies by path that are outside the script. By default, it is an older node without a gateway. */
+    private final Map<String, Reply> fixed = new ConcurrentHashMap<>(
+            Map.of("/v1/gateway", lacking(404), Reviews.PATH, lacking(404), Routes.PATH, lacking(405)));
 
     /** The body has single quotes in place of double ones. Status 0 drops the connection. */
     record Reply(int status, Function<Bytes, String> body) { }
@@ -64,7 +66,13 @@ final class ScriptedNode implements AutoCloseable {
     }
 
     ScriptedNode withGatewayTo(String bank) {
-        gateway = new Reply(200, request -> "{\"other_banks\": [\"" + bank + "\"]}");
+        fixed.put("/v1/gateway", new Reply(200, request -> "{\"other_banks\": [\"" + bank + "\"]}"));
+        return this;
+    }
+
+    /** Makes reviews and the locations of payees part of the script. */
+    ScriptedNode withBankingRules() {
+        fixed.keySet().removeAll(List.of(Reviews.PATH, Routes.PATH));
         return this;
     }
 
@@ -103,13 +111,18 @@ final class ScriptedNode implements AutoCloseable {
         server.stop(0);
     }
 
+    private static Reply lacking(int status) {
+        return new Reply(status,
+                request -> "{\"status\": " + status + ", \"code\": \"not-found\", \"detail\": \"scripted\"}");
+    }
+
     private void respond(HttpExchange exchange) throws IOException {
         try (exchange) {
             Bytes request = Bytes.of(exchange.getRequestBody().readAllBytes());
-            Reply reply = gateway;
+            Reply reply = fixed.get(exchange.getRequestURI().getPath());
             if (exchange.getRequestHeaders().containsKey("Syndic-Require-Current")) {
                 reply = new Reply(200, body -> "{}");
-            } else if (!"/v1/gateway".equals(exchange.getRequestURI().getPath())) {
+            } else if (reply == null) {
                 received.add(new Received(exchange.getRequestURI().toString(),
                         exchange.getRequestHeaders().getFirst("Syndic-Min-Height"), request));
                 reply = replies.poll();

@@ -2,6 +2,7 @@ package org.syndic.task;
 
 import java.util.List;
 import java.util.Optional;
+import org.syndic.api.Finding;
 import org.syndic.wire.Digest;
 
 /**
@@ -12,10 +13,19 @@ import org.syndic.wire.Digest;
  *     {@code message}
  * @param detailsKnown false if the key was used earlier, but the node cannot tell whether for the same details
  * @param differs the fields in which the earlier payment differs
+ * @param findings what the node's review found, or what it advises after a return; a node of release 0.4.0 or older
+ *     gives none
  */
 public record TaskResult(
         TaskOutcome outcome, Optional<Digest> transaction, Optional<Long> height, Optional<String> code,
-        String message, boolean detailsKnown, List<String> differs) {
+        String message, boolean detailsKnown, List<String> differs, List<Finding> findings) {
+    /** Creates a result without findings. */
+    public TaskResult(
+            TaskOutcome outcome, Optional<Digest> transaction, Optional<Long> height, Optional<String> code,
+            String message, boolean detailsKnown, List<String> differs) {
+        this(outcome, transaction, height, code, message, detailsKnown, differs, List.of());
+    }
+
     /** Returns whether the request has taken effect, now or earlier. */
     public boolean isDone() {
         return outcome.isDone();

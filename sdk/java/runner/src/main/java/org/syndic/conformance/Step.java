@@ -38,6 +38,10 @@ record Step(JsonNode json) {
         return children(field).stream().map(each -> each.json.asText()).toList();
     }
 
+    boolean flag(String field) {
+        return json.path(field).asBoolean();
+    }
+
     int number(String field) {
         return json.required(field).asInt();
     }

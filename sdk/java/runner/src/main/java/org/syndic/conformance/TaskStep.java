@@ -89,6 +89,8 @@ final class TaskStep {
             case "request_outcome" -> requestOutcome(out);
             case "cancel_request" -> describe(client.cancelRequest(cancelRequest()), out);
             case "pay_out" -> payOut(out);
+            case "review" -> new ReviewStep(client, args).review(out);
+            case "locate_payees" -> new ReviewStep(client, args).locatePayees(out);
             case "statement" -> statement(out);
             case "follow_account" -> follow(out.putArray("events"));
             default -> throw new IllegalStateException("unknown task " + task);
@@ -104,7 +106,9 @@ final class TaskStep {
     }
 
     private PayRequest pay() {
-        var request = common(new PayRequest());
+        var request = common(new PayRequest()).toBank(args.flag("to_bank"));
+        args.ifText("payee_name", request::payeeName);
+        args.ifText("payer_name", request::payerName);
         args.ifText("payer", request::payer);
         args.ifText("payee", request::payee);
         args.ifText("asset", request::asset);
@@ -215,7 +219,7 @@ final class TaskStep {
     }
 
     private SplitRequest split() {
-        var request = common(new SplitRequest());
+        var request = common(new SplitRequest()).toBank(args.flag("to_bank"));
         args.ifText("payer", request::payer);
         args.ifText("asset", request::asset);
         args.ifText("remittance", request::remittance);
@@ -282,7 +286,8 @@ final class TaskStep {
     }
 
     private void payOut(ObjectNode out) {
-        var request = common(new PayOutRequest()).payer(args.text("payer")).asset(args.text("asset"));
+        var request = common(new PayOutRequest()).payer(args.text("payer")).asset(args.text("asset"))
+                .toBank(args.flag("to_bank"));
         PayoutResult result = client.payOut(request.lines(args.children("lines").stream().map(fields -> {
             var line = new PayOutLine();
             fields.ifText("id", line::id);
@@ -344,6 +349,7 @@ final class TaskStep {
         result.transaction().ifPresent(id -> out.put("transaction", id.toString()));
         result.code().ifPresent(code -> out.put("code", code));
         result.differs().forEach(out.putArray("differs")::add);
+        ReviewStep.describe(result.findings(), out);
         return out;
     }
 
