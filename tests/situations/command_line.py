@@ -9,7 +9,7 @@ from pathlib import Path
 
 from banks import account_element, document, xml
 from network import PATIENCE_SECONDS, Json, ScenarioError, clean_environment
-from rows import Call, codes, work_list
+from rows import Call, codes, references, work_list
 
 
 def ask(call: Call, *arguments: str) -> Json:
@@ -115,8 +115,8 @@ class CommandLine:
 
     def statement(self, call: Call, args: Json) -> Json:
         answer = ask(call, "statement", args["account"], f"--asset={args['asset']}", "--from=2020-01-01")
-        return {"outcome": "done", "printed": answer}
+        return references(answer["assets"][0]["entries"])
 
     def search(self, call: Call, args: Json) -> Json:
         answer = ask(call, "payments", f"--account={args['account']}", f"--end-to-end-id={args['end_to_end_id']}")
-        return {"outcome": "done", "printed": answer}
+        return references(answer["payments"])

@@ -12,7 +12,7 @@ from urllib.parse import urlencode
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from network import PATIENCE_SECONDS, Json, ScenarioError, key_field
-from rows import Call, codes, work_list
+from rows import Call, codes, references, work_list
 from validation import Description, Violation
 
 OUTCOMES = {"idempotency_key_repeated": "already_done", "idempotency_key_conflict": "key_conflict"}
@@ -166,5 +166,4 @@ class PlainHttp:
         return self._references(call, account=args["account"], end_to_end_id=args["end_to_end_id"])
 
     def _references(self, call: Call, **query: str) -> Json:
-        bookings = self._ask(call, f"bookings?{urlencode(query)}")["bookings"]
-        return {"outcome": "done", "end_to_end_ids": [booking.get("end_to_end_id") for booking in bookings]}
+        return references(self._ask(call, f"bookings?{urlencode(query)}")["bookings"])

@@ -93,3 +93,7 @@ def codes(findings: list[Json]) -> list[str]:
 
 def work_list(exceptions: list[Json]) -> Json:
     return {"outcome": "done", "exceptions": exceptions, "kinds": sorted(each["kind"] for each in exceptions)}
+
+
+def references(bookings: list[Json]) -> Json:
+    return {"outcome": "done", "end_to_end_ids": [booking.get("end_to_end_id") or None for booking in bookings]}
