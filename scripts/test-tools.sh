@@ -28,8 +28,8 @@ syndic_need_nextest() { syndic_cargo_tool "${syndic_nextest[@]}"; }
 
 # syndic_missing_test_packages TIER: prints the Debian packages of the tools that a tier runs and that are not installed.
 syndic_missing_test_packages() {
-  local tool tools=(openssl softhsm2-util:softhsm2)
-  [ "$1" = clients ] || tools+=(curl jq shellcheck xmllint:libxml2-utils)
+  local tool tools=(jq openssl softhsm2-util:softhsm2)
+  [ "$1" = clients ] || tools+=(curl shellcheck xmllint:libxml2-utils)
   for tool in "${tools[@]}"; do command -v "${tool%:*}" > /dev/null || echo "${tool#*:}"; done
 }
 

@@ -114,7 +114,9 @@ class CommandLine:
         return work_list(ask(call, "exceptions", args["account"])["exceptions"])
 
     def statement(self, call: Call, args: Json) -> Json:
-        answer = ask(call, "statement", args["account"], f"--asset={args['asset']}", "--from=2020-01-01")
+        """With evidence, a statement omits the end-to-end ids that returns inherit, because it cannot prove them."""
+        options = [f"--asset={args['asset']}", "--from=2020-01-01", "--no-evidence"]
+        answer = ask(call, "statement", args["account"], *options)
         return references(answer["assets"][0]["entries"])
 
     def search(self, call: Call, args: Json) -> Json:

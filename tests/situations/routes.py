@@ -11,7 +11,8 @@ from plain_http import PlainHttp
 def read_all(http: PlainHttp, cast: Cast) -> None:
     """Fails unless each route answers with 200."""
     shop, private = cast.names["shop"], cast.names["private"]
-    assert isinstance(shop, Account) and isinstance(private, Account)
+    assert isinstance(shop, Account)
+    assert isinstance(private, Account)
     sent = private.payment(9)
     for path in (
         "gateway",

@@ -43,7 +43,7 @@ class Trial:
         """Returns what differs."""
         before = self.casts["shared"].balances()
         answers: dict[str, Json] = {}
-        failures = []
+        failures: list[str] = []
         # Starting an SDK's runner is slow, so it gets all consecutive rows at once.
         for performer, group in groupby(self.rows, lambda row: row.by or self.client):
             batch = list(group)
