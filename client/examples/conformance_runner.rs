@@ -4,7 +4,9 @@ use serde_json::{Value, json};
 use std::error::Error;
 use std::str::FromStr;
 use std::time::Duration;
-use syndic_client::client::Client;
+use syndic_api_schema::review::{Finding, PlannedPayment, ReviewRequest};
+use syndic_api_schema::text::{AccountText, AssetText};
+use syndic_client::client::{Client, ClientError, ClientOptions};
 use syndic_client::signer::Signer;
 use syndic_client::tasks::{
     Call, Capture, Collect, Entry, GrantMandate, Hold, IssueVoucher, MandateName, OpenAccount, Pay, PayOut, PayoutLine,
@@ -12,6 +14,7 @@ use syndic_client::tasks::{
 };
 use syndic_types::account::AccountId;
 use syndic_types::hash::parse_hex;
+use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Timestamp;
 use syndic_types::signature::SecretKey;
 
@@ -46,6 +49,10 @@ impl<'a> Fields<'a> {
         self.0.get(name)?.as_u64()
     }
 
+    fn flag(self, name: &str) -> Option<bool> {
+        self.0.get(name)?.as_bool()
+    }
+
     fn duration(self, name: &str) -> Option<Duration> {
         self.number(name).map(Duration::from_millis)
     }
@@ -72,13 +79,20 @@ async fn main() -> Fallible<()> {
     let path = std::env::args().nth(1).ok_or("usage: conformance_runner SETUP.json")?;
     let setup: Value = serde_json::from_slice(&std::fs::read(path)?)?;
     for step in Fields(&setup).list("steps").iter().map(Fields) {
-        let mut observation = observe(step).await.unwrap_or_else(|error| json!({"error": error.to_string()}));
+        let mut observation = observe(step).await.unwrap_or_else(|error| failure(error.as_ref()));
         if let Some(fields) = observation.as_object_mut() {
             fields.insert("name".to_owned(), step.text("name")?.into());
         }
         println!("{observation}");
     }
     Ok(())
+}
+
+fn failure(error: &(dyn Error + 'static)) -> Value {
+    match error.downcast_ref::<ClientError>().and_then(ClientError::problem) {
+        Some(problem) => json!({"error": error.to_string(), "status": problem.status, "code": problem.code}),
+        None => json!({"error": error.to_string()}),
+    }
 }
 
 fn read_key(path: &str) -> Fallible<SecretKey> {
@@ -94,7 +108,12 @@ fn described(result: &TaskResult) -> Value {
         "code": result.code,
         "details_known": result.details_known,
         "differs": result.differs,
+        "findings": codes(&result.findings),
     })
+}
+
+fn codes(findings: &[Finding]) -> Vec<&str> {
+    findings.iter().map(|finding| finding.code.as_str()).collect()
 }
 
 fn listed(entries: &[Entry]) -> Vec<Value> {
@@ -102,9 +121,23 @@ fn listed(entries: &[Entry]) -> Vec<Value> {
     entries.iter().map(entry).collect()
 }
 
+fn connect(settings: Fields<'_>) -> Fallible<Client> {
+    let nodes: Vec<String> = settings.texts("nodes").into_iter().map(str::to_owned).collect();
+    let mut options = ClientOptions::default();
+    if let Some(token) = settings.optional("token") {
+        for node in &nodes {
+            options = options.token(node, token)?;
+        }
+    }
+    if let Some(path) = settings.optional("ca") {
+        options = options.ca(std::fs::read(path)?);
+    }
+    Ok(Client::with_options(&nodes, options)?)
+}
+
 async fn observe(step: Fields<'_>) -> Fallible<Value> {
-    let nodes: Vec<String> = step.object("client")?.texts("nodes").into_iter().map(str::to_owned).collect();
-    let (client, args) = (Client::of_nodes(&nodes)?, step.object("args")?);
+    let client = connect(step.object("client")?)?;
+    let args = step.object("args")?;
     let keys = step.texts("key_files").into_iter().map(read_key).collect::<Fallible<Vec<SecretKey>>>()?;
     let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
     let mut call = Call::new(args.optional("idempotency_key").unwrap_or_default(), &signers);
@@ -146,10 +179,37 @@ async fn observe(step: Fields<'_>) -> Fallible<Value> {
         }
         "revoke_mandate" => Ok(described(&client.revoke_mandate(args.mandate()?, call).await?)),
         "surrender_mandate" => Ok(described(&client.surrender_mandate(args.mandate()?, call).await?)),
+        "review" => review(&client, args, &signers).await,
+        "locate_payees" => locate_payees(&client, args).await,
         "split" => split(&client, args, call).await,
         "pay_out" => pay_out(&client, args, call).await,
         task => Ok(described(&change(&client, task, args, call).await?)),
     }
+}
+
+async fn review(client: &Client, args: Fields<'_>, signers: &[&dyn Signer]) -> Fallible<Value> {
+    let mut request = ReviewRequest::default();
+    for given in args.list("payments").iter().map(Fields) {
+        let payer = AccountText(given.parsed("payer")?);
+        let payee = AccountText(given.parsed("payee")?);
+        request.payments.push(PlannedPayment::new(payer, payee, AssetText(given.parsed("asset")?)));
+    }
+    if let Some(account) = args.maybe("close")? {
+        request.instructions.push((&Instruction::AccountClose { account }).into());
+    }
+    request.signers = signers.iter().map(|signer| signer.public().to_string()).collect();
+    request.overrides = args.texts("overrides").into_iter().map(str::to_owned).collect();
+    let review = client.review(&request).await?.ok_or("the node does not review")?;
+    Ok(json!({"findings": codes(&review.findings), "stops": review.findings.iter().any(Finding::stops)}))
+}
+
+async fn locate_payees(client: &Client, args: Fields<'_>) -> Fallible<Value> {
+    let payees: Vec<String> = args.texts("payees").into_iter().map(str::to_owned).collect();
+    let located = client.locate_payees(args.parsed("asset")?, &payees).await?;
+    let located = located.ok_or("the node does not locate payees")?;
+    let routes: Vec<_> = located.iter().map(|location| location.route).collect();
+    let accounts: Vec<_> = located.iter().map(|location| &location.account).collect();
+    Ok(json!({"routes": routes, "accounts": accounts}))
 }
 
 async fn ask(client: &Client, task: &str, args: Fields<'_>, call: Call<'_>) -> Fallible<Value> {
@@ -177,6 +237,7 @@ async fn split(client: &Client, args: Fields<'_>, call: Call<'_>) -> Fallible<Va
     }
     let mut request = Split::new(args.parsed("payer")?, args.parsed("asset")?, &parts);
     (request.remittance, request.end_to_end_id) = (args.optional("remittance"), args.optional("end_to_end_id"));
+    request.to_bank = args.flag("to_bank");
     Ok(described(&client.split(request, call).await?))
 }
 
@@ -187,7 +248,9 @@ async fn pay_out(client: &Client, args: Fields<'_>, call: Call<'_>) -> Fallible<
         (line.remittance, line.end_to_end_id) = (given.optional("remittance"), given.optional("end_to_end_id"));
         lines.push(line);
     }
-    let payout = client.pay_out(PayOut::new(args.parsed("payer")?, args.parsed("asset")?, &lines), call).await?;
+    let mut request = PayOut::new(args.parsed("payer")?, args.parsed("asset")?, &lines);
+    request.to_bank = args.flag("to_bank");
+    let payout = client.pay_out(request, call).await?;
     let mut results = Vec::new();
     for line in &payout.lines {
         let mut result = described(&line.result);
@@ -213,6 +276,9 @@ async fn change(client: &Client, task: &str, args: Fields<'_>, call: Call<'_>) -
             let mut request =
                 Pay::new(account("payer")?, account("payee")?, args.parsed("asset")?, args.text("amount")?);
             (request.remittance, request.end_to_end_id) = (remittance, end_to_end_id);
+            request.payee_name = args.optional("payee_name");
+            request.payer_name = args.optional("payer_name");
+            request.to_bank = args.flag("to_bank");
             client.pay(request, call).await
         }
         "hold" => {
