@@ -23,6 +23,9 @@ pub struct ReviewRequest {
     /// The instructions of one transaction, up to 64.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub instructions: Vec<InstructionFields>,
+    /// Instead of `instructions`: the binary encoding of each, in hexadecimal.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub encoded_instructions: Vec<String>,
     /// Up to 1000 plain payments, such as the rows of a file or the lines of a payout.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub payments: Vec<PlannedPayment>,

@@ -18,6 +18,9 @@ use syndic_service::Service;
 use syndic_service::access::caller::Caller;
 use syndic_service::failure::Failure;
 use syndic_service::review::{self, Plan};
+use syndic_types::codec;
+use syndic_types::instruction::Instruction;
+use syndic_types::transaction::TRANSACTION_BYTES_MAX;
 
 /// Reviews a transaction before it is signed.
 ///
@@ -40,12 +43,29 @@ pub(crate) async fn review_transaction(
     Authored(author, request): Authored<ReviewRequest>,
 ) -> Result<Json<Review>, Failure> {
     let plan = Plan {
-        instructions: read_each(&request.instructions)?,
+        instructions: read_instructions(&request)?,
         payments: request.payments,
         signers: if request.signers.is_empty() { Vec::new() } else { read_signers(&request.signers)?.to_vec() },
         overrides: request.overrides.into_iter().collect(),
     };
     review::review(service, author.caller, plan).await.map(Json)
+}
+
+fn read_instructions(request: &ReviewRequest) -> Result<Vec<Instruction>, Failure> {
+    if request.encoded_instructions.is_empty() {
+        return read_each(&request.instructions);
+    }
+    if !request.instructions.is_empty() {
+        let detail = "encoded_instructions: give either these or `instructions`";
+        return Err(Failure::malformed(detail).with_field("encoded_instructions"));
+    }
+    let decode = |(index, text): (usize, &String)| {
+        let field = format!("encoded_instructions[{index}]");
+        let invalid = |reason: String| Failure::malformed(format!("{field}: {reason}")).with_field(&field);
+        let bytes = hex::decode(text).map_err(|error| invalid(error.to_string()))?;
+        codec::decode(&bytes, TRANSACTION_BYTES_MAX).map_err(|error| invalid(error.to_string()))
+    };
+    request.encoded_instructions.iter().enumerate().map(decode).collect()
 }
 
 /// Says where payees' accounts are kept, and how to pay them.

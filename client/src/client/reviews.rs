@@ -30,6 +30,7 @@ impl Client {
         let mut later = part.payments.split_off(part.payments.len().min(REVIEW_PAYMENTS_MAX));
         let Some(mut review) = if_served(self.query::<Review>(REVIEWS, &part).await)? else { return Ok(None) };
         part.instructions.clear();
+        part.encoded_instructions.clear();
         while !later.is_empty() {
             let offset = u32::try_from(request.payments.len() - later.len()).unwrap_or(u32::MAX);
             let rest = later.split_off(later.len().min(REVIEW_PAYMENTS_MAX));
