@@ -84,9 +84,9 @@ use syndic_back_office::failure::{Exit, Failure};
     name = "syndic",
     version,
     about = "Command-line client for a Syndic consortium: accounts, payments, payment files and proofs",
-    after_help = "Exit status: 0 success, 1 refused by the ledger (final), 2 usage error or refused before sending, \
-                  3 node unreachable, 4 outcome unknown (safe to retry with the same --reference or order id), 5 \
-                  expired.",
+    after_help = "Exit status: 0 success, 1 refused, returned or a negative answer (final), 2 usage error or input that \
+                  cannot be sent, 3 node unreachable, 4 outcome unknown (safe to retry with the same --reference or \
+                  order id), 5 expired.",
     max_term_width = 100
 )]
 pub(crate) struct CommandLine {
