@@ -120,6 +120,7 @@ mod tests {
     use super::*;
     use syndic_api_schema::access::ReadClaim;
     use syndic_node_core::mempool::submit::SubmitError;
+    use syndic_node_core::process::clock;
     use syndic_node_core::testing::{TestNode, account, genesis};
     use syndic_types::account::KeySet;
     use syndic_types::codec::List;

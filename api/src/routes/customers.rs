@@ -31,7 +31,7 @@ use syndic_service::failure::Failure;
 use syndic_service::failure::parsed;
 use syndic_service::state::ledger_view::LedgerView;
 use syndic_types::account::AccountId;
-use syndic_types::state::{AccountState, AccountStatus, StateKey, StateValue};
+use syndic_types::state::{AccountState, AccountStatus};
 
 const NAMES_MAX: usize = 16;
 const NAME_BYTES_MAX: usize = 200;
@@ -240,10 +240,7 @@ fn own_account(api: &Api, caller: &Caller, text: &str) -> Result<AccountId, Fail
 }
 
 fn state_of(api: &Api, account: AccountId) -> Result<AccountState, Failure> {
-    match api.shared.store.state(&StateKey::Account(account))? {
-        Some(StateValue::Account(state)) => Ok(state),
-        _ => Err(Failure::not_found(format!("account {account} does not exist"))),
-    }
+    api.find_account(account)?.ok_or_else(|| Failure::not_found(format!("account {account} does not exist")))
 }
 
 fn log(session: &Session, author: &Author, kind: &str, account: AccountId) -> Result<(), Error> {

@@ -3,8 +3,6 @@
 //! - the id of an event is its cursor `height:position`; a keep-alive is a comment and has none;
 //! - events are made a few blocks at a time and only as fast as they are taken, so a slow reader holds little memory.
 
-mod actions;
-
 use super::blocks::{applied, count};
 use super::openapi::Problems;
 use crate::context::Api;
@@ -28,6 +26,7 @@ use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::process::clock;
 use syndic_service::access::caller::{Caller, Scope};
 use syndic_service::failure::{Failure, parsed};
+use syndic_service::history::actions;
 use syndic_service::history::outcome::state_of;
 use syndic_service::limits::recovery::PATIENCE;
 use syndic_types::account::AccountId;

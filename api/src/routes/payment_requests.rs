@@ -14,6 +14,7 @@ use syndic_api_schema::request::{PaymentRequest, RequestList, RequestStatus, Req
 use syndic_api_schema::routes;
 use syndic_service::access::caller::Caller;
 use syndic_service::failure::{Failure, parsed};
+use syndic_service::objects::checkouts::{LISTED_MAX, checkout_of, label_of, no_request};
 use syndic_service::state::top_k::TopK;
 use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
@@ -21,9 +22,6 @@ use syndic_types::families::checkout::{self, Kind};
 use syndic_types::instruction::PaymentId;
 use syndic_types::request::RequestState;
 use syndic_types::state::{StateKey, StateValue};
-
-/// The most requests of an answer.
-pub(super) const LISTED_MAX: usize = 1_000;
 
 /// Lists the open payment requests from or to an account.
 #[cfg_attr(feature = "openapi", utoipa::path(
@@ -88,22 +86,6 @@ pub(crate) async fn get_request(
         Ok(request)
     };
     api.long_read(read).await.map(Json)
-}
-
-pub(super) fn no_request() -> Failure {
-    Failure::not_found("payment request not found: it does not exist, or it ended and its retention period has passed")
-}
-
-pub(super) fn checkout_of(snapshot: &StateSnapshot<'_>, id: PaymentId) -> Result<Option<checkout::State>, Failure> {
-    let Some(StateValue::Checkout(state)) = snapshot.get(&StateKey::Checkout(checkout::Key(id)))? else {
-        return Ok(None);
-    };
-    Ok(Some(*state))
-}
-
-pub(super) fn label_of(snapshot: &StateSnapshot<'_>, account: AccountId) -> Result<Option<String>, Failure> {
-    let Some(StateValue::Account(state)) = snapshot.get(&StateKey::Account(account))? else { return Ok(None) };
-    Ok(Some(state.label.to_string()).filter(|label| !label.is_empty()))
 }
 
 fn status_of(snapshot: &StateSnapshot<'_>, state: &RequestState) -> RequestStatus {

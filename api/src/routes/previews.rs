@@ -1,7 +1,6 @@
 //! The title that a chat shows for a gift's link, `gift?g=KEY&l=LANGUAGE#SECRET`.
 //!
-//! `KEY` is the gift's public key, which cannot claim it. The title names a voucher and its shop, and never an amount, a note
-//! or a person.
+//! `KEY` is the gift's public key, which cannot claim it.
 
 use super::pages::{asset_at, page_headers};
 use crate::context::Api;
@@ -9,11 +8,8 @@ use axum::extract::{Query, Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use std::sync::Arc;
-use syndic_service::failure::Failure;
-use syndic_service::objects::shops::public_name;
-use syndic_types::asset::AssetKind;
+use syndic_service::objects::gift_titles::title_of;
 use syndic_types::signature::PublicKey;
-use syndic_types::state::{StateKey, StateValue};
 
 const GIFT_PAGE: &str = "/gift";
 
@@ -38,21 +34,6 @@ fn described_page(api: &Api, request: &Request) -> Option<Response> {
     let title = title_of(api, gift, value("l").as_deref() == Some("zh")).ok()??;
     let page = asset_at(GIFT_PAGE)?;
     Some((page_headers(page), with_title(page.text, &title)).into_response())
-}
-
-fn title_of(api: &Api, gift: PublicKey, is_chinese: bool) -> Result<Option<String>, Failure> {
-    let store = &api.shared.store;
-    let Some(StateValue::Gift(gift)) = store.state(&StateKey::Gift(gift))? else { return Ok(None) };
-    let Some(StateValue::Asset(asset)) = store.state(&StateKey::Asset(gift.asset))? else { return Ok(None) };
-    if asset.kind == AssetKind::Currency {
-        return Ok(Some(if is_chinese { "送你一个红包" } else { "A red packet for you" }.to_owned()));
-    }
-    let shop = match store.state(&StateKey::VoucherTerms(gift.asset))? {
-        Some(StateValue::VoucherTerms(voucher)) => public_name(api, voucher.terms.fund)?,
-        _ => None,
-    };
-    let what = shop.map_or_else(|| asset.name.to_string(), |shop| format!("{} · {shop}", asset.name));
-    Ok(Some(if is_chinese { format!("送你一份礼物：{what}") } else { format!("A gift for you: {what}") }))
 }
 
 /// The build puts each of these tags on a line of its own.

@@ -1,14 +1,11 @@
 //! Proposals to change the consortium: what each would change, who voted, and what speaks against it.
 
-mod history;
-
 use super::elections::{Trial, cannot_tell};
 use super::openapi::Problems;
 use crate::context::Api;
 use crate::server::extract::{Arguments, JsonBody};
 use axum::Json;
 use axum::extract::{Path, State};
-use history::{History, When};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use syndic_api_schema::election::TrialElection;
@@ -24,6 +21,7 @@ use syndic_node_core::chain::members::MemberList;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
 use syndic_service::failure::{Failure, parsed};
+use syndic_service::history::governance::{History, NUMBERS_PER_PAGE_MAX, When, newest_number, stake_that_counts};
 use syndic_service::state::pagination::page_limit;
 use syndic_service::state::parameters::parameters;
 use syndic_storage::StateSnapshot;
@@ -32,9 +30,6 @@ use syndic_types::governance::{self, CHANGES_MAX, ProposalNumber};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Epoch, Timestamp, Weight};
 use syndic_types::state::{InstitutionState, InstitutionStatus, ProposalOutcome, ProposalState, StateKey, StateValue};
-
-/// So many numbers are looked at for a page: old proposals are forgotten, and a member can make millions.
-const NUMBERS_PER_PAGE_MAX: usize = 10_000;
 
 /// Lists the proposals.
 ///
@@ -63,13 +58,6 @@ pub(crate) async fn list_proposals(
         Ok(ProposalList { proposals, next: next.map(|before| before.to_string()) })
     };
     api.scan(read).await.map(Json)
-}
-
-fn newest_number(snapshot: &StateSnapshot<'_>) -> Result<u64, Failure> {
-    match snapshot.get(&StateKey::Roster)? {
-        Some(StateValue::Roster(roster)) => Ok(roster.proposals),
-        _ => Err(Failure::failed("the member roster is missing from the state")),
-    }
 }
 
 /// What there is from a number downwards, up to a limit; and the last number that was looked at, unless none is left.
@@ -271,10 +259,6 @@ fn reverted(history: &History<'_>, state: &ProposalState) -> Option<String> {
 fn stake_needed(stakes: impl Iterator<Item = Weight>, parameters: &Parameters) -> u64 {
     let all: u128 = stakes.map(|stake| u128::from(stake.get())).sum();
     u64::try_from(governance::stake_needed(all, parameters.approval_share)).unwrap_or(u64::MAX)
-}
-
-fn stake_that_counts(member: &InstitutionState) -> Weight {
-    if member.status == InstitutionStatus::Active { member.stake } else { Weight::ZERO }
 }
 
 /// A change in words; of parameters those that differ.

@@ -24,7 +24,7 @@ use syndic_types::calendar::DAY;
 use syndic_types::families::restricted_key::Permission;
 use syndic_types::instruction::Actor;
 use syndic_types::signature::PublicKey;
-use syndic_types::state::{AccountStatus, StateKey, StateValue};
+use syndic_types::state::AccountStatus;
 use tokio::time::Instant;
 
 const ID_BYTES_MAX: usize = 100;
@@ -98,8 +98,8 @@ fn check_till(api: &Api, author: &Author, account: AccountId, till: PublicKey) -
     author.caller.scope.check(Actor::Account(account))?;
     author.check_writer()?;
     check_bank(api, account)?;
-    let keys = match api.shared.store.state(&StateKey::Account(account))? {
-        Some(StateValue::Account(state)) if state.status != AccountStatus::Closed => state.keys,
+    let keys = match api.find_account(account)? {
+        Some(state) if state.status != AccountStatus::Closed => state.keys,
         _ => return Err(Failure::not_found(format!("account {account} does not exist, or is closed"))),
     };
     let has = |permission| is_granted(&api.shared, account, till, permission);

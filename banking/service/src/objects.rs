@@ -8,6 +8,7 @@ pub mod authority;
 pub mod cards;
 pub mod checkouts;
 pub mod entitlements;
+pub mod gift_titles;
 pub mod holds;
 pub mod mandates;
 pub mod orders;

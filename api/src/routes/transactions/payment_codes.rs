@@ -2,11 +2,10 @@
 
 use crate::access::allowances::Visitor;
 use crate::context::Api;
+use syndic_service::access::grants::has_lasting_key;
 use syndic_service::failure::Failure;
-use syndic_types::account::AccountId;
-use syndic_types::families::restricted_key::{self, Key, Permission};
+use syndic_types::families::restricted_key::{self, Permission};
 use syndic_types::instruction::{Actor, Instruction};
-use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::Transaction;
 use tokio::time::Instant;
 
@@ -20,7 +19,7 @@ impl Api {
             _ => None,
         });
         match payer {
-            Some(payer) if !self.has_lasting_key(payer, content)? => limits.code_payments.take(name, now),
+            Some(payer) if !has_lasting_key(&self.shared, payer, content)? => limits.code_payments.take(name, now),
             _ => Ok(()),
         }
     }
@@ -29,25 +28,6 @@ impl Api {
     pub(super) fn count_payment_codes(&self, content: &Transaction) {
         let grants = &self.access.allowances.code_grants;
         grantors(content).for_each(|account| grants.count(&account.to_string(), Instant::now()));
-    }
-
-    /// Whether a signer is a key of the account other than a payment code. A guessed code is no key of it at all.
-    fn has_lasting_key(&self, account: AccountId, content: &Transaction) -> Result<bool, Failure> {
-        let store = &self.shared.store;
-        if let Some(StateValue::Account(state)) = store.state(&StateKey::Account(account))?
-            && state.keys.keys.iter().any(|own| content.signers.contains(&own.key))
-        {
-            return Ok(true);
-        }
-        for key in content.signers.iter().take(restricted_key::SIGNERS_MAX) {
-            let granted = store.state(&StateKey::RestrictedKey(Key { owner: Actor::Account(account), key: *key }))?;
-            if let Some(StateValue::RestrictedKey(granted)) = granted
-                && !granted.terms.permissions.contains(&Permission::PayOnce)
-            {
-                return Ok(true);
-            }
-        }
-        Ok(false)
     }
 }
 

@@ -10,6 +10,7 @@ use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{StateKey, StateValue};
+use syndic_types::transaction::Transaction;
 
 /// Whether a key is a valid restricted key of the account with this permission.
 pub fn is_granted(
@@ -44,4 +45,23 @@ pub(crate) fn grant_in(instruction: &Instruction) -> Option<(Key, Option<Timesta
         restricted_key::Instruction::Grant(key, terms) => (*key, Some(terms.until)),
         restricted_key::Instruction::Revoke(key) => (*key, None),
     })
+}
+
+/// Whether a signer is a key of the account other than a payment code. A guessed code is no key of it at all.
+pub fn has_lasting_key(shared: &NodeContext, account: AccountId, content: &Transaction) -> Result<bool, Failure> {
+    let store = &shared.store;
+    if let Some(StateValue::Account(state)) = store.state(&StateKey::Account(account))?
+        && state.keys.keys.iter().any(|own| content.signers.contains(&own.key))
+    {
+        return Ok(true);
+    }
+    for key in content.signers.iter().take(restricted_key::SIGNERS_MAX) {
+        let granted = store.state(&StateKey::RestrictedKey(Key { owner: Actor::Account(account), key: *key }))?;
+        if let Some(StateValue::RestrictedKey(granted)) = granted
+            && !granted.terms.permissions.contains(&Permission::PayOnce)
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }

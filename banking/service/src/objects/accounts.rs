@@ -65,10 +65,16 @@ impl Api {
     }
 
     pub fn account_state(&self, account: AccountId) -> Result<AccountState, Failure> {
-        match self.shared.store.state(&StateKey::Account(account))? {
-            Some(StateValue::Account(state)) => Ok(state),
-            _ => Err(Failure::not_found(format!("there is no account {account}")).with_instance(account)),
-        }
+        let missing = || Failure::not_found(format!("there is no account {account}")).with_instance(account);
+        self.find_account(account)?.ok_or_else(missing)
+    }
+
+    /// The state of an account, if it exists.
+    pub fn find_account(&self, account: AccountId) -> Result<Option<AccountState>, Failure> {
+        let Some(StateValue::Account(state)) = self.shared.store.state(&StateKey::Account(account))? else {
+            return Ok(None);
+        };
+        Ok(Some(state))
     }
 
     /// The name of an account, if it has one.

@@ -4,22 +4,128 @@
 //! increase, so every status but `open` is final.
 
 use crate::Service;
+use crate::access::caller::Caller;
 use crate::failure::Failure;
 use crate::history::content::BatchReader;
 use crate::history::outcome::postings_of;
+use crate::state::top_k::TopK;
+use std::cmp::Reverse;
+use std::sync::Arc;
+use syndic_api_schema::families::checkout::{Checkout, CheckoutList, CheckoutStatus, CheckoutsQuery};
+use syndic_api_schema::offer::parse_id;
+use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
+use syndic_types::families::checkout;
 use syndic_types::families::declared::Referenced;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::Place;
+use syndic_types::request::RequestState;
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::transaction::{INSTRUCTIONS_MAX, TransactionId};
+
+/// The most requests of an answer.
+pub const LISTED_MAX: usize = 1_000;
+
+/// The terms and the outcome of a request. `id` may be a transaction's id, for its first request.
+pub async fn get_checkout(
+    service: Arc<Service>,
+    caller: Caller,
+    id: &str,
+    public_url: Option<String>,
+) -> Result<Checkout, Failure> {
+    let candidates: Vec<PaymentId> = match id.parse::<TransactionId>() {
+        Ok(transaction) => {
+            (0..u8::MAX).take(INSTRUCTIONS_MAX).map(|instruction| PaymentId { transaction, instruction }).collect()
+        }
+        Err(_) => vec![parse_id(id).map_err(Failure::malformed)?],
+    };
+    service.await_current().await?;
+    let read = move |service: &Service| -> Result<Checkout, Failure> {
+        let snapshot = service.shared.store.snapshot()?;
+        for id in candidates {
+            let Some(StateValue::Request(state)) = snapshot.get(&StateKey::Request(id))? else { continue };
+            let mut checkout = describe(service, &snapshot, id, &state, public_url.as_deref())?;
+            if !caller.scope.has(state.request.to) && !caller.scope.has_named(checkout.payer.as_deref()) {
+                checkout.payer = None;
+                checkout.payment = None;
+            } else if let (CheckoutStatus::Done, None, Some((by, at))) =
+                (checkout.status, &checkout.payment, state.last)
+            {
+                checkout.payment = last_payment(service, id, by, at)?.map(|payment| payment.to_string());
+            }
+            return Ok(checkout);
+        }
+        Err(no_request())
+    };
+    service.long_read(read).await
+}
+
+/// A payee's requests that can be paid once: the open ones first, and then the newest.
+pub async fn list_checkouts(
+    service: Arc<Service>,
+    query: CheckoutsQuery,
+    public_url: Option<String>,
+) -> Result<CheckoutList, Failure> {
+    let payee = query.account.0;
+    let lifetime_min = query.lifetime_min.map_or(0, |least| least.0);
+    let read = move |service: &Service| -> Result<CheckoutList, Failure> {
+        let snapshot = service.shared.store.snapshot()?;
+        let order =
+            |(has_ended, id, state): &(bool, PaymentId, RequestState)| (*has_ended, Reverse(state.created), *id);
+        let mut found = TopK::new(LISTED_MAX, order);
+        for entry in snapshot.scan(StatePrefix::Requests, None)? {
+            if let (StateKey::Request(id), StateValue::Request(state)) = entry?
+                && state.request.to == payee
+                && state.request.times == Some(1)
+                && state.request.until.since(state.created) >= lifetime_min
+            {
+                let has_ended = CheckoutStatus::at(snapshot.head().timestamp, &state, None) != CheckoutStatus::Open;
+                found.add((has_ended, id, *state));
+            }
+        }
+        let mut checkouts = Vec::new();
+        for (_, id, state) in found.into_vec() {
+            checkouts.push(describe(service, &snapshot, id, &state, public_url.as_deref())?);
+        }
+        Ok(checkouts.into())
+    };
+    service.scan(read).await
+}
+
+fn describe(
+    service: &Service,
+    snapshot: &StateSnapshot<'_>,
+    id: PaymentId,
+    state: &RequestState,
+    public_url: Option<&str>,
+) -> Result<Checkout, Failure> {
+    let offered = checkout_of(snapshot, id)?;
+    let decimals = service.decimals_of(state.request.asset).unwrap_or_default();
+    let mut checkout = Checkout::at(snapshot.head().timestamp, id, state, offered.as_ref(), decimals);
+    checkout.to_label = label_of(snapshot, state.request.to)?;
+    checkout.link = public_url.map(|url| format!("{url}/checkout#pay={id}"));
+    Ok(checkout)
+}
+
+pub fn no_request() -> Failure {
+    Failure::not_found("payment request not found: it does not exist, or it ended and its retention period has passed")
+}
+
+pub fn checkout_of(snapshot: &StateSnapshot<'_>, id: PaymentId) -> Result<Option<checkout::State>, Failure> {
+    let Some(StateValue::Checkout(state)) = snapshot.get(&StateKey::Checkout(checkout::Key(id)))? else {
+        return Ok(None);
+    };
+    Ok(Some(*state))
+}
+
+pub fn label_of(snapshot: &StateSnapshot<'_>, account: AccountId) -> Result<Option<String>, Failure> {
+    let Some(StateValue::Account(state)) = snapshot.get(&StateKey::Account(account))? else { return Ok(None) };
+    Ok(Some(state.label.to_string()).filter(|label| !label.is_empty()))
+}
 
 /// The last payment of a request that stores only its payer and time; none if this node lacks the transaction.
-pub fn last_payment(
-    service: &Service,
-    id: PaymentId,
-    by: AccountId,
-    at: Timestamp,
-) -> Result<Option<PaymentId>, Failure> {
+fn last_payment(service: &Service, id: PaymentId, by: AccountId, at: Timestamp) -> Result<Option<PaymentId>, Failure> {
     let heights = service.heights_kept()?;
     let height = service.first_height_from(at, &heights)?;
     if !heights.contains(&height) {

@@ -2,21 +2,35 @@
 //!
 //! The ledger forgets old proposals. A value that a forgotten one may have set is unknown.
 
-use super::{NUMBERS_PER_PAGE_MAX, parameters, stake_that_counts};
+use crate::failure::Failure;
+use crate::state::parameters::parameters;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use syndic_node_core::chain::members::MemberList;
 use syndic_node_core::context::NodeContext;
-use syndic_service::failure::Failure;
 use syndic_storage::StateSnapshot;
 use syndic_types::genesis::Parameters;
 use syndic_types::governance::{Change, ProposalNumber};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Timestamp, Weight};
-use syndic_types::state::{InstitutionStatus, ProposalOutcome, ProposalState, StateKey, StateValue};
+use syndic_types::state::{InstitutionState, InstitutionStatus, ProposalOutcome, ProposalState, StateKey, StateValue};
+
+/// So many numbers are looked at for a page: old proposals are forgotten, and a member can make millions.
+pub const NUMBERS_PER_PAGE_MAX: usize = 10_000;
+
+pub fn newest_number(snapshot: &StateSnapshot<'_>) -> Result<u64, Failure> {
+    match snapshot.get(&StateKey::Roster)? {
+        Some(StateValue::Roster(roster)) => Ok(roster.proposals),
+        _ => Err(Failure::failed("the member roster is missing from the state")),
+    }
+}
+
+pub fn stake_that_counts(member: &InstitutionState) -> Weight {
+    if member.status == InstitutionStatus::Active { member.stake } else { Weight::ZERO }
+}
 
 /// A point in the history: a block's time, and within a block the number of a proposal.
-pub(super) type When = (Timestamp, u64);
+pub type When = (Timestamp, u64);
 
 /// The value just before a point: `present` if it was never changed, and `first` if it was changed only later.
 fn before<T: Copy>(
@@ -32,10 +46,10 @@ fn before<T: Copy>(
     }
 }
 
-pub(super) struct History<'a> {
+pub struct History<'a> {
     shared: &'a NodeContext,
-    pub(super) members: Arc<MemberList>,
-    pub(super) present: Parameters,
+    pub members: Arc<MemberList>,
+    pub present: Parameters,
     parameters: BTreeMap<When, Parameters>,
     stakes: BTreeMap<InstitutionCode, BTreeMap<When, Weight>>,
     active: BTreeMap<InstitutionCode, BTreeMap<When, bool>>,
@@ -44,8 +58,8 @@ pub(super) struct History<'a> {
 }
 
 impl<'a> History<'a> {
-    pub(super) fn read(shared: &'a NodeContext, snapshot: &StateSnapshot<'_>) -> Result<Self, Failure> {
-        let newest = super::newest_number(snapshot)?;
+    pub fn read(shared: &'a NodeContext, snapshot: &StateSnapshot<'_>) -> Result<Self, Failure> {
+        let newest = newest_number(snapshot)?;
         let (members, present) = (shared.members.present(), parameters(shared));
         let (parameters, stakes, active, admitted) = Default::default();
         let mut history = Self { shared, members, present, parameters, stakes, active, admitted, is_complete: false };
@@ -97,7 +111,7 @@ impl<'a> History<'a> {
     }
 
     /// The parameters just before a point in the life of a proposal, if they are known.
-    pub(super) fn parameters(&self, when: When, proposal: &ProposalState) -> Option<Parameters> {
+    pub fn parameters(&self, when: When, proposal: &ProposalState) -> Option<Parameters> {
         let first =
             || if self.is_complete { Some(self.shared.genesis.parameters) } else { self.epoch_parameters(proposal) };
         before(&self.parameters, when, self.present, first)
@@ -110,7 +124,7 @@ impl<'a> History<'a> {
     }
 
     /// The stake that counted for an institution's vote just before a point, if it is known.
-    pub(super) fn stake(&self, when: When, code: &InstitutionCode) -> Option<Weight> {
+    pub fn stake(&self, when: When, code: &InstitutionCode) -> Option<Weight> {
         let was_member = self.admitted.get(code).is_none_or(|admitted| *admitted < when);
         let Some(member) = self.members.get(code).filter(|_| was_member) else { return Some(Weight::ZERO) };
         let (Some(stakes), Some(active)) = (self.stakes.get(code), self.active.get(code)) else {
@@ -124,7 +138,7 @@ impl<'a> History<'a> {
     }
 
     /// Whether an open proposal can no longer take effect, because what it names has changed.
-    pub(super) fn is_void(&self, number: ProposalNumber, proposal: &ProposalState) -> bool {
+    pub fn is_void(&self, number: ProposalNumber, proposal: &ProposalState) -> bool {
         let moment = self.shared.epoch().moment(self.shared.store.head().timestamp);
         self.shared
             .store
@@ -133,7 +147,7 @@ impl<'a> History<'a> {
     }
 
     /// The last proposal that changed the parameters.
-    pub(super) fn last_parameter_change(&self) -> Option<u64> {
+    pub fn last_parameter_change(&self) -> Option<u64> {
         self.parameters.keys().next_back().map(|(_, number)| *number)
     }
 }

@@ -1,22 +1,17 @@
 //! What a transaction's instructions mean for one account. They show no more than that account may read.
 
+use crate::access::caller::Scope;
 use syndic_api_schema::event::AccountAction;
 use syndic_api_schema::instruction::{InstructionFields, summary};
 use syndic_api_schema::lookup::Lookup;
 use syndic_api_schema::text::AccountText;
-use syndic_service::access::caller::Scope;
 use syndic_types::account::AccountId;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::receipt::{Outcome, Posting, Receipt};
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::Transaction;
 
-pub(super) fn of(
-    account: AccountId,
-    content: &Transaction,
-    receipt: &Receipt,
-    state: Lookup<'_>,
-) -> Vec<AccountAction> {
+pub fn of(account: AccountId, content: &Transaction, receipt: &Receipt, state: Lookup<'_>) -> Vec<AccountAction> {
     let postings: &[Posting] = match &receipt.outcome {
         Outcome::Applied { postings } => postings,
         Outcome::Refused(_) => &[],
