@@ -189,12 +189,6 @@ pub(crate) async fn require_protocol_5(client: &Client, what: &str) -> Result<()
     Err(if protocol.known < 5 { failure.hint(OLD_NODE_HINT) } else { failure })
 }
 
-/// The failure of an option that the network does not have yet.
-pub(crate) fn needs_protocol_4(option: &str) -> Failure {
-    Failure::usage(format!("{option} needs protocol 4, which is not in force on this network; nothing was sent"))
-        .hint(format!("run the command without {option}"))
-}
-
 /// Takes an amount on the command line; what it means is known when the decimals of its asset are.
 pub(crate) fn amount_text(text: &str) -> Result<String, String> {
     if text.starts_with('-') {

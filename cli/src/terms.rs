@@ -2,4 +2,3 @@
 
 pub(crate) mod rehearsal;
 pub(crate) mod signed_terms;
-pub(crate) mod terms_file;

@@ -322,6 +322,12 @@ impl From<PullError> for Failure {
     }
 }
 
+/// The failure of an option that the network does not have yet.
+pub fn needs_protocol_4(option: &str) -> Failure {
+    Failure::usage(format!("{option} needs protocol 4, which is not in force on this network; nothing was sent"))
+        .hint(format!("run the command without {option}"))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

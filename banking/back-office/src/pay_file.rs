@@ -10,7 +10,8 @@
 //! 7. [`report`]: the result file, and what it sums to; [`status_report`]: the same as pain.002; [`left_out`]: the bad rows;
 //!    [`outputs`]: where they may go.
 //!
-//! That an order is paid once does not rest on any file here: its key (run and order id) is the ledger's to refuse.
+//! [`run`] takes a file through these steps. That an order is paid once
+//! does not rest on any file here: its key (run and order id) is the ledger's to refuse.
 
 pub mod accounts;
 pub mod forecast;
@@ -25,11 +26,12 @@ pub mod outputs;
 pub mod paid;
 pub mod payouts;
 pub mod pulls;
+pub mod questions;
 pub mod report;
 pub mod routes;
+pub mod run;
 pub mod sending;
 pub mod status_report;
 pub mod stored_files;
 
 pub use syndic_payment_files::{columns, layout, message, stated};
-pub mod questions;

@@ -1,15 +1,12 @@
 //! `syndic agreement`: terms that the parties sign over days, and that the ledger then carries out by itself.
 
 mod extending;
-mod file;
 mod simulating;
 
 use crate::context::GlobalArguments;
 use crate::submission::acting::{SigningArguments, act, with_reference};
 use crate::terms::signed_terms::{self, SignArguments, stage_text};
-use crate::terms::terms_file::{self, Names, fault};
 use clap::{Args, Subcommand, ValueEnum};
-use file::File;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -19,6 +16,8 @@ use syndic_back_office::failure::Failure;
 use syndic_back_office::outcomes::{decision_text, word};
 use syndic_back_office::signing_key::random;
 use syndic_back_office::tables::text::{table, text};
+use syndic_back_office::terms::agreement::File;
+use syndic_back_office::terms::{self, Names, fault};
 use syndic_client::api::families::agreement::{
     AGREEMENTS, AWARDS, Agreement, AgreementPage, Award, Awards, AwardsQuery, ClauseOutcome, Wording,
 };
@@ -171,7 +170,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &AgreementCommand) ->
             return Ok(());
         }
         AgreementCommand::Simulate { ref file, ref fulfil } => {
-            let (content, assets): (File, _) = terms_file::read(file)?;
+            let (content, assets): (File, _) = terms::read(file)?;
             let names = Names {
                 accounts: &content.accounts,
                 book: &AssetBook::with(&assets),
@@ -241,7 +240,7 @@ async fn sign_source(global: &GlobalArguments, sign: &SignArguments) -> Result<(
     let path = Path::new(&sign.source);
     let (file, signing) = match sign.source.parse::<Digest>() {
         Ok(id) => (Err(id), SigningArguments { is_idempotent: true, ..sign.signing.clone() }),
-        Err(_) => (Ok(terms_file::read::<File>(path)?.0), with_reference(&client, &sign.signing).await?),
+        Err(_) => (Ok(terms::read::<File>(path)?.0), with_reference(&client, &sign.signing).await?),
     };
     let accounts = file.as_ref().map(|file| file.accounts.clone()).unwrap_or_default();
     let names = Names { accounts: &accounts, book: &book, now: whole_second(signing.begun()) };

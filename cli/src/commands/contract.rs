@@ -8,7 +8,6 @@ use super::agreement::whole_second;
 use crate::context::{GlobalArguments, has_protocol_4};
 use crate::submission::acting::{SigningArguments, act, with_reference};
 use crate::terms::signed_terms::{self, SignArguments, stage_text};
-use crate::terms::terms_file::{self, Names, bounded, fault};
 use clap::{Args, Subcommand};
 use file::File;
 use serde_json::json;
@@ -19,6 +18,7 @@ use syndic_back_office::coverage;
 use syndic_back_office::failure::Failure;
 use syndic_back_office::outcomes::word;
 use syndic_back_office::tables::text::{table, text};
+use syndic_back_office::terms::{self, Names, bounded, fault};
 use syndic_client::api::families::approval::Stage;
 use syndic_client::api::families::contract::{
     CONTRACTS, Contract, ContractModule, ContractPage, ContractRecord, MODULES, ModuleQuery, RECORDS, RecordQuery,
@@ -156,7 +156,7 @@ impl Project {
     fn code(&self) -> Result<Code, Failure> {
         let path = terms_path(&self.path);
         match path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("toml")) {
-            true => project::module_of(&terms_file::read::<File>(&path)?.0, &path),
+            true => project::module_of(&terms::read::<File>(&path)?.0, &path),
             false => project::module(&path, &path),
         }
     }
@@ -264,7 +264,7 @@ async fn sign(
     let path = &terms_path(Path::new(&sign.source));
     let (file, signing) = match sign.source.parse::<Digest>() {
         Ok(id) => (Err(id), SigningArguments { is_idempotent: true, ..sign.signing.clone() }),
-        Err(_) => (Ok(terms_file::read::<File>(path)?.0), with_reference(client, &sign.signing).await?),
+        Err(_) => (Ok(terms::read::<File>(path)?.0), with_reference(client, &sign.signing).await?),
     };
     let accounts = file.as_ref().map(|file| file.accounts.clone()).unwrap_or_default();
     let names = Names { accounts: &accounts, book, now: whole_second(signing.begun()) };

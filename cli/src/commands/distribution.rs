@@ -2,16 +2,17 @@
 
 mod claims;
 
-use crate::context::{GlobalArguments, amount_text, has_protocol_4, needs_protocol_4};
+use crate::context::{GlobalArguments, amount_text, has_protocol_4};
 use crate::submission::acting::{SigningArguments, act, with_reference};
 use crate::terminal::output;
-use crate::terms::terms_file::time_or_duration;
 use clap::ArgGroup;
 use clap::{Args, Subcommand};
 use serde::Serialize;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::needs_protocol_4;
 use syndic_back_office::failure::parse;
+use syndic_back_office::terms::time_or_duration;
 use syndic_client::api::families::distribution::{DISTRIBUTIONS, Distribution, DistributionQuery, terms_text};
 use syndic_client::api::families::entitlement::{DISTRIBUTION_FUNDING, Funding};
 use syndic_client::api::mirror::Read;

@@ -3,12 +3,12 @@
 use super::agreement::{sign_terms, whole_second};
 use crate::context::{GlobalArguments, amount_text};
 use crate::submission::acting::{SigningArguments, with_reference};
-use crate::terms::terms_file::{Names, SIGNING_PERIOD, bounded, time_or_duration, value};
 use clap::ArgGroup;
 use clap::Args;
 use std::collections::BTreeMap;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::failure::Failure;
+use syndic_back_office::terms::{Names, SIGNING_PERIOD, bounded, time_or_duration, value};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::List;

@@ -1,19 +1,17 @@
 //! `syndic kyc`: customer checks, and passing a customer's documents to another institution.
 
-mod dossier;
-
 use crate::context::GlobalArguments;
 use crate::signing::sealing::load_opener;
 use crate::submission::acting::{SigningArguments, act, with_reference};
-use crate::terms::terms_file::fault;
 use clap::Subcommand;
-use dossier::{Dossier, SEALED_FORMAT, SealedDossier, read_json, write_private};
 use serde_json::json;
 use std::path::{Path, PathBuf};
 use syndic_back_office::assets::AssetBook;
+use syndic_back_office::dossier::{Dossier, SEALED_FORMAT, SealedDossier, read_json, write_private};
 use syndic_back_office::failure::{Exit, Failure};
 use syndic_back_office::sealing::keys_of;
 use syndic_back_office::signing_key::random;
+use syndic_back_office::terms::fault;
 use syndic_client::api::families::kyc::{KYC, Kyc, KycQuery};
 use syndic_client::api::number::Whole;
 use syndic_client::api::text::AccountText;

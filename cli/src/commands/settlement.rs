@@ -1,19 +1,19 @@
 //! `syndic settlement`: obligations between institutions, and the cycles that settle them net.
 
 mod closing_out;
-mod file;
 mod simulating;
 mod views;
 
 use crate::context::{GlobalArguments, amount_text};
 use crate::submission::acting::{Signed, act_signed};
 use crate::submission::acting::{SigningArguments, act};
-use crate::terms::terms_file::{bounded, fault, money_parts, value};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::failure::Failure;
 use syndic_back_office::failure::parse;
+use syndic_back_office::obligations;
+use syndic_back_office::terms::{bounded, fault, money_parts, value};
 use syndic_client::api::families::settlement::views::{
     Clearing, PointTariff, SETTLEMENT, SettlementQuery, TARIFFS, TariffQuery,
 };
@@ -348,7 +348,7 @@ impl OweFile {
                 "owe-file takes no --unsigned, --for-approval, --reference or --idempotency-key: --run makes it safe to repeat",
             ));
         }
-        let rows = file::read(&self.file, Some(book.decimals(currency.as_str())?))
+        let rows = obligations::read(&self.file, Some(book.decimals(currency.as_str())?))
             .map_err(|reason| fault(&self.file, reason))?;
         let clearing: Clearing = client.fetch(SETTLEMENT, &SettlementQuery { currency: AssetText(currency) }).await?;
         let member = clearing.members.iter().find(|member| member.institution.0 == debtor);
@@ -359,13 +359,13 @@ impl OweFile {
             .0;
         // A misspelt debtor would otherwise pass for another member's row.
         let is_member = |name: &str| clearing.members.iter().any(|member| member.institution.0.as_str() == name);
-        if let Some(file::Owed { line, debtor, .. }) = rows.iter().find(|row| !is_member(&row.debtor)) {
+        if let Some(obligations::Owed { line, debtor, .. }) = rows.iter().find(|row| !is_member(&row.debtor)) {
             return Err(fault(
                 &self.file,
                 format_args!("line {line}: debtor {debtor:?} is not a member of the clearing of {currency}"),
             ));
         }
-        let obligation = |row: &file::Owed| {
+        let obligation = |row: &obligations::Owed| {
             let read = || {
                 Ok(Obligation {
                     creditor: value("creditor", &row.creditor)?,

@@ -1,6 +1,6 @@
 //! Approval requests: submitting instructions as one instead of executing them, and showing one.
 
-use crate::context::{GlobalArguments, has_protocol_4, needs_protocol_4};
+use crate::context::{GlobalArguments, has_protocol_4};
 use crate::submission::unsigned::Secret;
 use crate::terminal::showing::key_text;
 use clap::Args;
@@ -15,6 +15,7 @@ use syndic_back_office::approvals::horizon;
 use syndic_back_office::approvals::key_of;
 use syndic_back_office::approvals::no_key_of;
 use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::needs_protocol_4;
 use syndic_back_office::failure::{Exit, Failure};
 use syndic_back_office::outcomes;
 use syndic_back_office::signing_key::SigningKey;

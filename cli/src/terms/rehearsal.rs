@@ -1,10 +1,10 @@
 //! A run on a ledger in memory, as `agreement simulate` and `contract test` make it: what happened, and who gained what.
 
-use crate::terms::terms_file::Names;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_back_office::failure::Failure;
 use syndic_back_office::outcomes::told;
+use syndic_back_office::terms::Names;
 use syndic_client::api::families::ReceiptEvent;
 use syndic_client::api::lookup::Lookup;
 use syndic_client::api::payment::Movement;

@@ -1,6 +1,6 @@
 //! `syndic account close`, and abandoning what the account still holds.
 
-use crate::context::{GlobalArguments, has_protocol_4, needs_protocol_4};
+use crate::context::{GlobalArguments, has_protocol_4};
 use crate::submission::acting::{SigningArguments, act};
 use crate::submission::review;
 use crate::terminal::output;
@@ -9,6 +9,7 @@ use clap::Args;
 use std::io::IsTerminal;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::needs_protocol_4;
 use syndic_back_office::failure::parse;
 use syndic_client::api::asset::AssetKind;
 use syndic_client::api::families::entitlement::{CLAIMS, ClaimPage, ClaimsQuery};

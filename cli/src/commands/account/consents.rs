@@ -1,7 +1,7 @@
 //! What outlives a change of an account's keys: listing it, and deciding whether to suspend it.
 
 use crate::commands::shop::granted_keys;
-use crate::context::{GlobalArguments, has_protocol_4, needs_protocol_4};
+use crate::context::{GlobalArguments, has_protocol_4};
 use crate::terminal::output;
 use crate::terms::signed_terms::confirm;
 use clap::Args;
@@ -11,6 +11,7 @@ use std::io::IsTerminal;
 use std::time::Duration;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::failure::Failure;
+use syndic_back_office::failure::needs_protocol_4;
 use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::authority::{CONSENTS, Consent, ConsentKind, ConsentPage, ConsentsQuery};
 use syndic_client::api::families::restricted_key::{RESTRICTED_KEYS, RestrictedKeyPage, RestrictedKeysQuery};

@@ -2,10 +2,10 @@
 
 use crate::context::GlobalArguments;
 use crate::terms::rehearsal::{Rehearsal, transfer};
-use crate::terms::terms_file::Names;
 use serde_json::json;
 use std::collections::BTreeMap;
 use syndic_back_office::failure::Failure;
+use syndic_back_office::terms::Names;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::List;

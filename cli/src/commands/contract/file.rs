@@ -1,10 +1,10 @@
 //! The TOML file of a contract: its terms, and tests of them. `docs/integrate/contracts.md` describes it.
 
-use crate::terms::terms_file::{Names, SIGNING_PERIOD, TimeValue, bounded, fault, money_parts, read_bytes, value};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use syndic_back_office::failure::Failure;
+use syndic_back_office::terms::{Names, SIGNING_PERIOD, TimeValue, bounded, fault, money_parts, read_bytes, value};
 use syndic_types::families::contract::{CODE_BYTES_MAX, Cap, Code, Input, Parameter, Terms, code_hash};
 
 const FUEL_DEFAULT: u32 = 200_000;

@@ -3,13 +3,13 @@
 use super::file::{File, read_module};
 use crate::context::GlobalArguments;
 use crate::terminal::output;
-use crate::terms::terms_file::{self, fault};
 use clap::ValueEnum;
 use serde_json::json;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::SystemTime;
 use syndic_back_office::failure::Failure;
+use syndic_back_office::terms::{self, fault};
 use syndic_types::families::contract::{Code, code_hash};
 
 const TARGET: &str = "wasm32-unknown-unknown";
@@ -130,7 +130,7 @@ pub(super) fn new(global: &GlobalArguments, directory: &Path, example: Example) 
 }
 
 pub(super) fn build(global: &GlobalArguments, terms: &Path) -> Result<(), Failure> {
-    let (file, _): (File, _) = terms_file::read(terms)?;
+    let (file, _): (File, _) = terms::read(terms)?;
     let needs = format!("building needs Rust with the target {TARGET}: `rustup target add {TARGET}`");
     let mut cargo = Command::new("cargo");
     cargo.args([

@@ -5,12 +5,12 @@ use super::project::module_of;
 use crate::commands::agreement::whole_second;
 use crate::context::GlobalArguments;
 use crate::terms::rehearsal::{Rehearsal, transfer};
-use crate::terms::terms_file::{self, Names, bounded, fault, time_or_duration, value};
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::path::Path;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::terms::{self, Names, bounded, fault, time_or_duration, value};
 use syndic_types::families::attestation;
 use syndic_types::families::contract::{self, Call, Code, Deposit, Instruction, Refusal, Terms};
 use syndic_types::hash::Digest;
@@ -98,7 +98,7 @@ fn test(run: &mut Rehearsal<'_>, names: &Names<'_>, (terms, code): (&Terms, &Cod
 }
 
 pub(super) fn run(global: &GlobalArguments, path: &Path, is_verbose: bool) -> Result<(), Failure> {
-    let (file, assets): (File, _) = terms_file::read(path)?;
+    let (file, assets): (File, _) = terms::read(path)?;
     let names = Names {
         accounts: &file.accounts,
         book: &AssetBook::with(&assets),

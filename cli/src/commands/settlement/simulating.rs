@@ -1,15 +1,15 @@
 //! `syndic settlement simulate`: the ledger's netting, on a file.
 
-use super::file;
 use crate::context::GlobalArguments;
 use crate::terminal::output;
-use crate::terms::terms_file::fault;
 use clap::Args;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use syndic_back_office::failure::Failure;
+use syndic_back_office::obligations;
 use syndic_back_office::tables::text::{table, text};
+use syndic_back_office::terms::fault;
 use syndic_ledger::netting::{self, Participant};
 
 /// Beyond so many participants, what each lacks on its own is not computed, since that nets once for each.
@@ -48,7 +48,7 @@ fn rows_text(rows: &[usize]) -> String {
 }
 
 pub(super) fn run(global: &GlobalArguments, command: &Simulate) -> Result<(), Failure> {
-    let rows = file::read(&command.file, None).map_err(|reason| fault(&command.file, reason))?;
+    let rows = obligations::read(&command.file, None).map_err(|reason| fault(&command.file, reason))?;
     let in_file: BTreeSet<&str> = rows.iter().flat_map(|row| [row.debtor.as_str(), &row.creditor]).collect();
     let mut spellings = BTreeMap::new();
     for name in &in_file {

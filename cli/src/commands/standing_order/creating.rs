@@ -1,7 +1,7 @@
 //! `syndic standing-order create`: the dates of a new standing order, and whether it repeats an earlier one.
 
 use super::Name;
-use crate::context::{GlobalArguments, amount_text, has_protocol_4, needs_protocol_4};
+use crate::context::{GlobalArguments, amount_text, has_protocol_4};
 use crate::options::{CalendarOptions, Parsed};
 use crate::submission::acting::{act, with_reference};
 use crate::submission::similar::is_submitted;
@@ -11,6 +11,7 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::calendar::{self, CalendarArguments};
+use syndic_back_office::failure::needs_protocol_4;
 use syndic_back_office::failure::parse;
 use syndic_back_office::failure::{Exit, Failure};
 use syndic_client::api::families::payment_order::{CONFLICT, REPEATED};

@@ -1,11 +1,13 @@
 //! What the TOML files of agreements and contracts share: named accounts, amounts with their assets, and times.
 
+pub mod agreement;
+
+use crate::assets::AssetBook;
+use crate::failure::Failure;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 use std::io::Read as _;
 use std::path::Path;
-use syndic_back_office::assets::AssetBook;
-use syndic_back_office::failure::Failure;
 use syndic_client::time_text;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -16,13 +18,13 @@ use syndic_types::numbers::{Amount, Timestamp};
 /// The largest file, in bytes.
 const BYTES_MAX: u64 = 1024 * 1024;
 /// For how long the parties can sign unless the file says otherwise, in milliseconds.
-pub(crate) const SIGNING_PERIOD: u64 = 7 * 24 * 60 * 60 * 1000;
+pub const SIGNING_PERIOD: u64 = 7 * 24 * 60 * 60 * 1000;
 
 /// A time: a TOML date or time, one in a string, or a duration from now.
-pub(crate) type TimeValue = toml::Value;
+pub type TimeValue = toml::Value;
 
 /// Reads at most so many bytes of a file.
-pub(crate) fn read_bytes(path: &Path, most: u64) -> Result<Vec<u8>, Failure> {
+pub fn read_bytes(path: &Path, most: u64) -> Result<Vec<u8>, Failure> {
     let mut bytes = Vec::new();
     let read = std::fs::File::open(path).and_then(|file| file.take(most + 1).read_to_end(&mut bytes));
     match read.map_err(|error| fault(path, error))? as u64 {
@@ -33,12 +35,12 @@ pub(crate) fn read_bytes(path: &Path, most: u64) -> Result<Vec<u8>, Failure> {
     }
 }
 
-pub(crate) fn fault(path: &Path, reason: impl std::fmt::Display) -> Failure {
+pub fn fault(path: &Path, reason: impl std::fmt::Display) -> Failure {
     Failure::usage(format!("{}: {reason}", path.display()))
 }
 
 /// Reads a file. Also gives its assets, each with the most decimals that the file writes, for use without a node.
-pub(crate) fn read<T: DeserializeOwned>(path: &Path) -> Result<(T, BTreeMap<AssetCode, u8>), Failure> {
+pub fn read<T: DeserializeOwned>(path: &Path) -> Result<(T, BTreeMap<AssetCode, u8>), Failure> {
     let bytes = read_bytes(path, BYTES_MAX)?;
     let (content, _, is_damaged) = encoding_rs::UTF_8.decode(&bytes);
     if is_damaged {
@@ -52,7 +54,7 @@ pub(crate) fn read<T: DeserializeOwned>(path: &Path) -> Result<(T, BTreeMap<Asse
 }
 
 /// The number and the asset of a text such as `900.00 EUR`.
-pub(crate) fn money_parts(money: &str) -> Option<(&str, AssetCode)> {
+pub fn money_parts(money: &str) -> Option<(&str, AssetCode)> {
     let (number, code) = money.trim().split_once(' ')?;
     Some((number, code.trim().parse().ok()?)).filter(|_| number.starts_with(|first: char| first.is_ascii_digit()))
 }
@@ -74,7 +76,7 @@ fn collect_assets(value: &toml::Value, assets: &mut BTreeMap<AssetCode, u8>) {
 }
 
 /// A time, or a duration that counts from one.
-pub(crate) fn time_or_duration(given: &str, from: Timestamp) -> Result<Timestamp, String> {
+pub fn time_or_duration(given: &str, from: Timestamp) -> Result<Timestamp, String> {
     let later = || time_text::duration(given).map(|length| from.saturating_add(length));
     time_text::time(given).or_else(|_| later()).map_err(|_| {
         format!(
@@ -84,7 +86,7 @@ pub(crate) fn time_or_duration(given: &str, from: Timestamp) -> Result<Timestamp
 }
 
 /// Items as a bounded list.
-pub(crate) fn bounded<T, const MAX: usize>(
+pub fn bounded<T, const MAX: usize>(
     what: &str,
     items: impl IntoIterator<Item = Result<T, String>>,
 ) -> Result<List<T, MAX>, String> {
@@ -93,20 +95,20 @@ pub(crate) fn bounded<T, const MAX: usize>(
 }
 
 /// Reads a value of the ledger.
-pub(crate) fn value<T: std::str::FromStr<Err: std::fmt::Display>>(what: &str, given: &str) -> Result<T, String> {
+pub fn value<T: std::str::FromStr<Err: std::fmt::Display>>(what: &str, given: &str) -> Result<T, String> {
     given.parse().map_err(|reason| format!("{what} {given:?}: {reason}"))
 }
 
 /// What a file's names, amounts and durations stand for.
-pub(crate) struct Names<'a> {
-    pub(crate) accounts: &'a BTreeMap<String, String>,
-    pub(crate) book: &'a AssetBook,
-    pub(crate) now: Timestamp,
+pub struct Names<'a> {
+    pub accounts: &'a BTreeMap<String, String>,
+    pub book: &'a AssetBook,
+    pub now: Timestamp,
 }
 
 impl Names<'_> {
     /// A name from `[accounts]`, or an account id.
-    pub(crate) fn account(&self, name: &str) -> Result<AccountId, String> {
+    pub fn account(&self, name: &str) -> Result<AccountId, String> {
         match self.accounts.get(name) {
             Some(id) if name.parse::<AccountId>().is_ok_and(|own| id.parse() != Ok(own)) => {
                 Err(format!("{name} is an account id, but [accounts] uses it as a name for {id}: choose another name"))
@@ -120,18 +122,18 @@ impl Names<'_> {
     }
 
     /// An account with its name in the file.
-    pub(crate) fn label(&self, account: AccountId) -> String {
+    pub fn label(&self, account: AccountId) -> String {
         let name = self.accounts.iter().find(|(_, id)| id.parse() == Ok(account));
         name.map_or_else(|| account.to_string(), |(name, _)| format!("{name} ({account})"))
     }
 
-    pub(crate) fn money(&self, money: &str) -> Result<(AssetCode, Amount), String> {
+    pub fn money(&self, money: &str) -> Result<(AssetCode, Amount), String> {
         let (number, asset) = money_parts(money)
             .ok_or_else(|| format!("{money:?}: expected an amount and its asset, such as \"900.00 EUR\""))?;
         Ok((asset, self.book.amount(number, asset.as_str()).map_err(|failure| failure.error)?))
     }
 
-    pub(crate) fn time(&self, given: &TimeValue) -> Result<Timestamp, String> {
+    pub fn time(&self, given: &TimeValue) -> Result<Timestamp, String> {
         time_or_duration(&given.as_str().map_or_else(|| given.to_string(), str::to_owned), self.now)
     }
 }

@@ -1,6 +1,6 @@
 //! The TOML file of an agreement. `docs/integrate/agreements.md` describes it.
 
-use crate::terms::terms_file::{Names, SIGNING_PERIOD, TimeValue, bounded, value};
+use crate::terms::{Names, SIGNING_PERIOD, TimeValue, bounded, value};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use syndic_types::families::agreement::{Clause, Condition, Payment, Terms};
@@ -8,14 +8,14 @@ use syndic_types::numbers::Timestamp;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct File {
+pub struct File {
     title: String,
     #[serde(default)]
     reference: String,
     parties: Vec<String>,
     sign_by: Option<TimeValue>,
     #[serde(default)]
-    pub(super) accounts: BTreeMap<String, String>,
+    pub accounts: BTreeMap<String, String>,
     clause: Vec<ClauseFile>,
 }
 
@@ -139,7 +139,7 @@ impl ClauseFile {
 }
 
 impl File {
-    pub(super) fn terms(&self, names: &Names<'_>) -> Result<Terms, String> {
+    pub fn terms(&self, names: &Names<'_>) -> Result<Terms, String> {
         let clause = |(number, clause): (u32, &ClauseFile)| {
             clause.read(names).map_err(|reason| format!("clause {number}: {reason}"))
         };

@@ -3,23 +3,23 @@
 use super::PayFile;
 use super::judging::EarlierRows;
 use super::stored::Plan;
+use crate::approvals::key_of;
+use crate::assets::AssetBook;
+use crate::duplicates::rows::Findings;
+use crate::duplicates::{Checker, finding, payment_text, refusal};
+use crate::failure::Failure;
+use crate::ordering::Payment;
+use crate::pay_file::input::Input;
+use crate::pay_file::orders::Order;
+use crate::pay_file::outcome::{CANCELLED, Outcome};
+use crate::pay_file::paid::Payments;
+use crate::pay_file::questions::{self, Answer, Question};
+use crate::sending::send_all;
+use crate::signing_key::SigningKey;
 use futures::{StreamExt, TryStreamExt};
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::Path;
 use std::time::Duration;
-use syndic_back_office::approvals::key_of;
-use syndic_back_office::assets::AssetBook;
-use syndic_back_office::duplicates::rows::Findings;
-use syndic_back_office::duplicates::{Checker, finding, payment_text, refusal};
-use syndic_back_office::failure::Failure;
-use syndic_back_office::ordering::Payment;
-use syndic_back_office::pay_file::input::Input;
-use syndic_back_office::pay_file::orders::Order;
-use syndic_back_office::pay_file::outcome::{CANCELLED, Outcome};
-use syndic_back_office::pay_file::paid::Payments;
-use syndic_back_office::pay_file::questions::{self, Answer, Question};
-use syndic_back_office::sending::send_all;
-use syndic_back_office::signing_key::SigningKey;
 use syndic_client::api::duplicates::decisions::refusal_key;
 use syndic_client::api::duplicates::{
     ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status,
@@ -177,7 +177,7 @@ impl PayFile {
             let text = || {
                 let name = format!("order {:?}", order.id.as_str());
                 let text = finding(&name, check, other.as_deref().unwrap_or_default(), assets);
-                syndic_back_office::duplicates::through_bank(text, order.is_deposit().then(|| order.shown(order.payee)))
+                crate::duplicates::through_bank(text, order.is_deposit().then(|| order.shown(order.payee)))
             };
             match check.status {
                 Status::New => {
@@ -273,7 +273,7 @@ impl PayFile {
         } else if !self.dry_run
             && asked.iter().all(|question| replacement.is_none() || question.check.differs.is_empty())
         {
-            super::asking::ask(asked, assets);
+            self.clerk.ask(asked, assets);
         }
         if let Some(wrong) = asked.iter().find(|each| each.answer == Some(Answer::Same) && each.check.payment.is_none())
         {

@@ -2,30 +2,28 @@
 
 use super::rejection::{INVALID_FILE, SIGNING_KEY};
 use super::{PayFile, Purpose, Written, run_label};
-use crate::signing::key_file;
-use crate::terminal::output;
+use crate::assets::AssetBook;
+use crate::calendar;
+use crate::clock::now;
+use crate::failure::Failure;
+use crate::feedback::{self, Progress};
+use crate::pay_file::accounts::{Accounts, payers_of};
+use crate::pay_file::columns::{Doubts, Fault};
+use crate::pay_file::input::{Input, Reading, save_layout};
+use crate::pay_file::journal::Noted;
+use crate::pay_file::layout::LayoutError;
+use crate::pay_file::message::Message;
+use crate::pay_file::naming::{Directory, is_rounded};
+use crate::pay_file::orders::{self, Known, Order, OrderFile};
+use crate::pay_file::other_banks::credited;
+use crate::pay_file::outcome::Outcome;
+use crate::pay_file::paid::Payments;
+use crate::pay_file::report::beside;
+use crate::pay_file::{left_out, routes};
+use crate::signing_key::SigningKey;
+use crate::tables::excerpt;
 use jiff::tz::TimeZone;
 use std::collections::BTreeSet;
-use syndic_back_office::assets::AssetBook;
-use syndic_back_office::calendar;
-use syndic_back_office::clock::now;
-use syndic_back_office::failure::Failure;
-use syndic_back_office::feedback::Progress;
-use syndic_back_office::pay_file::accounts::{Accounts, payers_of};
-use syndic_back_office::pay_file::columns::{Doubts, Fault};
-use syndic_back_office::pay_file::input::{Input, Reading, save_layout};
-use syndic_back_office::pay_file::journal::Noted;
-use syndic_back_office::pay_file::layout::LayoutError;
-use syndic_back_office::pay_file::message::Message;
-use syndic_back_office::pay_file::naming::{Directory, is_rounded};
-use syndic_back_office::pay_file::orders::{self, Known, Order, OrderFile};
-use syndic_back_office::pay_file::other_banks::credited;
-use syndic_back_office::pay_file::outcome::Outcome;
-use syndic_back_office::pay_file::paid::Payments;
-use syndic_back_office::pay_file::report::beside;
-use syndic_back_office::pay_file::{left_out, routes};
-use syndic_back_office::signing_key::SigningKey;
-use syndic_back_office::tables::excerpt;
 use syndic_client::client::Client;
 use syndic_rules::quoting;
 use syndic_types::account::AccountId;
@@ -133,19 +131,20 @@ impl PayFile {
         match input.message() {
             Some(message) => self.check_message(message, &mut warnings)?,
             None if unused_columns.is_empty() => {}
-            None => {
-                output::note(format_args!("note:  columns that the layout does not use: {}", unused_columns.join(", ")))
-            }
+            None => feedback::note(format_args!(
+                "note:  columns that the layout does not use: {}",
+                unused_columns.join(", ")
+            )),
         }
         for title in reading.headed.title_rows().map_err(|error| self.input.fault(error))? {
-            output::note(format_args!("note:  line {} is read as a title: {:?}", title.line, excerpt(&title.text())));
+            feedback::note(format_args!("note:  line {} is read as a title: {:?}", title.line, excerpt(&title.text())));
         }
         warnings.extend(doubts.warnings());
         warnings.extend(routes::assign(client, input, (&mut orders, &mut faults), self.open_accounts).await?);
         if orders.is_empty() && faults.is_empty() {
             warnings.push(format!("{} has a header row but no orders", self.input.file.display()));
         }
-        warnings.iter().for_each(|warning| output::note(format_args!("warning: {warning}")));
+        warnings.iter().for_each(|warning| feedback::note(format_args!("warning: {warning}")));
         if self.all_or_nothing && payers_of(&orders).len() > 1 {
             return Err(self.input.fault("--all-or-nothing needs a file with one payer; nothing was paid"));
         }
@@ -209,8 +208,8 @@ impl PayFile {
         if !reading.is_proposed {
             return Ok(());
         }
-        output::note(format_args!("{} was understood like this:", self.input.file.display()));
-        reading.description().iter().for_each(|(name, value)| output::note(format_args!("  {name:<14} {value}")));
+        feedback::note(format_args!("{} was understood like this:", self.input.file.display()));
+        reading.description().iter().for_each(|(name, value)| feedback::note(format_args!("  {name:<14} {value}")));
         reading.layout.check().map_err(|error| match error {
             LayoutError::Party { party } => self
                 .input
@@ -228,7 +227,7 @@ impl PayFile {
             false => format!("{shown} has another layout: pass --layout {word}, or delete it to save this one"),
         };
         if self.dry_run {
-            output::note(format_args!("note:  {next}"));
+            feedback::note(format_args!("note:  {next}"));
             return Ok(());
         }
         Err(self
@@ -334,7 +333,7 @@ impl PayFile {
             }
         }
         paths.sort();
-        let keys = key_file::load_all(&paths)?;
+        let keys = self.clerk.load_keys(&paths)?;
         if keys.is_empty() && !self.dry_run {
             return Err(
                 Failure::usage("no signing key was given").hint("add --payer-key FILE or --key-directory DIRECTORY")

@@ -1,11 +1,11 @@
 //! Files of obligations: CSV or xlsx, with the columns `debtor`, `creditor` and `amount`, and optionally `priority` and
 //! `reference`.
 
+use crate::tables::numbers::NumberFormat;
+use crate::tables::rows::Row;
+use crate::tables::source::{self, Source, guessed_text, readings};
+use crate::tables::{ROWS_MAX, Table, excerpt, refuse_hidden_rows, too_many_rows};
 use std::path::Path;
-use syndic_back_office::tables::numbers::NumberFormat;
-use syndic_back_office::tables::rows::Row;
-use syndic_back_office::tables::source::{self, Source, guessed_text, readings};
-use syndic_back_office::tables::{ROWS_MAX, Table, excerpt, refuse_hidden_rows, too_many_rows};
 use syndic_types::families::settlement::PRIORITY_NORMAL;
 use syndic_types::numbers::Amount;
 
@@ -16,13 +16,13 @@ const HEAD_ROWS: usize = 20;
 const CELL_BYTES_MAX: usize = 256;
 
 /// One data row.
-pub(super) struct Owed {
-    pub(super) line: usize,
-    pub(super) debtor: String,
-    pub(super) creditor: String,
-    pub(super) amount: Amount,
-    pub(super) priority: u8,
-    pub(super) reference: String,
+pub struct Owed {
+    pub line: usize,
+    pub debtor: String,
+    pub creditor: String,
+    pub amount: Amount,
+    pub priority: u8,
+    pub reference: String,
 }
 
 /// The line of the headings, and the place of each column.
@@ -40,7 +40,7 @@ fn headings(source: &dyn Table) -> Option<(usize, [usize; 5])> {
 }
 
 /// Reads a file whose amounts have at most so many decimals, or are whole numbers of no asset.
-pub(super) fn read(path: &Path, decimals: Option<u8>) -> Result<Vec<Owed>, String> {
+pub fn read(path: &Path, decimals: Option<u8>) -> Result<Vec<Owed>, String> {
     let (workbook, content);
     let tables = match source::read(path)? {
         Source::Text(bytes) => {

@@ -1,27 +1,25 @@
 //! The rows of a payment file that are not paid now: when each is due, and storing them for approval or for their date.
 
 use super::{PayFile, Purpose};
-use crate::context::needs_protocol_4;
-use crate::options::{CalendarOptions, Parsed};
-use crate::terminal::output;
-use clap::Args;
+use crate::calendar::{self, CalendarArguments, local_text};
+use crate::clock::now;
+use crate::failure::Failure;
+use crate::failure::needs_protocol_4;
+use crate::feedback;
+use crate::pay_file::accounts::Accounts;
+use crate::pay_file::input::Input;
+use crate::pay_file::orders::{Execution, Order};
+use crate::pay_file::outcome::Outcome;
+use crate::pay_file::paid::Payments;
+use crate::pay_file::sending::Placed;
+use crate::pay_file::stored_files::comparing::{Row, Wanted};
+pub(super) use crate::pay_file::stored_files::storing::Stored;
+use crate::pay_file::stored_files::storing::Storer;
+use crate::signing_key::SigningKey;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
 use std::time::Duration;
-use syndic_back_office::calendar::{self, CalendarArguments, local_text};
-use syndic_back_office::clock::now;
-use syndic_back_office::failure::Failure;
-use syndic_back_office::pay_file::accounts::Accounts;
-use syndic_back_office::pay_file::input::Input;
-use syndic_back_office::pay_file::orders::{Execution, Order};
-use syndic_back_office::pay_file::outcome::Outcome;
-use syndic_back_office::pay_file::paid::Payments;
-use syndic_back_office::pay_file::sending::Placed;
-use syndic_back_office::pay_file::stored_files::comparing::{Row, Wanted};
-pub(super) use syndic_back_office::pay_file::stored_files::storing::Stored;
-use syndic_back_office::pay_file::stored_files::storing::Storer;
-use syndic_back_office::signing_key::SigningKey;
 use syndic_client::api::families::payout::stored::{StoredFileStatus, StoredLineStatus};
 use syndic_client::api::text::RunText;
 use syndic_types::account::AccountId;
@@ -34,31 +32,19 @@ const STORED_FILES_SINCE: u32 = 4;
 /// How many dates a dry run lists.
 const DATES_SHOWN: usize = 20;
 
-/// The options for approval and for future dates.
-#[derive(Debug, Args)]
-pub(super) struct StoredArguments {
-    /// Pay nothing, but store the file for `syndic approval approve`. One key of the payer, or a restricted key that may
-    /// transfer, is enough. Needs protocol 4
-    #[arg(long)]
-    pub(super) for_approval: bool,
-    /// Store rows with a later execution date, which the nodes then pay on that date. Needs protocol 4
-    #[arg(long, conflicts_with = "early")]
-    schedule: bool,
-    /// Cancel this waiting stored file, and use the given file instead. `syndic scheduled list` shows the ids
-    #[arg(long, value_name = "STORED_FILE", value_parser = |text: &str| text.parse::<PaymentId>().map_err(|reason| reason.to_string()))]
-    pub(super) replace: Vec<PaymentId>,
-    /// Execution date or time of all rows, such as 2027-01-29 or 2027-01-29T09:00, in place of the file's
-    #[arg(long, value_name = "DATE", value_parser = execution, conflicts_with = "early")]
-    pub(super) date: Option<Execution>,
-    /// Time zone of execution dates, such as Europe/Berlin or +08:00 [default: this machine's]
-    #[arg(long, visible_alias = "time-zone", value_name = "ZONE")]
-    #[arg(env = calendar::ZONE_VARIABLE, allow_hyphen_values = true, value_parser = calendar::time_zone)]
-    pub(super) timezone: Option<TimeZone>,
-    #[command(flatten)]
-    business_days: Parsed<CalendarOptions>,
+/// The settings for approval and for future dates.
+#[derive(Debug)]
+pub struct StoredArguments {
+    pub for_approval: bool,
+    pub schedule: bool,
+    pub replace: Vec<PaymentId>,
+    pub date: Option<Execution>,
+    pub timezone: Option<TimeZone>,
+    pub business_days: CalendarArguments,
 }
 
-fn execution(text: &str) -> Result<Execution, &'static str> {
+/// Reads an execution date or time.
+pub fn execution(text: &str) -> Result<Execution, &'static str> {
     // A date and a local time would ignore whatever follows them.
     let read = match text.parse() {
         Ok(time) => Some(Execution::Instant(time)),
@@ -115,13 +101,13 @@ impl Plan {
         let mut counts: BTreeMap<Timestamp, usize> = BTreeMap::new();
         self.later.values().for_each(|due| *counts.entry(*due).or_default() += 1);
         for (due, count) in counts.iter().take(DATES_SHOWN) {
-            output::note(format_args!("note:  {count} orders would wait until {}", local_text(*due, &self.zone)));
+            feedback::note(format_args!("note:  {count} orders would wait until {}", local_text(*due, &self.zone)));
         }
         if counts.len() > DATES_SHOWN {
-            output::note(format_args!("and {} more dates", counts.len() - DATES_SHOWN));
+            feedback::note(format_args!("and {} more dates", counts.len() - DATES_SHOWN));
         }
         if self.is_for_approval {
-            output::note("note:  no order would be paid before the payer's keys have approved it");
+            feedback::note("note:  no order would be paid before the payer's keys have approved it");
         }
     }
 }
@@ -246,13 +232,13 @@ impl PayFile {
         if !options.schedule {
             later.clear();
         } else if options.date.is_none() && orders.iter().all(|order| order.execution.is_none()) {
-            output::note("note:  no row has an execution date, so --schedule delays nothing; --date gives one");
+            feedback::note("note:  no row has an execution date, so --schedule delays nothing; --date gives one");
         }
         let has_one_date = later.len() == orders.len() && later.values().min() == later.values().max();
         if self.all_or_nothing && !later.is_empty() && !has_one_date {
             return Err(self.input.fault("--all-or-nothing needs a file with one execution date; nothing was paid"));
         }
-        found.iter().for_each(|warning| output::note(format_args!("warning: {warning}")));
+        found.iter().for_each(|warning| feedback::note(format_args!("warning: {warning}")));
         warnings.append(&mut found);
         Ok(Plan { later, zone, is_for_approval: options.for_approval, is_scheduled: options.schedule, too_early })
     }
@@ -338,15 +324,13 @@ impl PayFile {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use syndic_back_office::calendar::{Calendar, Roll};
+    use crate::calendar::{Calendar, Roll};
 
     /// When a request is due in Berlin, on Friday 1 January 2027 at noon.
     fn check(requested: &str, calendar: Option<&str>) -> String {
         let zone = calendar::time_zone("Europe/Berlin").unwrap();
-        let business_days = Parsed(CalendarArguments {
-            calendar: calendar.map(|name| Calendar::named(name).unwrap()),
-            roll: Roll::Following,
-        });
+        let business_days =
+            CalendarArguments { calendar: calendar.map(|name| Calendar::named(name).unwrap()), roll: Roll::Following };
         let options = StoredArguments {
             for_approval: false,
             schedule: true,

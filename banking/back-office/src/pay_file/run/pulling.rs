@@ -1,12 +1,12 @@
 //! The checks of the direct debits that other banks' private ledgers make.
 
 use super::{PayFile, Purpose, note_warnings};
+use crate::failure::Failure;
+use crate::pay_file::input::Input;
+use crate::pay_file::orders::Order;
+use crate::pay_file::outcome::Outcome;
+use crate::pay_file::pulls::{Pulls, paid_before};
 use std::collections::BTreeMap;
-use syndic_back_office::failure::Failure;
-use syndic_back_office::pay_file::input::Input;
-use syndic_back_office::pay_file::orders::Order;
-use syndic_back_office::pay_file::outcome::Outcome;
-use syndic_back_office::pay_file::pulls::{Pulls, paid_before};
 
 impl PayFile {
     /// Fails if the rows may not be pulled now. Gives the outcomes of those that were collected before.

@@ -3,15 +3,15 @@
 //! - another key continues a run only if the journal has each of its deposits unchanged;
 //! - where tags differ, only a person decides that a row is an earlier payment, or a new one.
 
-use crate::terminal::output;
+use crate::duplicates::rows::Findings;
+use crate::failure::Failure;
+use crate::feedback;
+use crate::pay_file::orders::Order;
+use crate::pay_file::outcome::Outcome;
+use crate::pay_file::paid::{Found, Payments};
+use crate::sending::instructions_of;
+use crate::statuses::Unreceived;
 use std::collections::BTreeMap;
-use syndic_back_office::duplicates::rows::Findings;
-use syndic_back_office::failure::Failure;
-use syndic_back_office::pay_file::orders::Order;
-use syndic_back_office::pay_file::outcome::Outcome;
-use syndic_back_office::pay_file::paid::{Found, Payments};
-use syndic_back_office::sending::instructions_of;
-use syndic_back_office::statuses::Unreceived;
 use syndic_client::api::duplicates::{PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status};
 use syndic_client::api::payment_details::SEALED_TEXT;
 use syndic_types::instruction::Instruction;
@@ -82,7 +82,7 @@ pub(super) fn reconsider(orders: &[Order], findings: &mut Findings, untagged: Fi
         }
     }
     if findings.checks.iter().any(|(place, check)| check.status == Status::Resembles && deposit(place).is_some()) {
-        output::note(
+        feedback::note(
             "note:  a payment to a bank's settlement account may have been for any of its customers: check your own records",
         );
     }

@@ -3,16 +3,16 @@
 //! A rejection is written only if nothing was sent, and never replaces a report of the same message's payments.
 
 use super::{PayFile, run_label};
-use crate::terminal::output;
+use crate::clock::now;
+use crate::failure::{Exit, Failure};
+use crate::feedback;
+use crate::pay_file::report::beside;
+use crate::tables::source::{self, Source};
 use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
-use syndic_back_office::clock::now;
-use syndic_back_office::failure::{Exit, Failure};
-use syndic_back_office::pay_file::report::beside;
-use syndic_back_office::tables::source::{self, Source};
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::time_text::utc;
 use syndic_iso20022::initiation::message_id;
@@ -28,7 +28,7 @@ const EARLIER_PAYMENTS: &str = "This attempt paid nothing. Payments that earlier
 
 /// What a command collects for the rejection of its file.
 #[derive(Debug, Default)]
-pub(super) struct Rejection {
+pub struct Rejection {
     is_ruled_out: AtomicBool,
     faults: Mutex<Vec<String>>,
 }
@@ -82,9 +82,9 @@ impl PayFile {
         let is_refusal = failure.exit == Exit::Usage && !is_about_access && self.input.file.is_file();
         if is_refusal && !self.dry_run && !self.rejection.is_ruled_out.load(Ordering::Relaxed) {
             match self.write_rejection(&failure) {
-                Ok(Some(path)) => output::note(format_args!("note:  {} reports the rejection", path.display())),
+                Ok(Some(path)) => feedback::note(format_args!("note:  {} reports the rejection", path.display())),
                 Ok(None) => {}
-                Err(reason) => output::note(format_args!("warning: no status report was written: {reason}")),
+                Err(reason) => feedback::note(format_args!("warning: no status report was written: {reason}")),
             }
         }
         failure

@@ -3,19 +3,19 @@
 use super::deciding::Decided;
 use super::stored::Plan;
 use super::{FAULTS_SHOWN, PayFile};
-use crate::terminal::output;
+use crate::clock::now;
+use crate::failure::{Exit, Failure, NEW_ID_HINT};
+use crate::feedback;
+use crate::pay_file::accounts::Accounts;
+use crate::pay_file::input::Input;
+use crate::pay_file::orders::Order;
+use crate::pay_file::other_banks;
+use crate::pay_file::outcome::Outcome;
+use crate::pay_file::paid::{Found, Payments};
+use crate::statuses::{self, Unreceived};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::time::Duration;
-use syndic_back_office::clock::now;
-use syndic_back_office::failure::{Exit, Failure, NEW_ID_HINT};
-use syndic_back_office::pay_file::accounts::Accounts;
-use syndic_back_office::pay_file::input::Input;
-use syndic_back_office::pay_file::orders::Order;
-use syndic_back_office::pay_file::other_banks;
-use syndic_back_office::pay_file::outcome::Outcome;
-use syndic_back_office::pay_file::paid::{Found, Payments};
-use syndic_back_office::statuses::{self, Unreceived};
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::duplicates::PaymentCheckStatus;
 use syndic_client::api::payment_status::PaymentStatus;
@@ -136,7 +136,7 @@ impl PayFile {
     ) -> BTreeMap<usize, String> {
         let comparison = payments.noted.compare(orders);
         for (id, payer) in comparison.gone.iter().take(FAULTS_SHOWN).filter(|_| !self.only_new) {
-            output::note(format_args!("note:  order {id} of {payer} was sent earlier and is no longer in the file"));
+            feedback::note(format_args!("note:  order {id} of {payer} was sent earlier and is no longer in the file"));
         }
         let mut edited: BTreeMap<usize, String> = BTreeMap::new();
         for (place, outcome) in outcomes.iter() {
@@ -215,7 +215,7 @@ impl PayFile {
             Ok(undone) => undone,
             Err(failure) => {
                 let warning = format!("returns and recalls of the orders paid before are not shown: {}", failure.error);
-                output::note(format_args!("warning: {warning}"));
+                feedback::note(format_args!("warning: {warning}"));
                 return Some(warning);
             }
         };
@@ -236,7 +236,7 @@ impl PayFile {
         }
         self.show(input, lines.into_iter());
         if earlier.returned > 0 {
-            output::note(
+            feedback::note(
                 "note:  a returned order is not paid again; to repay one that was returned in full, use a new order id, \
                  unless its code is AM05 (paid before)",
             );

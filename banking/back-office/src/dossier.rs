@@ -1,53 +1,53 @@
 //! A customer's documents with the salt of their hash, as a file; and the same, sealed for another institution.
 
-use crate::terms::terms_file::{fault, read_bytes};
+use crate::failure::Failure;
+use crate::signing_key::random;
+use crate::terms::{fault, read_bytes};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::io::Write;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
-use syndic_back_office::failure::Failure;
-use syndic_back_office::signing_key::random;
 use syndic_client::api::text::AccountText;
 use syndic_client::api::text::{Hex, HexText};
 use syndic_types::hash::Digest;
 use syndic_types::hash::{self, Context};
 
 const FORMAT: &str = "syndic dossier 1";
-pub(super) const SEALED_FORMAT: &str = "syndic sealed dossier 1";
+pub const SEALED_FORMAT: &str = "syndic sealed dossier 1";
 /// The most bytes of all documents together.
 const DOCUMENTS_BYTES_MAX: u64 = 32 * 1024 * 1024;
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Dossier {
+pub struct Dossier {
     format: String,
     salt: HexText,
     /// By their file names.
-    pub(super) documents: BTreeMap<String, HexText>,
+    pub documents: BTreeMap<String, HexText>,
 }
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct SealedDossier {
-    pub(super) format: String,
+pub struct SealedDossier {
+    pub format: String,
     /// The account that was checked.
-    pub(super) account: AccountText,
+    pub account: AccountText,
     /// The account that the consent names.
-    pub(super) to: AccountText,
-    pub(super) ciphertext: HexText,
+    pub to: AccountText,
+    pub ciphertext: HexText,
 }
 
 /// Reads a JSON file of either kind. Hexadecimal digits double the size, and sealing doubles it again.
-pub(super) fn read_json<T: DeserializeOwned>(path: &Path, what: &str) -> Result<T, Failure> {
+pub fn read_json<T: DeserializeOwned>(path: &Path, what: &str) -> Result<T, Failure> {
     let bytes = read_bytes(path, 5 * DOCUMENTS_BYTES_MAX)?;
     let json = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes);
     serde_json::from_slice(json).map_err(|error| fault(path, format_args!("not {what}: {error}")))
 }
 
 /// Writes a new file that only its owner can read.
-pub(super) fn write_private(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
+pub fn write_private(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
     let mut file = std::fs::OpenOptions::new()
         .write(true)
         .create_new(true)
@@ -64,7 +64,7 @@ pub(super) fn write_private(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
 
 impl Dossier {
     /// The dossier in a file; or a new one of some documents, which is written there first, so that its salt is never lost.
-    pub(super) fn kept_at(path: &Path, files: &[PathBuf]) -> Result<Self, Failure> {
+    pub fn kept_at(path: &Path, files: &[PathBuf]) -> Result<Self, Failure> {
         let (mut documents, mut room) = (BTreeMap::new(), DOCUMENTS_BYTES_MAX);
         for file in files {
             let name = file
@@ -91,12 +91,12 @@ impl Dossier {
         write_private(path, &dossier.bytes()).map(|()| dossier)
     }
 
-    pub(super) fn read(path: &Path) -> Result<Self, Failure> {
+    pub fn read(path: &Path) -> Result<Self, Failure> {
         read_json(path, "a dossier").and_then(|dossier: Self| dossier.checked().map_err(|reason| fault(path, reason)))
     }
 
     /// Refuses a name that would be written outside the directory that is meant.
-    pub(super) fn checked(self) -> Result<Self, String> {
+    pub fn checked(self) -> Result<Self, String> {
         if self.format != FORMAT {
             return Err(format!("the format is {:?}, and this version reads {FORMAT:?}", self.format));
         }
@@ -106,12 +106,12 @@ impl Dossier {
         }
     }
 
-    pub(super) fn bytes(&self) -> Vec<u8> {
+    pub fn bytes(&self) -> Vec<u8> {
         serde_json::to_vec(self).unwrap_or_default()
     }
 
     /// What the ledger records.
-    pub(super) fn hash(&self) -> Digest {
+    pub fn hash(&self) -> Digest {
         let documents: Vec<_> = self.documents.iter().map(|(name, content)| (name, &content.0.0)).collect();
         hash::hash_of(Context::Name, &("customer documents", &self.salt.0.0, documents))
     }
