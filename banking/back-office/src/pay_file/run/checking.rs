@@ -269,6 +269,7 @@ impl PayFile {
     fn check_message(&self, message: &Message, warnings: &mut Vec<String>) -> Result<(), Failure> {
         let found = message.found.borrow();
         if let Some(fault) = found.initiation.control_faults().first() {
+            self.rejection.note_totals(&found.initiation);
             return Err(self
                 .input
                 .fault(format!("{fault}; nothing was paid"))

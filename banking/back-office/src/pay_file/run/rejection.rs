@@ -15,7 +15,7 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::time_text::utc;
-use syndic_iso20022::initiation::message_id;
+use syndic_iso20022::initiation::{Control, Initiation, message_id};
 use syndic_iso20022::reasons::NARRATIVE;
 use syndic_iso20022::status::{Header, write_group_status};
 
@@ -30,6 +30,7 @@ const EARLIER_PAYMENTS: &str = "This attempt paid nothing. Payments that earlier
 #[derive(Debug, Default)]
 pub struct Rejection {
     is_ruled_out: AtomicBool,
+    has_wrong_count: AtomicBool,
     faults: Mutex<Vec<String>>,
 }
 
@@ -37,6 +38,17 @@ impl Rejection {
     /// Notes that orders may be sent from now on.
     pub(super) fn rule_out(&self) {
         self.is_ruled_out.store(true, Ordering::Relaxed);
+    }
+
+    /// Notes whether the first wrong control total of a message is a count, rather than a sum.
+    pub(super) fn note_totals(&self, initiation: &Initiation) {
+        let has_wrong_count =
+            |control: &Control| control.declared_count.is_some_and(|(_, count)| count != control.count);
+        let has_wrong_sum = |control: &Control| control.declared_sum.is_some_and(|(_, sum)| sum != control.sum);
+        let mut controls =
+            [&initiation.control].into_iter().chain(initiation.batches.iter().map(|batch| &batch.control));
+        let first_wrong = controls.find(|control| has_wrong_count(control) || has_wrong_sum(control));
+        self.has_wrong_count.store(first_wrong.is_some_and(has_wrong_count), Ordering::Relaxed);
     }
 
     /// Notes a fault of a transaction that was shown.
@@ -48,10 +60,10 @@ impl Rejection {
 }
 
 /// The ISO reason code of a refusal.
-fn reason_code(failure: &Failure) -> &'static str {
+fn reason_code(failure: &Failure, has_wrong_count: bool) -> &'static str {
     match failure.code.as_deref().unwrap_or_default() {
         INVALID_FILE => INVALID_FORMAT,
-        "control_totals_differ" if failure.error.contains("(NbOfTxs)") => "AM18",
+        "control_totals_differ" if has_wrong_count => "AM18",
         "control_totals_differ" => "AM10",
         "currency_conversion" => "AM03",
         "payment_method" => "AG03",
@@ -93,8 +105,11 @@ impl PayFile {
     /// Gives the path of the report; none if the file is no payment initiation.
     fn write_rejection(&self, failure: &Failure) -> Result<Option<PathBuf>, String> {
         let Ok(Source::Xml(xml)) = source::read(&self.input.file) else { return Ok(None) };
+        let has_wrong_count = self.rejection.has_wrong_count.load(Ordering::Relaxed);
         let (name, code) = match syndic_iso20022::message_of(xml.reader()?) {
-            Ok(name) if name.starts_with("pain.001") || name.starts_with("pain.008") => (name, reason_code(failure)),
+            Ok(name) if name.starts_with("pain.001") || name.starts_with("pain.008") => {
+                (name, reason_code(failure, has_wrong_count))
+            }
             Ok(_) => return Ok(None),
             Err(_) => ("NOTPROVIDED".to_owned(), INVALID_FORMAT),
         };
