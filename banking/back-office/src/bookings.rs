@@ -43,7 +43,8 @@ impl Period {
         if let Some((from, to)) = self.from.zip(self.to).filter(|(from, to)| from > to) {
             return Err(Failure::usage(format!("--from {from} is after --to {to}")));
         }
-        let (from, until) = (self.from.map(|day| self.timezone.start(day)), self.to.map(|day| self.timezone.end(day)));
+        let from = self.from.map(|day| self.timezone.start(day));
+        let until = self.to.map(|day| self.timezone.end(day));
         Ok(BookingsQuery { from, until, ..BookingsQuery::default() })
     }
 
@@ -104,8 +105,8 @@ impl Entry {
     pub fn of(booking: Booking, decimals: u8, zone: &Zone) -> Self {
         let decimal = |units: Whole| Amount::new(units.0).to_decimal(decimals);
         let details = booking.sealed.as_ref().and_then(PaymentDetails::of_sealed);
-        let (is_sealed, booked) =
-            (booking.sealed.is_some() && details.is_none(), booking.end_to_end_id.unwrap_or_default());
+        let is_sealed = booking.sealed.is_some() && details.is_none();
+        let booked = booking.end_to_end_id.unwrap_or_default();
         // The ledger's field holds 36 bytes.
         let whole = details.and_then(Result::ok).map(|own| own.end_to_end_id).filter(|id| id.starts_with(&booked));
         Self {

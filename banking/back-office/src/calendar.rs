@@ -100,7 +100,8 @@ impl Calendar {
                 format!("line {number}: {shown:?}: {reason}")
             })?;
         }
-        let (first, last) = (calendar.listed.first_key_value(), calendar.listed.last_key_value());
+        let first = calendar.listed.first_key_value();
+        let last = calendar.listed.last_key_value();
         calendar.years = first.zip(last).map(|((first, _), (last, _))| first.year()..=last.year());
         Ok(calendar)
     }
@@ -158,7 +159,9 @@ fn is_target_holiday(day: Date) -> bool {
 
 /// Easter Sunday in the Gregorian calendar, by the algorithm of Meeus, Jones and Butcher.
 fn easter(year: i16) -> Option<Date> {
-    let (cycle, century, within) = (year % 19, year / 100, year % 100);
+    let cycle = year % 19;
+    let century = year / 100;
+    let within = year % 100;
     let lunar = (century - (century + 8) / 25 + 1) / 3;
     let moon = (19 * cycle + century - century / 4 - lunar + 15) % 30;
     let sunday = (32 + 2 * (century % 4) + 2 * (within / 4) - moon - within % 4) % 7;
@@ -250,7 +253,8 @@ pub(crate) fn zone_name(zone: &TimeZone, time: Timestamp) -> String {
 pub fn note_zone(zone: &TimeZone, times: impl IntoIterator<Item = Timestamp>) {
     let other = configured_zone().unwrap_or(TimeZone::UTC);
     if let Some(time) = times.into_iter().find(|time| local(*time, zone).offset() != local(*time, &other).offset()) {
-        let (own, other) = (zone_name(zone, time), zone_name(&other, time));
+        let own = zone_name(zone, time);
+        let other = zone_name(&other, time);
         feedback::note(format_args!(
             "note:  these dates are in the time zone {own}, but statements use {other} and may show another day; set \
              {ZONE_VARIABLE}={own} to make all commands agree"

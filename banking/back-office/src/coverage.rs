@@ -54,7 +54,8 @@ mod tests {
         let mut coverage = Coverage::default();
         coverage.block_age = Some(Duration::from_secs(90));
         assert_eq!(notes(&coverage), Vec::<String>::new());
-        (coverage.filter, coverage.is_stale) = (Some(Filter::Accounts(1)), true);
+        coverage.filter = Some(Filter::Accounts(1));
+        coverage.is_stale = true;
         let said = notes(&coverage).join("\n");
         assert!(said.contains("sees only the data of one account") && said.contains("90 seconds old"), "{said}");
         coverage.is_cut_off = true;

@@ -65,7 +65,8 @@ pub fn write_private(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
 impl Dossier {
     /// The dossier in a file; or a new one of some documents, which is written there first, so that its salt is never lost.
     pub fn kept_at(path: &Path, files: &[PathBuf]) -> Result<Self, Failure> {
-        let (mut documents, mut room) = (BTreeMap::new(), DOCUMENTS_BYTES_MAX);
+        let mut documents = BTreeMap::new();
+        let mut room = DOCUMENTS_BYTES_MAX;
         for file in files {
             let name = file
                 .file_name()

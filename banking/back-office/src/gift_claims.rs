@@ -38,8 +38,10 @@ impl Claim {
     /// Waits for its outcome.
     pub(crate) async fn follow(&self, client: &Client, transaction: TransactionId, timeout: Duration) -> Delivery {
         let id = PaymentId { transaction, instruction: self.index };
-        let (route, query) = (path(GIFT_DELIVERY, &self.gift.to_string()), json!({"payment": id.to_string()}));
-        let (started, mut delivery) = (Instant::now(), Delivery::new(id.into(), self.to));
+        let route = path(GIFT_DELIVERY, &self.gift.to_string());
+        let query = json!({"payment": id.to_string()});
+        let started = Instant::now();
+        let mut delivery = Delivery::new(id.into(), self.to);
         loop {
             let answer = match client.fetch(&route, &query).await {
                 // A node of release 0.3.0 lacks the route.

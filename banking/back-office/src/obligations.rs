@@ -27,7 +27,8 @@ pub struct Owed {
 
 /// The line of the headings, and the place of each column.
 fn headings(source: &dyn Table) -> Option<(usize, [usize; 5])> {
-    let (mut found, mut rows) = (None, 0);
+    let mut found = None;
+    let mut rows = 0;
     let mut look = |row: Row| {
         let places = COLUMNS.map(|name| (0..row.cells.len()).find(|place| row.cell(*place).eq_ignore_ascii_case(name)));
         if let [Some(_), Some(_), Some(_), ..] = places {
@@ -58,7 +59,8 @@ pub fn read(path: &Path, decimals: Option<u8>) -> Result<Vec<Owed>, String> {
         found.ok_or("no row has the headings debtor, creditor and amount")?;
     refuse_hidden_rows(&**source, line)?;
     let is_data = |row: &Row| row.line > line && !row.is_blank();
-    let (mut count, mut format) = (0, NumberFormat { decimal: None, thousands: None });
+    let mut count = 0;
+    let mut format = NumberFormat { decimal: None, thousands: None };
     source.each_row(&mut |row| {
         count += usize::from(is_data(&row));
         if is_data(&row) && !row.is_number(amount) {
@@ -101,7 +103,8 @@ pub fn read(path: &Path, decimals: Option<u8>) -> Result<Vec<Owed>, String> {
             reference: row.cell(reference).to_owned(),
         })
     };
-    let (mut all, mut result) = (Vec::with_capacity(count), Ok(()));
+    let mut all = Vec::with_capacity(count);
+    let mut result = Ok(());
     source.each_row(&mut |row| {
         if is_data(&row) {
             result =

@@ -114,7 +114,8 @@ async fn discover(
         return Ok(Vec::new());
     }
     let Some(gateway) = client.gateway().await.map_err(|error| error.to_string())? else { return Ok(Vec::new()) };
-    let (wanted, limit) = (Some(DigestText(transaction.0)), Some(BOOKINGS_LIMIT_MAX));
+    let wanted = Some(DigestText(transaction.0));
+    let limit = Some(BOOKINGS_LIMIT_MAX);
     let query = BookingsQuery { transaction: wanted, limit, ..BookingsQuery::default() };
     let page: PaymentPage = client.fetch(PAYMENTS, &query).await.map_err(|error| error.to_string())?;
     if page.payments.is_empty() {
@@ -214,7 +215,8 @@ impl Proxies {
         (instructions, postings): (&[Instruction], &[Posting]),
         timeout: Duration,
     ) -> Outbound {
-        let (mut deliveries, mut doubt) = (self.deliveries(transaction), None);
+        let mut deliveries = self.deliveries(transaction);
+        let mut doubt = None;
         let mut others = unforeseen(instructions, postings);
         others.retain(|index| self.claims.iter().all(|claim| claim.index != *index));
         match discover(client, transaction, &others).await {
@@ -402,7 +404,8 @@ impl Outbound {
     /// Fails unless every payment is settled. The command's answer has listed them.
     pub fn verdict(&self, node: &str) -> Result<(), Failure> {
         let wait = || {
-            let (transaction, node) = (self.transaction, quoting::word(node));
+            let transaction = self.transaction;
+            let node = quoting::word(node);
             format!("do not pay it again; `syndic tx {transaction} --wait 30 --node {node}` waits for its outcome")
         };
         let failure = if let Some(pending) = self.deliveries.iter().find(|each| each.is_pending()) {
@@ -443,7 +446,8 @@ mod tests {
 
     fn split(from: &str, payees: &[&str]) -> Instruction {
         let parts: Vec<SplitPart> = payees.iter().map(|to| SplitPart { to: account(to), share: Share::Rest }).collect();
-        let (asset, amount) = ("DEM".parse().unwrap(), Amount::new(9));
+        let asset = "DEM".parse().unwrap();
+        let amount = Amount::new(9);
         Instruction::Split { from: account(from), asset, amount, parts: List::try_from(parts).unwrap() }
     }
 
@@ -500,11 +504,14 @@ mod tests {
     #[test]
     fn the_hint_says_where_a_returned_amount_is_and_how_to_send_it_again() {
         let mut found = deliveries(&[split("AB", &["CD"])]);
-        let (asset, amount) = ("DEM".parse().unwrap(), Amount::new(1));
+        let asset = "DEM".parse().unwrap();
+        let amount = Amount::new(1);
         let mut answer = OutboundPayment::queued(found[0].payment, account("AB"), found[0].payee, asset, amount);
-        (answer.state, answer.uetr) = (OutboundState::Returned, Some("uetr".to_owned()));
+        answer.state = OutboundState::Returned;
+        answer.uetr = Some("uetr".to_owned());
         found[0].answer = Some(answer);
-        let (mut outbound, hint) = (outcome(found), |own: &Outbound| own.verdict("node").unwrap_err().hint.unwrap());
+        let mut outbound = outcome(found);
+        let hint = |own: &Outbound| own.verdict("node").unwrap_err().hint.unwrap();
         assert!(hint(&outbound).contains("goes back to the payer") && hint(&outbound).contains("new order id"));
         outbound.returns.insert(0);
         assert!(hint(&outbound).contains("repeat `syndic return`") && !hint(&outbound).contains("new order id"));
@@ -530,7 +537,8 @@ mod tests {
             let mut found = deliveries(&[split("AB", &["CD", "EF"])]);
             for (delivery, state) in found.iter_mut().zip(states) {
                 let Some(state) = state else { continue };
-                let (asset, amount) = ("DEM".parse().unwrap(), Amount::new(1));
+                let asset = "DEM".parse().unwrap();
+                let amount = Amount::new(1);
                 let mut answer =
                     OutboundPayment::queued(delivery.payment, account("AB"), delivery.payee, asset, amount);
                 answer.state = state;

@@ -101,7 +101,8 @@ pub fn told(events: &[ReceiptEvent], book: &AssetBook) -> Vec<String> {
             },
             EventDetail::Settlement(settlement::EventJson::Closed { currency, cycle, positions }) => {
                 let member = |own: &settlement::SettlementPosition| {
-                    let (paid, received) = (money(&own.paid, currency), money(&own.received, currency));
+                    let paid = money(&own.paid, currency);
+                    let received = money(&own.received, currency);
                     format!(
                         "\n    {} paid {paid} and received {received}; obligations: {} settled, {} still queued",
                         own.account.0, own.settled, own.queued

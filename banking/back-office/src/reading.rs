@@ -17,7 +17,8 @@ fn too_large(limit: u64) -> io::Error {
 
 /// The bytes of a file that has at most `limit` of them.
 pub fn bytes(path: &Path, limit: u64) -> io::Result<Vec<u8>> {
-    let (file, mut content) = (File::open(path)?, Vec::new());
+    let file = File::open(path)?;
+    let mut content = Vec::new();
     if file.metadata().is_ok_and(|found| found.is_file() && found.len() > limit) {
         return Err(too_large(limit));
     }
@@ -33,7 +34,8 @@ pub fn text(path: &Path, limit: u64) -> io::Result<String> {
 
 /// The bytes of a proof, a checkpoint or a statement. Only a file that begins like a statement may be large.
 pub fn proof(path: &Path) -> io::Result<Vec<u8>> {
-    let (mut file, mut content) = (File::open(path)?, Vec::new());
+    let mut file = File::open(path)?;
+    let mut content = Vec::new();
     (&mut file).take(4096).read_to_end(&mut content)?;
     let start = encoding_rs::UTF_8.decode(&content).0.into_owned();
     // With sorted keys, the assets stand before the format.

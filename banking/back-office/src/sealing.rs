@@ -90,8 +90,8 @@ mod tests {
     #[test]
     fn only_its_readers_open_a_note_and_only_for_its_payment_and_commitment() {
         let [payer, payee] = ["AB11-1001", "CD23-2002"].map(|id| id.parse::<AccountId>().unwrap());
-        let (payment, keys) =
-            ((ChainId(Digest::ZERO), payer, payee), [b"bank", b"audi", b"else"].map(|seed| Opener::derive(seed)));
+        let payment = (ChainId(Digest::ZERO), payer, payee);
+        let keys = [b"bank", b"audi", b"else"].map(|seed| Opener::derive(seed));
         let details = Details { payer_name: "张伟".into(), payee_name: "Müller".into(), remittance: "rent".into() };
         let readers = BTreeSet::from([keys[0].public(), keys[1].public()]);
         let seal = |details: &Details, secret| SealedNote::of(&details.seal(payment, &readers, &[secret; 32]).unwrap());
@@ -103,7 +103,8 @@ mod tests {
         assert_eq!(Details::open(&note, (payment.0, payee, payer), &keys), Err("[sealed, and damaged]"));
         // A payer that tells one reader something else under the same commitment.
         let mut two_faced = note.clone();
-        let (other, context) = ([&[0; 32][..], b"{}"].concat(), codec::encode(&(payment, note.commitment.0)));
+        let other = [&[0; 32][..], b"{}"].concat();
+        let context = codec::encode(&(payment, note.commitment.0));
         two_faced
             .envelopes
             .iter_mut()

@@ -41,7 +41,8 @@ pub async fn each_booking(
     mut take: impl FnMut(Booking) -> bool,
 ) -> Result<Option<u64>, Failure> {
     query.limit = query.limit.or(Some(PAGE_LIMIT));
-    let (progress, mut missing) = (Progress::start(0, "bookings read"), None);
+    let progress = Progress::start(0, "bookings read");
+    let mut missing = None;
     loop {
         let page = when_indexed(|| client.fetch::<BookingPage>(BOOKINGS, &query)).await?;
         progress.advance(page.bookings.len() as u64);

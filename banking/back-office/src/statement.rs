@@ -132,7 +132,9 @@ impl Section {
         let before = |booking: &Booking| i128::from(booking.balance.0) - booking.signed();
         let closing = later.map_or(i128::from(anchor.balance), before);
         let opening = bookings.first().map_or(closing, before);
-        let (mut balance, mut credits, mut debits) = (opening, 0, 0);
+        let mut balance = opening;
+        let mut credits = 0;
+        let mut debits = 0;
         for booking in &bookings {
             if before(booking) != balance {
                 return Err(format!("a booking of {} is missing before payment {}", anchor.asset, booking.payment.0));

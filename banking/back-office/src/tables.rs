@@ -14,7 +14,8 @@ pub fn read_pairs(
     refuses_hidden_rows: bool,
     each: &mut dyn FnMut(usize, &str, &str) -> Result<(), String>,
 ) -> Result<(), String> {
-    let (opened, text) = (source::read(path)?, &mut String::new());
+    let opened = source::read(path)?;
+    let text = &mut String::new();
     let tables = match &opened {
         source::Source::Text(bytes) => {
             *text = source::guessed_text(bytes, |_| false)?.0;

@@ -24,7 +24,8 @@ pub async fn search(
     let is_outgoing = |payer: Option<&AccountText>, payee: Option<&AccountText>| {
         payer.zip(payee).is_some_and(|(payer, payee)| is_wanted(payer.0) && leaves(gateway, payer.0, payee.0))
     };
-    let (mut query, mut ids) = (BookingsQuery { limit: Some(BOOKINGS_LIMIT_MAX), ..query }, Vec::new());
+    let mut query = BookingsQuery { limit: Some(BOOKINGS_LIMIT_MAX), ..query };
+    let mut ids = Vec::new();
     loop {
         let page = source.payments(query.clone()).await?;
         let own = page.payments.iter().filter(|each| is_outgoing(each.originator.as_ref(), each.beneficiary.as_ref()));
@@ -64,7 +65,8 @@ mod tests {
     #[test]
     fn only_a_credit_to_a_proxy_account_from_a_customer_or_suspense_leaves_the_bank() {
         let [alice, bob] = ["AB11-1001", "CD23-2002"].map(|text| text.parse::<AccountId>().unwrap());
-        let (bank, gateway) = (alice.institution, GatewayInfo::new(alice.institution, [bob.institution]));
+        let bank = alice.institution;
+        let gateway = GatewayInfo::new(alice.institution, [bob.institution]);
         let pairs =
             [(alice, bob), (suspense_account(bank), bob), (position_account(bank), bob), (bob, alice), (alice, alice)];
         assert_eq!(pairs.map(|(payer, payee)| leaves(&gateway, payer, payee)), [true, true, false, false, false]);

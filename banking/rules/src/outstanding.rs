@@ -43,8 +43,8 @@ pub fn demand(payment: &OutstandingPayment) -> Option<(u64, u64)> {
 
 /// It as a pending payment, at the time of its source's creation; none without a payee.
 pub fn tracked(payment: &OutstandingPayment) -> Option<TrackedPayment> {
-    let (time, parties) =
-        (Timestamp::new(payment.created.unwrap_or_default().0), (payment.payer.0, payment.payee.as_ref()?.0));
+    let time = Timestamp::new(payment.created.unwrap_or_default().0);
+    let parties = (payment.payer.0, payment.payee.as_ref()?.0);
     let money = (payment.asset.0, Amount::new(payment.amount.unwrap_or_default().0));
     Some(TrackedPayment {
         creditor: payment.creditor.clone(),
@@ -65,7 +65,9 @@ impl Group<'_> {
     }
 
     pub fn text(&self, decimals: &Decimals) -> String {
-        let (first, name, mut totals) = (self.first, self.name(), BTreeMap::<&str, Option<u64>>::new());
+        let first = self.first;
+        let name = self.name();
+        let mut totals = BTreeMap::<&str, Option<u64>>::new();
         for each in self.all {
             let total = totals.entry(each.asset.0.as_str()).or_insert(Some(0));
             *total = total.zip(each.amount).map(|(sum, amount)| sum.saturating_add(amount.0));

@@ -112,7 +112,8 @@ fn repaid_by(credit: &PaymentRecord) -> Option<Uetr> {
 
 /// What the guarantee account has kept of the repayments of each collection. `all` are its payments, oldest first.
 fn repayments(all: &[PaymentRecord], account: Option<&AccountText>) -> BTreeMap<(Uetr, AssetCode), u64> {
-    let (mut subjects, mut kept) = (BTreeMap::<&str, Uetr>::new(), BTreeMap::new());
+    let mut subjects = BTreeMap::<&str, Uetr>::new();
+    let mut kept = BTreeMap::new();
     for own in all {
         let is_credit = own.beneficiary.as_ref() == account;
         let returned = own.returns.as_deref().and_then(|id| subjects.get(id.split('.').next()?).copied());

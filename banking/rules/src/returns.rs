@@ -82,7 +82,8 @@ pub(crate) mod tests {
 
     /// Payments by instruction index and amount, each of which returns the one before it.
     pub(crate) fn chain(links: &[(u8, u64)]) -> Exchanged {
-        let (mut returns, mut parties) = (None::<String>, ["CD23-2002", "AB11-1001"]);
+        let mut returns = None::<String>;
+        let mut parties = ["CD23-2002", "AB11-1001"];
         let records = (1u8..).zip(links).map(|(number, (index, amount))| {
             let id = format!("{number:064}:{index}");
             let record = serde_json::json!({

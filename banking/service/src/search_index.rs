@@ -146,7 +146,8 @@ fn unavailable(error: StorageError) -> Failure {
 
 /// Extends the index with the chain and prunes it with the history, for as long as the API exists.
 pub async fn maintain(service: Weak<Service>) {
-    let (mut pause, mut pruned) = (INDEXING_INTERVAL, Instant::now());
+    let mut pause = INDEXING_INTERVAL;
+    let mut pruned = Instant::now();
     loop {
         tokio::time::sleep(pause).await;
         let Some(service) = service.upgrade() else { return };
@@ -218,10 +219,12 @@ impl Service {
 
     /// Indexes new blocks, and then backfilled ones, for a limited time. Returns how many of the wanted blocks are left.
     fn extend_index(&self, index: &SearchIndex, wanted: &Range<Height>) -> Result<u64, Failure> {
-        let (kept, started) = (self.heights_kept()?, Instant::now());
+        let kept = self.heights_kept()?;
+        let started = Instant::now();
         // A new index begins with the wanted blocks, and then grows in both directions.
         let start = wanted.start.max(kept.start).min(kept.end.saturating_sub(1).max(kept.start));
-        let (mut first, mut next) = (start, start);
+        let mut first = start;
+        let mut next = start;
         // After a restore or a disaster recovery the chain may be another than the one that was indexed.
         if let Some((last, digest)) = index.indexed()?
             && last.saturating_add(1) >= kept.start
@@ -235,9 +238,11 @@ impl Service {
         let mut reader = BookingReader::new(self);
         // A bank is recorded before its first proxy account is opened, so this has the banks of all these blocks.
         let gateway = if next < wanted.end || first > start { other_banks(self)? } else { None };
-        let (mut terms, mut is_done) = (Vec::new(), next >= wanted.end);
+        let mut terms = Vec::new();
+        let mut is_done = next >= wanted.end;
         while !is_done {
-            let (height, own) = (next, self.block_terms(&mut reader, next, gateway.as_ref())?);
+            let height = next;
+            let own = self.block_terms(&mut reader, next, gateway.as_ref())?;
             terms.extend(own.into_iter().map(|(term, position)| (term, height, position)));
             next = next.saturating_add(1);
             is_done = next >= wanted.end || started.elapsed() >= INDEXING_MAX;
@@ -260,7 +265,8 @@ impl Service {
         height: Height,
         gateway: Option<&GatewayInfo>,
     ) -> Result<Vec<(Term, u32)>, Failure> {
-        let (count, mut terms) = (reader.block(height)?.receipts.len(), Vec::new());
+        let count = reader.block(height)?.receipts.len();
+        let mut terms = Vec::new();
         for position in (0..u32::MAX).take(count) {
             let own = reader.at((height, position), |_| true, terms_of)?;
             let incidents = reader.any_at((height, position), |posted| incident_terms(self, posted, position))?;

@@ -37,7 +37,9 @@ type Claim = (TransactionId, u64, Vec<Instruction>);
 impl Checker<'_> {
     /// Checks any number of payments, with the lists of the first node that is current and has them all.
     pub(crate) async fn check_here(&self, request: &PaymentChecksRequest) -> Result<Vec<PaymentCheck>, Failure> {
-        let (client, mut waiting, mut nodes_left) = (self.client, Waiting::default(), self.client.nodes().len());
+        let client = self.client;
+        let mut waiting = Waiting::default();
+        let mut nodes_left = self.client.nodes().len();
         let mut evidence = loop {
             if let Some(problem) = client.staleness().await? {
                 waiting.pause(problem, false, self.patience).await?;
@@ -88,8 +90,8 @@ impl Checker<'_> {
         collections: bool,
         evidence: &mut Evidence,
     ) -> Result<Option<String>, Failure> {
-        let (client, rows) =
-            (self.client, || request.payments.iter().filter(|row| row.creditor.is_some() == collections));
+        let client = self.client;
+        let rows = || request.payments.iter().filter(|row| row.creditor.is_some() == collections);
         // The accounts whose lists have the payments, each with the owner of the keys.
         let mut owners: BTreeMap<AccountId, AccountId> = rows().map(|row| (row.owner().0, row.owner().0)).collect();
         let payers = Vec::from_iter(owners.keys().copied());
@@ -97,7 +99,8 @@ impl Checker<'_> {
         // The lists do not say which account a creditor collected for.
         let credited: BTreeMap<_, _> =
             rows().filter_map(|row| Some(((row.creditor.as_ref()?.0, row.payer.0), row.payee.as_ref()?.0))).collect();
-        let (retention, mut seen) = (client.parameters().await?.order_retention.0, HashSet::new());
+        let retention = client.parameters().await?.order_retention.0;
+        let mut seen = HashSet::new();
         // The owners for whose rows older payments matter.
         let recorded =
             evidence.decisions.keys().chain(evidence.refusals.keys()).filter_map(|place| request.payments.get(*place));
@@ -108,7 +111,8 @@ impl Checker<'_> {
         older.extend(payers.iter().filter(|_| request.unique_references || is_late));
         let mut add = |known: KnownPayment| {
             let is_own_key = known.kind.is_none_or(|kind| (kind == PaymentRecordKind::DirectDebit) == collections);
-            let (account, key) = (known.account.0, known.run.clone().zip(known.id.clone()));
+            let account = known.account.0;
+            let key = known.run.clone().zip(known.id.clone());
             if !seen.insert((known.payment.0, known.counterparty.0, known.end_to_end_id.clone(), key)) {
                 return;
             }
@@ -121,7 +125,8 @@ impl Checker<'_> {
         };
         // The accounts whose bookings have to be read, and for how long a period.
         let mut periods: BTreeMap<AccountId, u64> = BTreeMap::new();
-        let (accounts, mut gap) = (Vec::from_iter(owners.keys().copied()), None);
+        let accounts = Vec::from_iter(owners.keys().copied());
+        let mut gap = None;
         let lacks = |height: u64| format!("{}: {}", client.node(), coverage::missing_through(client, height));
         match client.recent_payments(&accounts, collections, &mut add).await {
             Err(error) if is_unavailable(&error) => periods.extend(accounts.iter().map(|each| (*each, RECENT_PERIOD))),
@@ -181,7 +186,8 @@ impl Checker<'_> {
             Err(error) if is_unavailable(&error) => Vec::new(),
             checks => checks?,
         };
-        let (mut found, mut last) = (BTreeMap::new(), None::<Rc<Claim>>);
+        let mut found = BTreeMap::new();
+        let mut last = None::<Rc<Claim>>;
         for (key, id) in
             keys.iter().zip(checks).filter_map(|(key, check)| Some((key, TransactionId(check.transaction?.0))))
         {
@@ -234,8 +240,9 @@ impl Checker<'_> {
                         if is_cancelled { ExistingState::Cancelled } else { ExistingState::Failed },
                         &(&row).into(),
                     );
-                    (ended.kind, ended.time, ended.source) =
-                        (Some(PaymentRecordKind::Payout), Some(file.prepared), Some(file.payout.0.to_string()));
+                    ended.kind = Some(PaymentRecordKind::Payout);
+                    ended.time = Some(file.prepared);
+                    ended.source = Some(file.payout.0.to_string());
                     ended.source_lines = Some(file.header.count.saturating_sub(file.paid).saturating_sub(file.refused));
                     ended.replaced_by = replaced.as_ref().map(|claim| DigestText(claim.0.0));
                     evidence.payments.push(ended);

@@ -91,7 +91,8 @@ impl Checker<'_> {
         let order =
             |row: IntendedPayment| (row.owner().0, row.payer.0, row.payee.map(|to| to.0), row.amount.map(|sum| sum.0));
         let mut places: Vec<usize> = (0..usize::MAX).take_while(|place| rows(*place).is_some()).collect();
-        let (is_split, mut options) = (places.len() > PAYMENT_CHECKS_MAX, options.clone());
+        let is_split = places.len() > PAYMENT_CHECKS_MAX;
+        let mut options = options.clone();
         if is_split {
             places.sort_by_cached_key(|place| rows(*place).map(order));
             options.run_is_unchanged = self.has_whole_run(rows).await?;
@@ -137,7 +138,9 @@ impl Checker<'_> {
     /// Whether the rows have every paid order of their run unchanged. The node then need not read the run for each request.
     async fn has_whole_run(&self, rows: Rows<'_>) -> Result<bool, Failure> {
         let Some(IntendedPayment { run: Some(run), creditor, .. }) = rows(0) else { return Ok(false) };
-        let (all, hasher, mut paid) = (|| (0..usize::MAX).map_while(rows), RandomState::new(), HashSet::new());
+        let all = || (0..usize::MAX).map_while(rows);
+        let hasher = RandomState::new();
+        let mut paid = HashSet::new();
         let owners = Vec::from_iter(all().map(|row| row.owner().0).collect::<BTreeSet<AccountId>>());
         let add = |each: KnownPayment| {
             let key = (each.run.as_deref(), each.id.as_deref());

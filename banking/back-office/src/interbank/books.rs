@@ -68,7 +68,8 @@ impl Books {
             limit: Some(BOOKINGS_LIMIT_MAX),
             ..BookingsQuery::default()
         };
-        let (mut pages, mut pass) = (client.pages::<PaymentPage>(PAYMENTS, &query), self.pass(report, matching));
+        let mut pages = client.pages::<PaymentPage>(PAYMENTS, &query);
+        let mut pass = self.pass(report, matching);
         while let Some(page) = pages.next().await? {
             if let Some(filter) = client.coverage().filter {
                 return Err(Failure::usage(format!("the private ledger's credential sees only {filter}"))
@@ -112,7 +113,8 @@ impl Books {
 
     /// Also knows the settlements of payments to the bank's own shared accounts, whose proxies have its own code.
     fn position_entry(&self, payment: &PaymentRecord) -> Option<PositionEntry> {
-        let (entry, [from, _]) = (PositionEntry::of(self.bank, payment)?, parties_of(payment));
+        let entry = PositionEntry::of(self.bank, payment)?;
+        let [from, _] = parties_of(payment);
         let uetr = payment.end_to_end_id.as_deref().and_then(|id| id.parse().ok());
         Some(uetr.filter(|_| from.is_some_and(|from| self.is_proxy(from))).map_or(entry, PositionEntry::Settled))
     }
@@ -145,7 +147,8 @@ impl Pass<'_> {
         while let Some(payment) = rest.next() {
             let id =
                 payment.record_id().ok_or_else(|| Failure::usage("the node answered with a malformed payment id"))?;
-            let ([from, to], time) = (parties_of(payment), Timestamp::new(payment.time.0));
+            let [from, to] = parties_of(payment);
+            let time = Timestamp::new(payment.time.0);
             let mut debited = payment.legs.iter().filter_map(|leg| leg.from.as_ref().map(|account| account.0));
             if debited.any(|account| Some(account) != from && self.books.is_gateways(account)) {
                 self.unexplained(id);

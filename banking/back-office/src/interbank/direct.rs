@@ -28,7 +28,8 @@ pub struct Reader<'a> {
 
 impl Reader<'_> {
     pub async fn read(&mut self, account: AccountId, entry: &HistoryEntry) -> Result<(), Failure> {
-        let (transaction, mut credits) = (transaction_of(entry)?, BTreeMap::new());
+        let transaction = transaction_of(entry)?;
+        let mut credits = BTreeMap::new();
         for (instruction, event) in self.client.direct_events(&entry.events)? {
             let id = PaymentId { transaction, instruction };
             if let Some(delivery) = Delivery::of(&event, id).filter(|delivery| delivery.payee == account) {
@@ -73,10 +74,8 @@ impl Reader<'_> {
         }
         let opened = open_credit(self.client.chain().await?, credit, self.keys);
         let Some(line) = self.payment(id, opened)? else { return Ok(()) };
-        let (key, step) = (
-            Key { uetr: line.uetr, asset: currency, amount: line.amount },
-            if is_paid { Step::Paid } else { Step::Unpaid },
-        );
+        let key = Key { uetr: line.uetr, asset: currency, amount: line.amount };
+        let step = if is_paid { Step::Paid } else { Step::Unpaid };
         self.matching.outgoing(key, Timestamp::new(entry.time.0), step, Some(line.payer.account), line.payee.account);
         if is_paid {
             self.report.lines_sent.0 += 1;

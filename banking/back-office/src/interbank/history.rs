@@ -50,7 +50,8 @@ pub struct Closed {
 impl Bundle {
     /// The bundles that a transaction sent or closed, the last event first.
     pub fn all_of(client: &Client, entry: &HistoryEntry) -> Result<Vec<Self>, Failure> {
-        let (transaction, time) = (transaction_of(entry)?, Timestamp::new(entry.time.0));
+        let transaction = transaction_of(entry)?;
+        let time = Timestamp::new(entry.time.0);
         let of_event = |(instruction, event): (u8, Event)| {
             let own = PaymentId { transaction, instruction };
             match event {
@@ -71,7 +72,8 @@ impl Bundle {
                     accepted,
                     ..
                 } => {
-                    let (rejected, code) = (rejected.into_vec(), code.map(|code| code.to_string()));
+                    let rejected = rejected.into_vec();
+                    let code = code.map(|code| code.to_string());
                     let closed = Some(Closed { by: own, closing, settled, rejected, code, accepted });
                     Self { channel, sequence, sent, time, total, root, mode, closed }
                 }

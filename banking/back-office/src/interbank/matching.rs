@@ -139,7 +139,8 @@ impl Matching {
     pub fn differences(&self, period: &Period, book: &AssetBook) -> (Vec<String>, u64) {
         let outgoing = self.outgoing.iter().map(|(key, (span, own))| ("outgoing", key, *span, own.difference()));
         let incoming = self.incoming.iter().map(|(key, (span, own))| ("incoming", key, *span, own.difference()));
-        let (mut findings, mut in_transit) = (Vec::new(), 0);
+        let mut findings = Vec::new();
+        let mut in_transit = 0;
         for (direction, key, Span(first, last), difference) in outgoing.chain(incoming) {
             match difference.filter(|_| first >= period.since) {
                 None => {}
@@ -212,7 +213,8 @@ impl Incoming {
     }
 
     fn difference(&self) -> Option<Difference> {
-        let (mut waiting, mut is_misdirected) = (self.accepted.clone(), false);
+        let mut waiting = self.accepted.clone();
+        let mut is_misdirected = false;
         for parties in self.credited.iter().flatten() {
             match waiting.iter().position(|accepted| accepted == parties) {
                 Some(place) => _ = waiting.swap_remove(place),

@@ -96,7 +96,8 @@ impl Report {
             let backing = totals.settlement_balance.0.saturating_sub(totals.owed.0);
             let customers = totals.private.as_ref().map_or(0, |private| private.customer_balances.0);
             if customers > backing {
-                let (customers, backing) = (book.text(customers, currency), book.text(backing, currency));
+                let customers = book.text(customers, currency);
+                let backing = book.text(backing, currency);
                 self.findings
                     .push(format!("customers hold {customers}, but the settlement account backs only {backing}"));
             }
@@ -111,7 +112,8 @@ impl Report {
                 ("received", totals.received_gross, "credited", totals.settlement_credits),
             ];
             for (direction, lines, verb, posted) in sides.into_iter().filter(|side| side.1 != side.3) {
-                let (lines, posted) = (book.text(lines.0, currency), book.text(posted.0, currency));
+                let lines = book.text(lines.0, currency);
+                let posted = book.text(posted.0, currency);
                 self.findings.push(format!(
                     "the bank {direction} {lines} gross, but its settlement account was {verb} {posted}"
                 ));
@@ -159,7 +161,8 @@ impl Totals {
         let mut balances = format!("settlement balance {}, owed {}", money(self.settlement_balance), money(self.owed));
         if let Some(private) = &self.private {
             sums.push(("position account", private.booked_sent, private.booked_received));
-            let (customers, suspense) = (money(private.customer_balances), money(private.suspense_balance));
+            let customers = money(private.customer_balances);
+            let suspense = money(private.suspense_balance);
             balances += &format!("; customers hold {customers}, of which {suspense} is in suspense");
         }
         let mut rows = table([currency, "sent", "received"]);

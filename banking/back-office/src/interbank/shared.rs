@@ -116,7 +116,8 @@ impl<'a> Reader<'a> {
 
     /// The currencies in which the bank takes deposits. Those need no channel.
     async fn deposit_currencies(&self) -> Result<Vec<AssetCode>, Failure> {
-        let (assets, mut found) = (self.client.assets().await?.assets, Vec::new());
+        let assets = self.client.assets().await?.assets;
+        let mut found = Vec::new();
         let currencies = assets.iter().filter(|asset| asset.kind == AssetKind::Currency);
         for currency in currencies.filter_map(|asset| asset.asset.parse().ok()) {
             match self.client.deposit_address(self.bank, currency).await {
@@ -215,12 +216,14 @@ impl<'a> Reader<'a> {
     }
 
     fn add_lines(&mut self, bundle: &Bundle, opened: &Opened) {
-        let (Channel { currency, from, .. }, mut accepted) = (bundle.channel, Whole(0));
+        let Channel { currency, from, .. } = bundle.channel;
+        let mut accepted = Whole(0);
         let is_outgoing = from == self.bank;
         self.report.bundles.0 += 1;
         for (index, line) in (0..=u8::MAX).zip(opened.lines()).filter(|(_, line)| line.kind.moves_money()) {
             let key = Key { uetr: line.uetr, asset: currency, amount: line.amount };
-            let (payer, payee) = (line.payer.account, line.payee.account);
+            let payer = line.payer.account;
+            let payee = line.payee.account;
             let step = match bundle.outcome(index).map(LineOutcome::is_paid) {
                 None => Step::Open,
                 Some(true) => Step::Paid,
@@ -258,7 +261,8 @@ impl<'a> Reader<'a> {
     }
 
     fn check_complete(&self, status: &ChannelStatus, is_from_genesis: bool) -> Result<(), Failure> {
-        let (channel, none) = (status.channel.channel(), BTreeSet::new());
+        let channel = status.channel.channel();
+        let none = BTreeSet::new();
         let found = self.acceptances.get(&channel).unwrap_or(&none);
         let first = if is_from_genesis { Some(1) } else { found.first().copied() };
         match first.and_then(|first| (first..=status.accepted.0).find(|number| !found.contains(number))) {
@@ -286,7 +290,8 @@ impl Anchors {
 
     /// Compares each anchor with the private ledger's block.
     pub async fn check(&self, private: &Client, period: &Period, report: &mut Report) -> Result<(), Failure> {
-        let (head, mut matched) = (private.status().await?.height, 0);
+        let head = private.status().await?.height;
+        let mut matched = 0;
         for (time, Anchor { height, block }) in &self.all {
             let anchored = format!("block {height}, which the bank anchored at {}", utc(*time));
             if *height > head.0 {
@@ -299,11 +304,13 @@ impl Anchors {
                 report.findings.push(format!("the private ledger was rewritten: it has another {anchored}"));
             }
         }
-        (report.private_height, report.anchors) = (Some(head), Some(Whole(matched)));
+        report.private_height = Some(head);
+        report.anchors = Some(Whole(matched));
         if let Some((first, last)) = self.active {
             let newest = self.all.iter().map(|(time, _)| *time).max().unwrap_or(first);
             if last.since(newest) > UNANCHORED_MILLISECONDS_MAX {
-                let (newest, last) = (utc(newest), utc(last));
+                let newest = utc(newest);
+                let last = utc(last);
                 report
                     .findings
                     .push(format!("the bank has no anchor after {newest}, but exchanged payments until {last}"));

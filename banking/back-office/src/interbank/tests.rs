@@ -47,7 +47,8 @@ fn uetr(name: &str) -> Uetr {
 /// A payment of 1.00 EUR: `FROM TO`, then a UETR's name, `return` for a return of `out`, or `send-back` for a return order.
 fn payment(id: &str, words: &str) -> PaymentRecord {
     let words: Vec<&str> = words.split_whitespace().collect();
-    let (from, to) = (account(words[0]).to_string(), account(words[1]).to_string());
+    let from = account(words[0]).to_string();
+    let to = account(words[1]).to_string();
     let mut record = json!({
         "id": format!("{id}.0"), "height": "1", "time": "1000", "kind": "transfer", "originator": from, "beneficiary": to,
         "asset": "EUR", "amount": "100", "legs": [], "is_returnable": true, "is_repeat": false,
@@ -67,11 +68,14 @@ fn payment(id: &str, words: &str) -> PaymentRecord {
 /// Lines are `STATE UETR PAYER PAYEE`, between commas. Transactions are between bars, and their payments between commas.
 fn audit(lines: &str, transactions: &str, since: u64, recent: (u64, u64)) -> (Vec<String>, u64) {
     let bank = "AB".parse().unwrap();
-    let (mut report, mut matching) = (Report::new(bank, Whole(1)), Matching::default());
+    let mut report = Report::new(bank, Whole(1));
+    let mut matching = Matching::default();
     for line in lines.split_terminator(',') {
         let words: Vec<&str> = line.split_whitespace().collect();
         let key = Key { uetr: uetr(words[1]), asset: "EUR".parse().unwrap(), amount: Amount::new(100) };
-        let (payer, payee, time) = (account(words[2]), account(words[3]), Timestamp::new(1000));
+        let payer = account(words[2]);
+        let payee = account(words[3]);
+        let time = Timestamp::new(1000);
         match words[0] {
             "accepted" => matching.accepted(key, time, (payer, payee)),
             "open" => matching.outgoing(key, time, Step::Open, Some(payer), payee),
@@ -154,7 +158,8 @@ fn an_incoming_payment_must_reach_its_payee_exactly_once() {
 
 #[test]
 fn a_finding_names_the_parties_and_the_order() {
-    let (alice, bob) = (account("alice"), account("bob"));
+    let alice = account("alice");
+    let bob = account("bob");
     check("", "alice bob", &format!("; payer {alice}; payee {bob}; payment id {}.0", instruction(0, 0)));
     check("accepted in bob alice", "", &format!("is not credited; payer {bob}; payee {alice}"));
 }
@@ -162,12 +167,15 @@ fn a_finding_names_the_parties_and_the_order() {
 #[test]
 fn a_finding_names_the_hold_of_its_payment() {
     check("unpaid out alice bob", "alice bob", "may hold it for review");
-    let (alice, bob) = (account("alice"), account("bob"));
+    let alice = account("alice");
+    let bob = account("bob");
     let key = Key { uetr: uetr("out"), asset: "EUR".parse().unwrap(), amount: Amount::new(100) };
     let period = Period { since: Timestamp::new(0), recent: Timestamp::new(2000)..=Timestamp::new(3000) };
     for (status, is_named) in [(HeldStatus::Held, true), (HeldStatus::Released, false)] {
         let mut held = HeldPayment::new("hold-1".to_owned(), [alice, bob], key.asset, 100);
-        (held.uetr, held.is_outgoing, held.status) = (key.uetr.to_string(), true, status);
+        held.uetr = key.uetr.to_string();
+        held.is_outgoing = true;
+        held.status = status;
         let mut matching = Matching::default();
         matching.outgoing(key, Timestamp::new(1000), Step::Ordered, Some(alice), bob);
         matching.name_hold(&held);
@@ -200,10 +208,13 @@ fn only_a_recent_difference_that_can_still_resolve_is_in_transit() {
 #[test]
 fn the_lines_must_equal_the_postings_and_full_backing_counts_obligations() {
     let findings = |debited: u64, owed: u64| {
-        let (mut report, book) = (Report::new("AB".parse().unwrap(), Whole(1)), AssetBook::default());
+        let mut report = Report::new("AB".parse().unwrap(), Whole(1));
+        let book = AssetBook::default();
         let totals = report.totals("EUR".parse().unwrap());
         add(&mut totals.sent_gross, Amount::new(100));
-        (totals.settlement_debits, totals.settlement_balance, totals.owed) = (Whole(debited), Whole(500), Whole(owed));
+        totals.settlement_debits = Whole(debited);
+        totals.settlement_balance = Whole(500);
+        totals.owed = Whole(owed);
         totals.private.get_or_insert_default().customer_balances = Whole(400);
         report.check_backing(&book);
         report.conclude(&book);

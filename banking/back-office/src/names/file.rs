@@ -26,7 +26,8 @@ pub(super) async fn load(path: &Path, client: &Client) -> Result<BTreeMap<Accoun
     let accounts = entries.iter().map(|entry| entry.account.clone());
     let aliases: Vec<String> = accounts.filter(|account| account.parse::<AccountId>().is_err()).collect();
     let owners = BTreeMap::from_iter(alias_owners(client, &aliases).await?);
-    let (mut names, mut unknown) = (BTreeMap::new(), Vec::new());
+    let mut names = BTreeMap::new();
+    let mut unknown = Vec::new();
     for Entry { line, account, name } in entries {
         let owner = owners.get(&account).filter(|all| all.len() == 1).and_then(|all| all.first());
         if let Ok(account) = owner.unwrap_or(&account).parse::<AccountId>() {

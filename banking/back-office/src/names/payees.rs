@@ -144,10 +144,15 @@ impl PayeeCheckArguments {
     /// `results` lacks the payees whose bank was not asked.
     fn judge(&self, orders: &[&Order], results: &BTreeMap<Payee<'_>, NameMatch>, reasons: &Reasons) -> PayeeFindings {
         let accepted: BTreeSet<AccountId> = self.accept_payee.iter().copied().collect();
-        let (mut stops, mut overridden, mut unrecorded, mut unpayable) = (Vec::new(), 0_usize, 0_usize, 0_usize);
+        let mut stops = Vec::new();
+        let mut overridden = 0_usize;
+        let mut unrecorded = 0_usize;
+        let mut unpayable = 0_usize;
         let mut unasked: BTreeMap<InstitutionCode, usize> = BTreeMap::new();
         for order in orders {
-            let (account, code, payee) = (order.payee, order.payee.institution, payee_of(order));
+            let account = order.payee;
+            let code = order.payee.institution;
+            let payee = payee_of(order);
             let is_required = self.check_payees || self.node_of(code).is_some();
             let name = || payee.map(|(_, name)| one_line(name)).unwrap_or_default();
             let reason = match payee.map(|payee| results.get(&payee).copied()) {
@@ -222,8 +227,8 @@ async fn ask_gateway<'a>(
     let ask = async |(payee, payer): (Payee<'a>, AccountId)| {
         (payee, client.confirm_payee(payer, payee.0, Some(one_line(payee.1).as_str()), ENQUIRY_PATIENCE).await)
     };
-    let (mut answers, mut results) =
-        (futures::stream::iter(payers).map(ask).buffered(ENQUIRIES_AT_ONCE), BTreeMap::new());
+    let mut answers = futures::stream::iter(payers).map(ask).buffered(ENQUIRIES_AT_ONCE);
+    let mut results = BTreeMap::new();
     let mut reasons = Reasons::new();
     while let Some((payee, answer)) = answers.next().await {
         let answer = answer?;
@@ -268,7 +273,8 @@ async fn ask_other(
 
 async fn ask(client: &Client, code: InstitutionCode, payees: &[Payee<'_>]) -> Result<Vec<NameMatch>, Failure> {
     // Without failover: the client's next node may be another institution's.
-    let (node, mut results) = (client.node(), Vec::with_capacity(payees.len()));
+    let node = client.node();
+    let mut results = Vec::with_capacity(payees.len());
     for some in payees.chunks(NAMES_PER_REQUEST_MAX) {
         let named = |(account, name): &Payee<'_>| AccountName { account: AccountText(*account), name: one_line(name) };
         let request = NameCheckRequest { payees: some.iter().map(named).collect() };
@@ -347,7 +353,8 @@ mod tests {
 
     #[test]
     fn a_closed_account_is_named_as_such_and_accepting_it_is_not_suggested() {
-        let (all, order) = (PayeeCheckArguments { check_payees: true, ..Default::default() }, order(Some("Anna")));
+        let all = PayeeCheckArguments { check_payees: true, ..Default::default() };
+        let order = order(Some("Anna"));
         let results = BTreeMap::from([((order.payee, "Anna"), NameMatch::NotAvailable)]);
         let findings = all.judge(&[&order], &results, &Reasons::from([(order.payee, Reason::AC04)]));
         assert!(findings.stops.concat().contains("AC04 (the account is closed)"), "{findings:?}");
@@ -360,7 +367,8 @@ mod tests {
         let plain = PayeeCheckArguments::default();
         let all = PayeeCheckArguments { check_payees: true, ..plain.clone() };
         let bank = PayeeCheckArguments { payee_bank: vec![payee_bank("CD=cd").unwrap()], ..plain.clone() };
-        let (name, unrecorded) = (Some("Anna"), Some(NameMatch::NotAvailable));
+        let name = Some("Anna");
+        let unrecorded = Some(NameMatch::NotAvailable);
         check(judged(&plain, None, None), "", "");
         check(judged(&plain, name, None), "", "no customer records of CD");
         check(judged(&plain, name, unrecorded), "", "no record of the holders");

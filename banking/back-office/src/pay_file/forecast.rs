@@ -89,7 +89,8 @@ impl Forecast {
     ) -> Result<Self, Failure> {
         let named: BTreeSet<_> =
             orders.iter().flat_map(|(_, order, _)| [(order.payer, order.asset), (order.payee, order.asset)]).collect();
-        let (holdings, mut forecast) = (read_holdings(client, accounts, named.into_iter()).await?, Self::default());
+        let holdings = read_holdings(client, accounts, named.into_iter()).await?;
+        let mut forecast = Self::default();
         let mut totals: BTreeMap<(AccountId, AssetCode), BTreeMap<Timestamp, u64>> = BTreeMap::new();
         for (place, order, due) in orders {
             if let Err(reason) = check_parties(order, &holdings, accounts) {
@@ -112,8 +113,8 @@ impl Forecast {
                     && !is_own
                     && each.id.as_ref().is_none_or(|id| !replaced.contains(&id.0))
             });
-            let (available, mut required) =
-                (holdings.get(&(payer, asset)).map_or(0, |holding| holding.available), 0_u64);
+            let available = holdings.get(&(payer, asset)).map_or(0, |holding| holding.available);
+            let mut required = 0_u64;
             for (due, amount) in dates {
                 required = required.saturating_add(amount);
                 let earlier = others.iter().filter_map(demand).filter(|(time, _)| *time <= due.get());
@@ -152,20 +153,23 @@ pub async fn lacking_funds(
             *received = received.saturating_add(order.amount.get());
         }
     }
-    let (holdings, mut lacking) = (read_holdings(client, accounts, totals.keys().copied()).await?, Vec::new());
+    let holdings = read_holdings(client, accounts, totals.keys().copied()).await?;
+    let mut lacking = Vec::new();
     for ((payer, asset), (paid, received)) in totals {
         let text = |units: u64| assets.text(units, asset.as_str());
         let available = holdings.get(&(payer, asset)).map_or(0, |holding| holding.available);
         let required = paid.saturating_sub(received);
         if required > available && !collects {
-            let (has, needs) = (text(available), text(required));
+            let has = text(available);
+            let needs = text(required);
             lacking.push(format!("insufficient funds: {payer} has {has} available, and its orders require {needs}"));
         }
         if let Some(key) = accounts.delegated.get(&payer) {
             let [limit, spent] = [&key.terms.daily_limits, &key.spent_today]
                 .map(|list| list.iter().find(|each| each.asset.0 == asset).map_or(0, |each| each.amount.0));
             if paid > limit.saturating_sub(spent) {
-                let (left, needs) = (text(limit.saturating_sub(spent)), text(paid));
+                let left = text(limit.saturating_sub(spent));
+                let needs = text(paid);
                 let verb = if collects { "collect" } else { "pay" };
                 lacking.push(format!(
                     "the restricted key of {payer} may {verb} {left} more today, and its orders require {needs}"
@@ -189,9 +193,13 @@ pub async fn funding_stages<'a, 'b>(
     let holdings = read_holdings(client, accounts, both.iter().copied()).await?;
     let mut funds: BTreeMap<_, u64> =
         both.into_iter().map(|key| (key, holdings.get(&key).map_or(0, |holding| holding.available))).collect();
-    let (mut arriving, mut stages, mut first, mut is_funded) = (BTreeMap::<_, u64>::new(), Vec::new(), 0, true);
+    let mut arriving = BTreeMap::<_, u64>::new();
+    let mut stages = Vec::new();
+    let mut first = 0;
+    let mut is_funded = true;
     for (index, (_, order)) in orders.iter().enumerate().filter(|(_, (_, order))| order.debit.is_none()) {
-        let (payer, amount) = ((order.payer, order.asset), order.amount.get());
+        let payer = (order.payer, order.asset);
+        let amount = order.amount.get();
         if let Some(missing) = funds.get(&payer).filter(|has| **has < amount).map(|has| amount - has) {
             is_funded = false;
             if arriving.get(&payer).is_none_or(|sum| *sum < missing) {
@@ -246,7 +254,8 @@ async fn read_each(client: &Client, queries: &[PayerQuery]) -> Result<Vec<Vec<Ba
     let progress = Progress::start(queries.len() as u64, "balances read");
     let ask = async |account: AccountId| client.balances(&account.to_string()).await;
     let accounts = queries.iter().map(|query| query.account.0);
-    let (mut answers, mut all) = (futures::stream::iter(accounts).map(ask).buffered(QUESTIONS_AT_ONCE), Vec::new());
+    let mut answers = futures::stream::iter(accounts).map(ask).buffered(QUESTIONS_AT_ONCE);
+    let mut all = Vec::new();
     while let Some(answer) = answers.next().await {
         progress.advance(1);
         all.push(answer?.balances);
@@ -259,12 +268,13 @@ async fn read_mandates(client: &Client, orders: &[(usize, &Order)]) -> Result<BT
     let named: BTreeSet<MandateId> = orders.iter().filter_map(|(_, order)| order.mandate()).collect();
     let progress = Progress::start(named.len() as u64, "mandates read");
     let ask = async |id: MandateId| {
-        let (payer, creditor) = (Some(AccountText(id.payer)), Some(AccountText(id.creditor)));
+        let payer = Some(AccountText(id.payer));
+        let creditor = Some(AccountText(id.creditor));
         let query = MandatesQuery { payer, creditor, reference: Some(IdText(id.reference.clone())), after: None };
         (id, client.fetch::<MandatePage>(MANDATES, &query).await)
     };
-    let (mut answers, mut mandates) =
-        (futures::stream::iter(named).map(ask).buffer_unordered(QUESTIONS_AT_ONCE), BTreeMap::new());
+    let mut answers = futures::stream::iter(named).map(ask).buffer_unordered(QUESTIONS_AT_ONCE);
+    let mut mandates = BTreeMap::new();
     while let Some((id, answer)) = answers.next().await {
         progress.advance(1);
         mandates.extend(answer?.mandates.pop().map(|mandate| (id, mandate)));
@@ -298,7 +308,8 @@ fn check_mandate(order: &Order, mandate: Option<&Mandate>, assets: &AssetBook) -
 
 /// Follows the ledger's rule for a transfer: a payer must not be frozen at all, a payee not in both directions.
 fn check_parties(order: &Order, holdings: &Holdings, accounts: &Accounts) -> Result<(), String> {
-    let (asset, (payer, payee)) = (order.asset, order.parties());
+    let asset = order.asset;
+    let (payer, payee) = order.parties();
     for (role, account) in [("payer", payer), ("payee", payee)] {
         let blocks =
             |grade: Option<FreezeGrade>| grade.is_some_and(|grade| account == payer || grade == FreezeGrade::HoldAll);
@@ -316,14 +327,16 @@ fn check_parties(order: &Order, holdings: &Holdings, accounts: &Accounts) -> Res
 
 fn apply(order: &Order, holdings: &mut Holdings, accounts: &Accounts, assets: &AssetBook) -> Result<(), String> {
     check_parties(order, holdings, accounts)?;
-    let (&Order { asset, amount, .. }, (payer, payee)) = (order, order.parties());
+    let &Order { asset, amount, .. } = order;
+    let (payer, payee) = order.parties();
     if accounts.hidden.contains(&payer) {
         return Ok(());
     }
     let source = holdings.entry((payer, asset)).or_default();
     let Some(left) = source.available.checked_sub(amount.get()) else {
         source.uncovered = source.uncovered.saturating_add(amount.get());
-        let (has, needs) = (assets.text(source.available, asset.as_str()), assets.text(amount.get(), asset.as_str()));
+        let has = assets.text(source.available, asset.as_str());
+        let needs = assets.text(amount.get(), asset.as_str());
         return Err(format!("insufficient funds: {payer} would have {has} available, {needs} required"));
     };
     source.available = left;

@@ -178,7 +178,8 @@ impl Directory {
 
     /// The account that a row names, which need not exist. `bank` may be empty.
     pub fn account(&self, bank: &str, text: &str) -> Result<AccountId, (Part, String)> {
-        let (fault, text) = (|reason: String| (Part::Account, reason), text.trim_start_matches('\''));
+        let fault = |reason: String| (Part::Account, reason);
+        let text = text.trim_start_matches('\'');
         let institution = if bank.is_empty() { Ok(None) } else { self.institution(bank) };
         let is_id = text.split_once('-').is_some_and(|(code, _)| code.starts_with(char::is_alphabetic));
         let owners = if is_id { &[] } else { self.owners(text) };

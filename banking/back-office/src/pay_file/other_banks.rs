@@ -66,7 +66,8 @@ pub async fn open_payees(
     orders: &[(usize, &Order)],
     timeout: Duration,
 ) -> Result<Option<String>, Failure> {
-    let (mut missing, mut hidden) = (BTreeMap::new(), BTreeMap::new());
+    let mut missing = BTreeMap::new();
+    let mut hidden = BTreeMap::new();
     for (_, order) in orders.iter().filter(|(_, order)| accounts.pays_other_bank(order)) {
         let payee = credited(order);
         if accounts.new_payees.contains(&payee) {
@@ -124,7 +125,8 @@ pub async fn follow(
         Ok(()) => "the node does not name its payment".to_owned(),
         Err(error) => format!("its state cannot be read: {error}"),
     };
-    let (mut places, mut deliveries) = (Vec::new(), Vec::new());
+    let mut places = Vec::new();
+    let mut deliveries = Vec::new();
     for (place, order) in paid {
         if let Some(id) = ids.get(&place) {
             places.push(place);
@@ -250,8 +252,10 @@ mod tests {
     fn outcome(order: &Order, state: OutboundState) -> Outcome {
         let id = format!("{}:1", "11".repeat(32)).parse().unwrap();
         let mut answer = OutboundPayment::queued(id, order.payer, order.payee, order.asset, order.amount);
-        (answer.state, answer.reason_code) = (state, Some("AC04".to_owned()));
-        let (mut delivery, mut outcome) = (Delivery::new(id, order.payee), paid());
+        answer.state = state;
+        answer.reason_code = Some("AC04".to_owned());
+        let mut delivery = Delivery::new(id, order.payee);
+        let mut outcome = paid();
         delivery.answer = Some(answer);
         take(&mut outcome, &delivery);
         outcome

@@ -42,7 +42,8 @@ pub fn divide<'a>(
     mode: Mode,
     can_sign: impl Fn(&AccountId) -> bool,
 ) -> (Vec<Group<'a>>, Vec<Placed<'a>>) {
-    let (mut groups, mut singles) = (Vec::new(), Vec::new());
+    let mut groups = Vec::new();
+    let mut singles = Vec::new();
     for orders in orders.chunk_by(|one, next| (one.1.payer, one.1.is_deposit()) == (next.1.payer, next.1.is_deposit()))
     {
         let fits = (orders.len() >= ORDERS_MIN || mode == Mode::AllOrNothing)
@@ -85,7 +86,8 @@ impl Sender<'_> {
         if groups.is_empty() {
             return Ok(outcomes);
         }
-        let (courier, mut ready) = (SigningKey::from(SecretKey::from_seed(&random()?)), Vec::new());
+        let courier = SigningKey::from(SecretKey::from_seed(&random()?));
+        let mut ready = Vec::new();
         for opened in self.open(groups, mode, &mut outcomes).await? {
             if mode == Mode::LineByLine || self.stage(&opened, &courier, &mut outcomes).await? {
                 ready.push(opened);
@@ -105,7 +107,8 @@ impl Sender<'_> {
     ) -> Result<Vec<Opened<'a>>, Failure> {
         // The ledger accepts no deadline beyond the retention, and this machine's clock may be ahead.
         let until = now().saturating_add(WINDOW.min(self.client.parameters().await?.order_retention.0 / 4 * 3));
-        let (mut parcels, mut paths) = (Vec::new(), Vec::new());
+        let mut parcels = Vec::new();
+        let mut paths = Vec::new();
         for &Group { payer, orders } in groups {
             let made = payout_header(
                 orders,
@@ -198,7 +201,8 @@ impl Sender<'_> {
 
     /// Says whether the payout is cancelled.
     async fn cancel(&self, id: PayoutId) -> Result<bool, Failure> {
-        let (parcel, mut is_cancelled) = (Parcel::Control(id.payer, vec![Instruction::Cancel(id).into()]), false);
+        let parcel = Parcel::Control(id.payer, vec![Instruction::Cancel(id).into()]);
+        let mut is_cancelled = false;
         let take = |_, Delivered { outcome, .. }| {
             is_cancelled = match outcome {
                 Outcome::Refused { code, .. } => code.as_deref() == Some("payout_cancelled"),
@@ -213,7 +217,8 @@ impl Sender<'_> {
     /// while the nodes pay one that is.
     pub async fn end_interrupted(&self, payer: AccountId) -> Result<(), Failure> {
         let mut query = PayoutsQuery { payer: AccountText(payer), run: Some(RunText(self.run.clone())), after: None };
-        let (mut paid, mut since) = (None, Instant::now());
+        let mut paid = None;
+        let mut since = Instant::now();
         loop {
             let page: PayoutPage = self.client.fetch(PAYOUTS, &query).await?;
             let is_unfinished = |status| matches!(status, PayoutStatus::Open | PayoutStatus::Committed);

@@ -68,8 +68,9 @@ pub fn write(path: &Path, run: &str, questions: &[Question<'_>], assets: &AssetB
     writer.write_record(["decision", "line", "order", "counterparty", "amount", "finding", "question"])?;
     for question @ Question { order, text, answer, .. } in questions {
         let word = answer.map_or("", |answer| if answer == Answer::Same { "same" } else { "pay" });
-        let (line, other, amount) =
-            (order.line.to_string(), order.payee.to_string(), assets.text(order.amount.get(), order.asset.as_str()));
+        let line = order.line.to_string();
+        let other = order.payee.to_string();
+        let amount = assets.text(order.amount.get(), order.asset.as_str());
         let id = question.id(run);
         writer.write_record([word, &line, order.id.as_str(), &other, &amount, text, &id].map(formulas::guard))?;
     }

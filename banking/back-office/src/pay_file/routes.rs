@@ -38,11 +38,14 @@ fn complete(order: &mut Order, mut found: Particulars, reads_v2: bool) -> Result
     let text = order.remittance.as_ref().map_or("", Text::as_str);
     let is_partial = found.prepare(text, reads_v2).map_err(|fault| fault.to_string())?;
     if route.is_deposit() {
-        (details.payer_name, details.payer_address) = (found.debtor_name, address(found.debtor_address));
+        details.payer_name = found.debtor_name;
+        details.payer_address = address(found.debtor_address);
     }
     details.payee_address = address(found.creditor_address);
-    (details.ultimate_payer, details.ultimate_payee) = (found.ultimate_debtor, found.ultimate_creditor);
-    (details.remittance, details.structured_remittance) = (found.unstructured, found.structured);
+    details.ultimate_payer = found.ultimate_debtor;
+    details.ultimate_payee = found.ultimate_creditor;
+    details.remittance = found.unstructured;
+    details.structured_remittance = found.structured;
     details.further_elements = found.further;
     Ok(is_partial)
 }
@@ -146,7 +149,8 @@ async fn route_transfers(
             Box::new(Routed { route: route.clone(), details, secret: None })
         });
     }
-    let (mut reasons, mut ignored) = (BTreeMap::new(), None);
+    let mut reasons = BTreeMap::new();
+    let mut ignored = None;
     if let Some(message) = input.message() {
         let directory = client.directory().await?;
         let take = |line: usize, found: Particulars| {

@@ -71,8 +71,10 @@ impl Results<'_> {
         original: [&str; 2],
         lines: impl ExactSizeIterator<Item = usize>,
     ) -> io::Result<Report<BufWriter<File>>> {
-        let ([original_id, original_message], count) = (original, lines.len());
-        let (id, status) = (&format!("STS-{}", now()), overall(lines.map(|line| self.status(line))));
+        let [original_id, original_message] = original;
+        let count = lines.len();
+        let id = &format!("STS-{}", now());
+        let status = overall(lines.map(|line| self.status(line)));
         Report::begin(file, &Header { id, created: &utc(now()), original_id, original_message, count, status })
     }
 
@@ -97,7 +99,8 @@ impl Results<'_> {
         let mut report = self.begin(file, [id, &message.name], 1..found.lines.len() + 1)?;
         let mut sizes =
             found.initiation.batches.iter().map(|batch| batch.control.count as usize).filter(|count| *count > 0);
-        let (mut line, mut written) = (0, Ok(()));
+        let mut line = 0;
+        let mut written = Ok(());
         let each = |transaction: initiation::Transaction| {
             line += 1;
             if transaction.number == 1 {

@@ -65,7 +65,8 @@ pub struct FileSummary {
 impl FileSummary {
     pub fn of(file: &StoredFile, book: &AssetBook, zone: &TimeZone) -> Self {
         let header = &file.header;
-        let (run, due) = (header.run.0.as_str(), Some(header.from).filter(|from| from.0 > 0));
+        let run = header.run.0.as_str();
+        let due = Some(header.from).filter(|from| from.0 > 0);
         let totals: Vec<String> =
             header.totals.iter().map(|total| book.text(total.amount.0, total.asset.0.as_str())).collect();
         Self {

@@ -170,7 +170,8 @@ impl<'a> Comparison<'a> {
         }
         let mut sorted = balances.to_vec();
         sorted.sort_by_key(|balance| (balance.date, balance.moment));
-        let (mut found, mut carried) = (Vec::new(), HashMap::new());
+        let mut found = Vec::new();
+        let mut carried = HashMap::new();
         for balance in sorted {
             let Some(holding) = balance.holding() else { continue };
             let Some(history) = self.ledger.get(&holding) else { continue };
@@ -179,7 +180,8 @@ impl<'a> Comparison<'a> {
                 _ => history.at_end_of(balance.date.unwrap_or(Date::MAX)),
             };
             let start = history.at_start_of(self.from) + -self.early.get(&holding).copied().unwrap_or_default();
-            let (on_ledger, explained) = (at(history), start + sums.get(&holding).map(at).unwrap_or_default());
+            let on_ledger = at(history);
+            let explained = start + sums.get(&holding).map(at).unwrap_or_default();
             let difference = if balance.amount == on_ledger { Decimal::ZERO } else { balance.amount + -explained };
             if carried.insert(holding, difference) != Some(difference) && difference != Decimal::ZERO {
                 found.push((balance, on_ledger));
@@ -198,8 +200,10 @@ mod tests {
 
     /// The lines of the balances that differ from a ledger with 100 until day 4, and 130 from day 5 on.
     fn differing(records: &[(i8, i128)], balances: &[(Moment, i8, i128)]) -> Vec<u32> {
-        let (account, asset) = (Parties::default().named("A"), "EUR".parse().unwrap());
-        let (day, whole) = (|day: i8| Date::new(2026, 12, day).ok(), |units: i128| Decimal::of_units(units, 0));
+        let account = Parties::default().named("A");
+        let asset = "EUR".parse().unwrap();
+        let day = |day: i8| Date::new(2026, 12, day).ok();
+        let whole = |units: i128| Decimal::of_units(units, 0);
         let mut history = History::starting_at(whole(100));
         history.note(day(5).unwrap(), whole(130));
         let ledger = HashMap::from([((account.unwrap(), asset), history)]);

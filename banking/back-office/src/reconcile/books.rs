@@ -130,7 +130,8 @@ impl Books {
         let Some(line) = self.records.iter().find(|record| !is_kept(record)).map(Record::line) else { return };
         let before = self.records.len();
         self.records.retain(is_kept);
-        let (count, line) = (before - self.records.len(), line.unwrap_or_default());
+        let count = before - self.records.len();
+        let line = line.unwrap_or_default();
         self.left_out += count;
         self.remarks.push(format!("note:  {count} record(s) {others} are left out, the first on line {line}"));
     }
@@ -189,7 +190,9 @@ impl Books {
     }
 
     fn begin_statement(&mut self) {
-        (self.is_statement, self.has_signs, self.has_assets) = (true, true, true);
+        self.is_statement = true;
+        self.has_signs = true;
+        self.has_assets = true;
     }
 }
 

@@ -38,7 +38,8 @@ impl Claim {
             Fact::IsDebit(false) => ("direction", "a credit is the opposite of".to_owned()),
             Fact::Date(date) => ("date", format!("{date} is not within --date-tolerance of")),
         };
-        let (line, heading) = (self.line, &self.heading);
+        let line = self.line;
+        let heading = &self.heading;
         format!("line {line}, column {heading}: {reason} the matching booking: {}", options(name, heading))
     }
 }

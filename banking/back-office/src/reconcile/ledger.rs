@@ -67,7 +67,8 @@ impl Request<'_> {
         }
         let mut ledger = Ledger::default();
         let take = |booking: Booking| {
-            let (asset, account) = (booking.asset.0, parties.of_account(booking.account.0));
+            let asset = booking.asset.0;
+            let account = parties.of_account(booking.account.0);
             if self.has_balances {
                 let history = ledger.histories.entry((account, asset));
                 history.or_insert_with(|| History::starting_at(self.balance_before(&booking))).note(

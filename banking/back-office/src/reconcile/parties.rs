@@ -133,7 +133,8 @@ impl Parties {
         self.seen.keys().for_each(|account| by_number.entry(account.number.to_string()).or_default().push(*account));
         let institutions: HashSet<String> = self.seen.keys().map(|account| account.institution.to_string()).collect();
         let mut identified = Identified::default();
-        let (mut ibans, mut numbers) = (Tally::default(), Tally::default());
+        let mut ibans = Tally::default();
+        let mut numbers = Tally::default();
         for &party in column {
             let Some(alias) = self.alias(party) else { continue };
             let parts = id_parts(&alias);

@@ -191,7 +191,8 @@ impl Group {
 
     /// The values in which the two sides differ, where the amounts do not show it.
     fn detail(&self) -> String {
-        let (own, theirs) = (self.books.len(), self.ledger.len());
+        let own = self.books.len();
+        let theirs = self.ledger.len();
         let value: fn(&Item) -> Option<&str> = match self.kind {
             Kind::DifferentAccount => |item| item.account.as_deref(),
             Kind::DifferentCounterparty => |item| item.counterparty.as_deref(),
@@ -253,7 +254,8 @@ impl Report {
         let mut room = if style.lists_matches { MATCHED_LISTED.saturating_sub(self.listed_matches.len()) } else { 0 };
         let mut is_listed = Vec::with_capacity(matching.groups.len());
         for (kind, by) in &matching.groups {
-            let (is_match, room) = (*kind == Kind::Matched, if by.is_guess() { &mut guess_room } else { &mut room });
+            let is_match = *kind == Kind::Matched;
+            let room = if by.is_guess() { &mut guess_room } else { &mut room };
             is_listed.push(!is_match || *room > 0);
             *room = room.saturating_sub(usize::from(is_match));
             self.matched += usize::from(is_match);
@@ -397,17 +399,18 @@ impl Report {
         };
         let mut rows = table(["break", "reference", "date", "books", "ledger", "asset", "line", "payment", "detail"]);
         for group in self.breaks.iter().take(BREAKS_SHOWN) {
-            let ([line, payment, date], [books, ledger]) =
-                (group.places(), group.sums.clone().map(Option::unwrap_or_default));
-            let (kind, detail) = (group.kind.name(), group.detail());
+            let [line, payment, date] = group.places();
+            let [books, ledger] = group.sums.clone().map(Option::unwrap_or_default);
+            let kind = group.kind.name();
+            let detail = group.detail();
             rows.add_row([kind, &group.reference, &date, &books, &ledger, &group.asset, &line, &payment, &detail]);
         }
         lines.extend((!self.breaks.is_empty()).then(|| text(&rows)));
         lines.extend(more(self.breaks.len(), BREAKS_SHOWN));
         let mut rows = table(["guessed by", "books", "ledger", "date", "amount", "asset", "line", "payment"]);
         for group in self.guesses.iter().take(GUESSES_SHOWN) {
-            let ([line, payment, date], [amount, _]) =
-                (group.places(), group.sums.clone().map(Option::unwrap_or_default));
+            let [line, payment, date] = group.places();
+            let [amount, _] = group.sums.clone().map(Option::unwrap_or_default);
             let theirs = group.ledger.first().map_or("", |item| &*item.reference);
             rows.add_row([group.by.name(), &group.reference, theirs, &date, &amount, &group.asset, &line, &payment]);
         }
@@ -417,8 +420,8 @@ impl Report {
         lines.extend(more(self.guessed, GUESSES_SHOWN));
         let mut rows = table(["reference", "date", "books", "ledger", "difference", "asset", "line", "payment"]);
         for group in self.tolerated.iter().take(GUESSES_SHOWN) {
-            let ([line, payment, date], [books, ledger]) =
-                (group.places(), group.sums.clone().map(Option::unwrap_or_default));
+            let [line, payment, date] = group.places();
+            let [books, ledger] = group.sums.clone().map(Option::unwrap_or_default);
             let reference: &str = &group.reference;
             rows.add_row([reference, &date, &books, &ledger, &group.difference, &group.asset, &line, &payment]);
         }
@@ -475,7 +478,8 @@ fn sheet<'a>(
     let mut sheet = workbook.sheet(name, &headings)?;
     for group in groups {
         let result = if group.kind == Kind::Matched && group.by.is_guess() { "guessed" } else { group.kind.name() };
-        let ([line, payment, date], detail) = (group.places(), group.detail());
+        let [line, payment, date] = group.places();
+        let detail = group.detail();
         let [books, ledger] = group.sums.each_ref().map(|sum| sum.as_deref().unwrap_or_default());
         let texts = [result, group.by.name(), &group.reference, &date, &group.asset].map(Cell::Text);
         let amounts = [books, ledger, &group.difference].map(Cell::Amount);
@@ -501,9 +505,11 @@ mod tests {
             account: None,
             counterparty: None,
         };
-        let (books, ledger) = ([record("A", "10.04"), record("B", "5")], [record("A", "10"), record("B", "5")]);
+        let books = [record("A", "10.04"), record("B", "5")];
+        let ledger = [record("A", "10"), record("B", "5")];
         let rules = Rules { amount: "0.05".parse().unwrap(), days: 0, has_end_to_end_ids: false };
-        let (parties, mut report) = (Parties::default(), Report::default());
+        let parties = Parties::default();
+        let mut report = Report::default();
         let style = Style { parties: &parties, decimals: 2, lists_matches: false };
         report.add([books.as_slice(), ledger.as_slice()], &reconcile(&books, &ledger, rules), &style, |_| true);
         assert_eq!((report.matched, report.within_tolerance, report.breaks()), (2, 1, 0));

@@ -56,11 +56,15 @@ impl Presented<'_> {
         balance: &mut i128,
         records: &mut Vec<String>,
     ) -> Result<i128, Failure> {
-        let (currency, account, opening) = (part.section.asset.0.as_str(), self.account(), *balance);
-        let (mut details, mut credits, mut debits) = (Vec::new(), (0i128, 0usize), (0i128, 0usize));
+        let currency = part.section.asset.0.as_str();
+        let account = self.account();
+        let opening = *balance;
+        let mut details = Vec::new();
+        let mut credits = (0i128, 0usize);
+        let mut debits = (0i128, 0usize);
         for line in lines {
-            let (amount, side) =
-                (units(&line.entry.amount, currency)?, if line.is_credit() { &mut credits } else { &mut debits });
+            let amount = units(&line.entry.amount, currency)?;
+            let side = if line.is_credit() { &mut credits } else { &mut debits };
             *side = (side.0 + amount, side.1 + 1);
             details.push(line.record_16(amount));
         }
@@ -72,7 +76,8 @@ impl Presented<'_> {
         }
         let (time, modifier) =
             if is_over { ("2400".to_owned(), 2) } else { (self.time_of_day(self.background.now), 3) };
-        let (bank, date) = (self.statement.account.0.institution, short_date(day));
+        let bank = self.statement.account.0.institution;
+        let date = short_date(day);
         records.push(format!("02,{account},{bank},1,{date},{time},{currency},{modifier}/"));
         let listed: Vec<String> = balances.iter().map(|(code, amount)| format!("{code},{amount},,")).collect();
         records.push(format!("03,{account},{currency},{}/", listed.join(",")));
@@ -93,10 +98,13 @@ impl Presented<'_> {
         let now = self.background.now;
         let hashed = self.parts.iter().filter_map(|part| u32::from_str_radix(part.digest.get(..7)?, 16).ok());
         let number = self.background.sequence.unwrap_or_else(|| hashed.fold(0, |all, one| all ^ one));
-        let (bank, today) = (self.statement.account.0.institution, self.zone.date(now));
-        let (date, time) = (short_date(today), self.time_of_day(now));
+        let bank = self.statement.account.0.institution;
+        let today = self.zone.date(now);
+        let date = short_date(today);
+        let time = self.time_of_day(now);
         let mut records = vec![format!("01,{bank},{},{date},{time},{number},,,2/", self.account())];
-        let (mut total, mut groups) = (0, 0);
+        let mut total = 0;
+        let mut groups = 0;
         for part in &self.parts {
             let mut days: BTreeMap<Date, Vec<&Line<'_>>> = BTreeMap::from([(self.last_day, Vec::new())]);
             for line in &part.lines {

@@ -29,7 +29,8 @@ fn conversion(exchange: &Exchange) -> Conversion<'_> {
 }
 
 fn iso_entry<'a>(line: &'a Line<'_>) -> (report::Entry<'a>, EntryDetails<'a>) {
-    let (entry, [run, order, end_to_end_id, remittance]) = (line.entry, line.references());
+    let entry = line.entry;
+    let [run, order, end_to_end_id, remittance] = line.references();
     let written = report::Entry {
         payment: &entry.payment,
         reference: &line.id.long,
@@ -63,9 +64,13 @@ fn iso_entry<'a>(line: &'a Line<'_>) -> (report::Entry<'a>, EntryDetails<'a>) {
 
 impl Presented<'_> {
     pub fn write_message(&self, output: &mut dyn Write, kind: Kind) -> io::Result<()> {
-        let (zone, background, statement) = (self.zone, self.background, self.statement);
+        let zone = self.zone;
+        let background = self.background;
+        let statement = self.statement;
         let made = crate::clock::now().get();
-        let (created, now, account) = (zone.text(made), zone.text(background.now), statement.account.0.to_string());
+        let created = zone.text(made);
+        let now = zone.text(background.now);
+        let account = statement.account.0.to_string();
         let end = zone.end(self.last_day).0.saturating_sub(1).min(background.now);
         let times = [zone.start(self.first_day).0, end].map(|time| zone.text(time));
         // The year makes the numbers ascend.
@@ -74,7 +79,8 @@ impl Presented<'_> {
         let digest = self.parts.first().map(|part| part.digest.as_str()).unwrap_or_default();
         let mut report = Report::begin(output, kind, &format!("SYNDIC-{made}-{digest:.12}"), &created)?;
         for part in &self.parts {
-            let (section, credits) = (part.section, part.lines.iter().filter(|line| line.is_credit()).count());
+            let section = part.section;
+            let credits = part.lines.iter().filter(|line| line.is_credit()).count();
             let [from, to] = [&statement.from, &statement.to].map(|day| day.replace('-', ""));
             let period = Period {
                 id: &format!("{from}-{to}-{}-{:.13}", section.asset.0, part.digest),

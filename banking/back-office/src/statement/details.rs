@@ -18,7 +18,8 @@ use syndic_types::families::direct::uetr_of;
 
 /// Shows a customer in place of the settlement account. A return gets only the party from its original's line.
 fn describe(booking: &mut Booking, settlement: AccountId, customer: Customer, is_own_line: bool) -> PaymentDetails {
-    let (mut details, is_debit) = (PaymentDetails::default(), booking.direction == Direction::Debit);
+    let mut details = PaymentDetails::default();
+    let is_debit = booking.direction == Direction::Debit;
     // A deposit's public text is only a hash.
     booking.remittance.take_if(|text| is_own_line && is_debit && text.starts_with(SEALED_TEXT));
     let name = if let Some((party, line)) = customer.opened {
@@ -38,7 +39,8 @@ fn describe(booking: &mut Booking, settlement: AccountId, customer: Customer, is
         }
         party.name.to_string()
     } else {
-        let (name, way) = (unnamed(settlement), if is_debit { "to" } else { "from" });
+        let name = unnamed(settlement);
+        let way = if is_debit { "to" } else { "from" };
         booking.remittance.get_or_insert_with(|| format!("{way} {name}"));
         name
     };
@@ -59,7 +61,8 @@ pub(super) async fn read(
 ) -> Result<BTreeMap<String, PaymentDetails>, Failure> {
     let has_notes = bookings.iter().any(|booking| booking.sealed.is_some());
     let gateway = if has_notes { client.gateway().await? } else { None };
-    let (mut found, mut customers) = (BTreeMap::new(), Customers::new(client, openers));
+    let mut found = BTreeMap::new();
+    let mut customers = Customers::new(client, openers);
     for booking in bookings {
         let (Some(AccountText(other)), id) = (booking.counterparty.clone(), booking.payment.0) else { continue };
         if let Some(details) = booking.sealed.as_ref().and_then(PaymentDetails::of_sealed) {

@@ -56,7 +56,8 @@ struct Wanted {
 
 impl Request<'_> {
     pub async fn statement(&self) -> Result<(Statement, Background), Failure> {
-        let (client, book) = (self.client, AssetBook::load(self.client).await?);
+        let client = self.client;
+        let book = AssetBook::load(self.client).await?;
         // Read first: no booking before this block's time can be missing from the answers that follow.
         let status = client.status().await?;
         client.require_height(status.height.0);
@@ -79,7 +80,8 @@ impl Request<'_> {
         };
         bookings::all(client, query.clone(), add).await?;
         self.warn_of_zone(&query).await?;
-        let (mut assets, mut wanted) = (Vec::new(), Wanted::default());
+        let mut assets = Vec::new();
+        let mut wanted = Wanted::default();
         let others = by_asset.values().flatten().filter(|booking| booking.kind == BookingKind::Other);
         let others: Vec<PaymentId> = others.map(|booking| booking.payment.0).collect();
         let others = statuses::of(client, others, false).await?.by_instruction();
@@ -109,7 +111,8 @@ impl Request<'_> {
                 .ok()
         });
         let [from, to] = [self.period.from, self.period.to].map(|day| day.unwrap_or_default().to_string());
-        let (format, chain) = (FORMAT.to_owned(), client.chain().await?.to_string());
+        let format = FORMAT.to_owned();
+        let chain = client.chain().await?.to_string();
         let statement = Statement {
             format,
             chain,
@@ -130,7 +133,8 @@ impl Request<'_> {
         let other = Period { timezone: Zone { name: name.clone(), zone }, ..self.period.clone() }.query()?;
         for bounds in [query.from.zip(other.from), query.until.zip(other.until)] {
             let Some((Whole(own), Whole(other))) = bounds.filter(|(own, other)| own != other) else { continue };
-            let (from, until) = (Some(Whole(own.min(other))), Some(Whole(own.max(other))));
+            let from = Some(Whole(own.min(other)));
+            let until = Some(Whole(own.max(other)));
             if let (Some(booking), _) = self.first(BookingsQuery { from, until, ..query.clone() }).await? {
                 feedback::note(format_args!(
                     "warning: this statement uses the time zone {}. In {name}, which `pay-file` uses on this machine, the \
@@ -247,7 +251,8 @@ impl Request<'_> {
                 .map_err(|error| Failure::from(error).error)
         };
         let ids: Vec<DigestText> = wanted.transactions.into_iter().map(|(_, id)| DigestText(id.0)).collect();
-        let (progress, mut since) = (Progress::start(ids.len() as u64, "proofs"), None);
+        let progress = Progress::start(ids.len() as u64, "proofs");
+        let mut since = None;
         let mut evidence = Evidence { transactions: Vec::new(), balances: Vec::new() };
         for some in ids.chunks(EVIDENCE_MAX) {
             let answer = ask(EvidenceRequest { transactions: some.to_vec(), heights: Vec::new(), since }).await?;

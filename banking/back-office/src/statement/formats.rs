@@ -35,7 +35,8 @@ impl Line<'_> {
     fn cells(&self) -> impl Iterator<Item = Cell<'_>> {
         let [run, order, ..] = if self.original.is_some() { self.references() } else { [""; 4] };
         let [sent, sent_asset, received, received_asset, rate] = self.exchange.as_ref().map_or([""; 5], |exchange| {
-            let ([sent, sent_asset], [received, received_asset]) = (&exchange.sent, &exchange.received);
+            let [sent, sent_asset] = &exchange.sent;
+            let [received, received_asset] = &exchange.received;
             [sent, sent_asset, received, received_asset, &exchange.rate].map(String::as_str)
         });
         let texts = [self.id.long.as_str(), self.name, run, order].map(Cell::Text);
@@ -93,8 +94,11 @@ impl Presented<'_> {
                 ]);
             }
             let entries = if part.lines.is_empty() { " no entries".to_owned() } else { text(&rows) };
-            let (section, available) = (part.section, &part.available);
-            let (asset, block, equation) = (section.asset.0, section.through_block, self.equation(section));
+            let section = part.section;
+            let available = &part.available;
+            let asset = section.asset.0;
+            let block = section.through_block;
+            let equation = self.equation(section);
             parts.push(format!(
                 "{asset} through block {block}\n{entries}\n{equation}\navailable now: {available} {asset}"
             ));
@@ -136,9 +140,10 @@ impl Presented<'_> {
                 "available now",
                 "period",
             ];
-            let (mut balances, statement) = (SheetWriter::new("Balances", &headings)?, self.statement);
-            let (account, period) =
-                (statement.account.0.to_string(), if self.background.is_final { "over" } else { "not over" });
+            let mut balances = SheetWriter::new("Balances", &headings)?;
+            let statement = self.statement;
+            let account = statement.account.0.to_string();
+            let period = if self.background.is_final { "over" } else { "not over" };
             for part in &self.parts {
                 let section = part.section;
                 let texts =

@@ -23,7 +23,8 @@ fn amount(number: &str, currency: &str) -> Result<String, Failure> {
 /// next to a space, which readers drop.
 fn wrapped(text: &str) -> Vec<String> {
     let is_unsafe = |character: &char| matches!(character, ':' | '-') || character.is_whitespace();
-    let (mut rest, mut lines) = (text.trim_end().chars().collect::<Vec<char>>(), Vec::new());
+    let mut rest = text.trim_end().chars().collect::<Vec<char>>();
+    let mut lines = Vec::new();
     while !rest.is_empty() && lines.len() < NARRATIVE_LINES_MAX {
         let is_break = |at: &usize| {
             rest.get(*at)
@@ -57,7 +58,8 @@ impl Line<'_> {
         };
         let reference = Some(self.reference()).filter(fits).unwrap_or("NONREF");
         let date = entry.time.get(2..10).unwrap_or_default().replace('-', "");
-        let (day, mark) = (date.get(2..).unwrap_or_default(), if self.is_credit() { 'C' } else { 'D' });
+        let day = date.get(2..).unwrap_or_default();
+        let mark = if self.is_credit() { 'C' } else { 'D' };
         Ok(format!(
             ":61:{date}{day}{mark}{}N{code}{reference}//{}",
             amount(&entry.amount, &entry.asset)?,
@@ -72,7 +74,8 @@ impl Presented<'_> {
         // A period that is over gets the available balance as a forward one, because it is today's.
         let [closing, available] = if self.background.is_final { ["62F", "65"] } else { ["62M", "64"] };
         for part in &self.parts {
-            let (section, currency) = (part.section, part.section.asset.0.as_str());
+            let section = part.section;
+            let currency = part.section.asset.0.as_str();
             let balance = |tag: &str, day: Date, number: &str| {
                 amount(number, currency).map(|number| format!(":{tag}:C{}{currency}{number}", short_date(day)))
             };

@@ -22,7 +22,8 @@ fn harmless(value: &str) -> String {
 impl Line<'_> {
     /// The references come first, so that a format that must cut the text loses only the end of the remittance information.
     pub(super) fn narrative(&self) -> String {
-        let (entry, [run, order, end_to_end_id, remittance]) = (self.entry, self.references());
+        let entry = self.entry;
+        let [run, order, end_to_end_id, remittance] = self.references();
         let name: String = self.name.chars().take(NAME_CHARACTERS_MAX).collect();
         let [other_amount, rate] = self.exchange.as_ref().map_or_else(Default::default, |exchange| {
             let [amount, asset] = exchange.other_side(entry);

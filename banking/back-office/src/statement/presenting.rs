@@ -176,7 +176,8 @@ impl Background {
         let payment = |id: &str| self.payments.get(&id.parse::<PaymentId>().ok()?);
         let conversion = payment(&entry.payment).filter(|_| entry.kind == BookingKind::Fx);
         let beneficiary = conversion.and_then(|payment| {
-            let (payer, payee) = (payment.originator.as_ref()?.0, payment.beneficiary.as_ref()?.0);
+            let payer = payment.originator.as_ref()?.0;
+            let payee = payment.beneficiary.as_ref()?.0;
             let is_payer = entry.direction == Direction::Debit && payer.to_string() == entry.account;
             (is_payer && payer != payee).then(|| payee.to_string())
         });
@@ -229,7 +230,8 @@ impl<'a> Presented<'a> {
         if self.first_day <= self.last_day {
             return Ok(());
         }
-        let (first, now) = (self.first_day, self.zone.text(self.background.now));
+        let first = self.first_day;
+        let now = self.zone.text(self.background.now);
         Err(Failure::usage(format!("the period begins on {first}, but the ledger's last block is of {now}"))
             .hint("choose an earlier --from date, or repeat the command when the period has begun"))
     }
@@ -251,7 +253,8 @@ impl<'a> Presented<'a> {
     /// The statement's number within its year: the month for a calendar month, and otherwise the day of the year on which it
     /// ends. Daily and monthly statements are thus numbered without gaps, on any machine.
     pub fn sequence(&self) -> u32 {
-        let (first, last) = (self.first_day, self.last_day);
+        let first = self.first_day;
+        let last = self.last_day;
         let is_month = first == first.first_of_month() && self.statement.to == first.last_of_month().to_string();
         let number = if is_month { i16::from(last.month()) } else { last.day_of_year() };
         self.background.sequence.unwrap_or_else(|| u32::from(number.unsigned_abs()))

@@ -103,7 +103,8 @@ pub fn provided_credits(statement: &mut Statement) -> Result<Vec<(&mut Entry, St
     let is_credit = |entry: &Entry| {
         entry.direction == Direction::Credit && matches!(entry.kind, BookingKind::Fx | BookingKind::Unknown)
     };
-    let (account, mut providers) = (statement.account.0, BTreeMap::<(String, String), String>::new());
+    let account = statement.account.0;
+    let mut providers = BTreeMap::<(String, String), String>::new();
     let evidence = statement.evidence.as_ref().filter(|_| statement.entries().any(is_credit));
     for evidence in evidence.into_iter().flat_map(|evidence| &evidence.transactions) {
         let (proof, block): (Proof, Block) = (decoded(&evidence.proof)?, decoded(&evidence.block)?);
@@ -150,7 +151,8 @@ struct Booked {
 
 fn proven_bookings(all: &[TransactionEvidence], account: AccountId, given: &TrustAnchors) -> Result<Booked, Unproven> {
     let mut trusted = TrustAnchors { first: given.first.clone(), further: given.further.clone() };
-    let (mut found, mut unproven) = (Vec::new(), BTreeSet::new());
+    let mut found = Vec::new();
+    let mut unproven = BTreeSet::new();
     let mut providers = BTreeMap::new();
     for evidence in all {
         let (proof, block, validators) = attested(&evidence.proof, &evidence.block, &trusted)?;
@@ -234,7 +236,8 @@ pub fn verify(
 
 impl Check<'_> {
     fn section(&self, claimed: &Section, evidence: &BalanceEvidence) -> Result<Vec<String>, Unproven> {
-        let (asset, decimals) = (claimed.asset.0, claimed.decimals);
+        let asset = claimed.asset.0;
+        let decimals = claimed.decimals;
         let (proof, block, _) = attested(&evidence.proof, &evidence.block, self.trusted)?;
         let holding = proof.holding().ok().flatten().filter(|found| (found.0, found.1) == (self.account, asset));
         let (.., holding) =
@@ -267,7 +270,8 @@ impl Check<'_> {
         }
         self.compare(claimed, proven)?;
         let mut lines = vec![format!("{}; {} entries", claimed.equation(), claimed.entries.len())];
-        let (root, time) = (proof.attested.attestation.state_root, self.zone.text(block.timestamp.get()));
+        let root = proof.attested.attestation.state_root;
+        let time = self.zone.text(block.timestamp.get());
         let is_interim = block.timestamp.get() < self.period.end;
         lines.push(format!(
             "{} block {} at {time}, state root {root}",

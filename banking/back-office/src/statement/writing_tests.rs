@@ -105,7 +105,8 @@ fn every_entry_and_every_content_has_its_own_id() {
         let lines = part.lines.iter().flat_map(|line| [line.id.long.clone(), line.id.short.clone()]);
         (part.digest.clone(), lines.collect::<BTreeSet<String>>())
     };
-    let (closed, interim) = (written(example(2, true), ids), written(example(2, false), ids));
+    let closed = written(example(2, true), ids);
+    let interim = written(example(2, false), ids);
     assert_eq!((closed.1.len(), &closed.1), (10, &interim.1));
     assert!(closed.1.iter().all(|id| id.len() <= 35));
     assert_ne!(closed.0, interim.0);
@@ -114,7 +115,8 @@ fn every_entry_and_every_content_has_its_own_id() {
 
 #[test]
 fn camt_has_the_senders_ids_and_closes_only_a_period_that_is_over() {
-    let (closed, interim) = (written(example(2, true), camt), written(example(2, false), camt));
+    let closed = written(example(2, true), camt);
+    let interim = written(example(2, false), camt);
     assert!(closed.contains("CLBD") && closed.contains("<ToDtTm>2026-12-02T23:59:59.999"));
     assert!(!interim.contains("CLBD") && interim.contains("ITBD") && interim.contains("<ToDtTm>2026-12-02T12:00:00"));
     for (text, count) in [

@@ -23,7 +23,8 @@ impl ColumnArguments {
         if self.columns.is_empty() {
             return Ok(Selection::all(all));
         }
-        let (mut headings, mut places) = (Vec::new(), Vec::new());
+        let mut headings = Vec::new();
+        let mut places = Vec::new();
         for name in self.columns.iter().map(|name| name.trim()) {
             let Some((place, heading)) = all.iter().enumerate().find(|(_, heading)| heading.eq_ignore_ascii_case(name))
             else {

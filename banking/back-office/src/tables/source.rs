@@ -13,7 +13,8 @@ const XML_BYTES_MAX: u64 = 4 * 1024 * 1024 * 1024;
 
 pub fn read(path: &Path) -> Result<Source, String> {
     let too_large = |limit: u64| Err(format!("the file is larger than the limit of {} MiB: split it", limit >> 20));
-    let (mut file, mut bytes) = (File::open(path).map_err(|error| error.to_string())?, Vec::new());
+    let mut file = File::open(path).map_err(|error| error.to_string())?;
+    let mut bytes = Vec::new();
     let length = file.metadata().ok().filter(std::fs::Metadata::is_file).map(|found| found.len());
     (&mut file).take(START_BYTES as u64).read_to_end(&mut bytes).map_err(|error| error.to_string())?;
     if bytes.len() == START_BYTES && bytes.iter().all(|byte| *byte == 0) {

@@ -84,7 +84,8 @@ impl ConditionFile {
             }
             Self { attested: Some(topic), by: Some(by), min, max, .. } => {
                 // Without bounds, any value but 0 is a yes.
-                let (min, max) = (min.unwrap_or(u64::from(max.is_none())), max.unwrap_or(u64::MAX));
+                let min = min.unwrap_or(u64::from(max.is_none()));
+                let max = max.unwrap_or(u64::MAX);
                 (
                     Condition::Attested { institution: value("by", by)?, topic: value("attested", topic)?, min, max },
                     &["attested", "by", "min", "max"],

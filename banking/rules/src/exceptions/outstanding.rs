@@ -90,7 +90,8 @@ impl Inquiry<'_> {
             _ => Exception { kind, ..Exception::default() },
         };
         let name = |account: Option<&AccountText>| account.map(|account| account.0.to_string());
-        let (payer, payee) = (first.payer.0.to_string(), name(first.creditor.as_ref().or(first.payee.as_ref())));
+        let payer = first.payer.0.to_string();
+        let payee = name(first.creditor.as_ref().or(first.payee.as_ref()));
         let (account, counterparty) = if is_payer {
             (payer, payee.filter(|_| group.all.len() == 1).unwrap_or_default())
         } else {
@@ -118,7 +119,9 @@ impl Inquiry<'_> {
 
     /// Leaves at most one exception for a file and its request, and none for ended payments that were made or set up since.
     async fn revise(&self, group: &Group<'_>, all: &[OutstandingPayment], findings: &mut Findings) -> Result<()> {
-        let (first, owner, name) = (group.first, sender(group.first), group.name());
+        let first = group.first;
+        let owner = sender(group.first);
+        let name = group.name();
         let is_file = first.source == "file";
         if first.state == "refused" || first.deadline.is_some_and(|time| !first.is_live && self.is_past(time.0)) {
             return Ok(());
@@ -155,7 +158,8 @@ impl Inquiry<'_> {
             return Ok(());
         }
         let payments: Vec<_> = group.all.iter().filter_map(tracked).collect();
-        let (count, others) = (payments.len(), if first.is_live { &[][..] } else { all });
+        let count = payments.len();
+        let others = if first.is_live { &[][..] } else { all };
         let unpaid = self.unsettled(self.still_unpaid(payments).await?, others).await?;
         let settled = count - unpaid.len();
         if settled == group.all.len() && !first.is_live {
@@ -201,7 +205,8 @@ impl Inquiry<'_> {
             .map(|(payer, asset)| PayerQuery { account: AccountText(*payer), assets: vec![AssetText(*asset)] })
             .collect();
         for (((payer, asset), dates), state) in demands.into_iter().zip(self.source.payers(&queries).await?) {
-            let (available, mut required) = (state.balances.first().map_or(0, |balance| balance.available.0), 0_u64);
+            let available = state.balances.first().map_or(0, |balance| balance.available.0);
+            let mut required = 0_u64;
             let short = dates.into_iter().find(|(due, amount)| {
                 required = required.saturating_add(*amount);
                 self.head.time < *due && available < required

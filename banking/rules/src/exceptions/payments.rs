@@ -233,7 +233,8 @@ impl Inquiry<'_> {
 
     /// The exception about a payment, for the owner as its sender or as its receiver.
     fn of_payment(&self, kind: &'static str, payment: &TrackedPayment, is_payer: bool, action: String) -> Exception {
-        let (payer, payee) = (name(payment.originator.as_ref()), name(payment.beneficiary.as_ref()));
+        let payer = name(payment.originator.as_ref());
+        let payee = name(payment.beneficiary.as_ref());
         let amount = self.decimals.text(payment.amount.0, payment.asset.0.as_str());
         let reason = payment.reason.as_ref().map(|reason| format!(": {reason}")).unwrap_or_default();
         let detail =

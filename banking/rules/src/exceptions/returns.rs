@@ -45,13 +45,15 @@ fn if_kept(code: Option<&str>, is_declined: bool) -> Option<&'static str> {
 
 /// The owner's account and the other party.
 fn sides(payment: &TrackedPayment, is_payer: bool) -> (Option<AccountText>, Option<AccountText>) {
-    let (payer, payee) = (payment.originator.clone(), payment.beneficiary.clone());
+    let payer = payment.originator.clone();
+    let payee = payment.beneficiary.clone();
     if is_payer { (payer, payee) } else { (payee, payer) }
 }
 
 impl Inquiry<'_> {
     async fn exchanged_since(&self, payment: &TrackedPayment, is_payer: bool) -> Result<Exchanged> {
-        let ((account, counterparty), limit) = (sides(payment, is_payer), Some(BOOKINGS_LIMIT_MAX));
+        let (account, counterparty) = sides(payment, is_payer);
+        let limit = Some(BOOKINGS_LIMIT_MAX);
         let query =
             BookingsQuery { account, counterparty, from: Some(payment.time), limit, ..BookingsQuery::default() };
         let source = self.source;
@@ -111,7 +113,9 @@ impl Inquiry<'_> {
             let transaction = Some(DigestText(id.instruction.transaction.0));
             uetr_of(&all_pages!(source.bookings(BookingsQuery { transaction, ..BookingsQuery::default() }).bookings)?)
         };
-        let (account, limit, mut found) = (sides(payment, is_payer).0, Some(BOOKINGS_LIMIT_MAX), None::<Notice>);
+        let account = sides(payment, is_payer).0;
+        let limit = Some(BOOKINGS_LIMIT_MAX);
+        let mut found = None::<Notice>;
         let mut query = BookingsQuery { account, from: payment.changed, limit, ..BookingsQuery::default() };
         loop {
             let page = source.notices(query.clone()).await?;

@@ -123,12 +123,14 @@ impl Inquiry<'_> {
                 wanted.entry(own).or_default().insert(key);
             }
         }
-        let (from, mut paid) = (failed.iter().map(|payment| payment.time).min(), Vec::new());
+        let from = failed.iter().map(|payment| payment.time).min();
+        let mut paid = Vec::new();
         for (account, invoices) in wanted {
             let ids: BTreeSet<_> =
                 invoices.iter().map(|key| (invoices.len() <= SEARCHED_MAX).then(|| key.2.clone())).collect();
             for end_to_end_id in ids {
-                let (account, limit) = (Some(AccountText(account)), Some(BOOKINGS_LIMIT_MAX));
+                let account = Some(AccountText(account));
+                let limit = Some(BOOKINGS_LIMIT_MAX);
                 let query = BookingsQuery { account, end_to_end_id, from, limit, ..BookingsQuery::default() };
                 let source = self.source;
                 let Some(records) = found(all_pages!(source.payments(query).payments))? else { continue };

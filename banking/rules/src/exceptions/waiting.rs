@@ -33,7 +33,8 @@ pub(super) fn is_done_before(code: &str) -> bool {
 pub fn is_abandoned(file: &StoredFile, all: &[StoredFile]) -> bool {
     let has_lines = |file: &StoredFile| file.chunks_stored > 0 || file.paid > 0;
     let is_copy = |other: &StoredFile| {
-        let (one, two) = (&file.header, &other.header);
+        let one = &file.header;
+        let two = &other.header;
         (&one.run, one.count, &one.totals, one.from) == (&two.run, two.count, &two.totals, two.from)
             && !matches!(other.status, StoredFileStatus::Preparing | StoredFileStatus::Cancelled)
     };
@@ -131,7 +132,8 @@ impl Inquiry<'_> {
     }
 
     fn of_standing_order(&self, payer: AccountId, order: &StandingOrder) -> Option<Exception> {
-        let (terms, time) = (&order.terms, self.period.zone.text(order.next_due.0));
+        let terms = &order.terms;
+        let time = self.period.zone.text(order.next_due.0);
         let left = terms.count.filter(|count| *count > 1)?.saturating_sub(order.next_sequence).saturating_add(1);
         let amount = self.decimals.text(terms.amount.0, terms.asset.0.as_str());
         (left <= LAST_DATES && order.next_due.0 <= self.head.time.saturating_add(NOTICE)).then(|| Exception {
@@ -155,9 +157,10 @@ impl Inquiry<'_> {
     }
 
     fn of_request(&self, owner: Actor, request: &ApprovalRequest) -> Option<Exception> {
-        let (reference, expires) = (request.terms.reference.0.to_string(), request.terms.expires.0);
-        let (show, until) =
-            (format!("`{}`", approval_command("show", owner, &reference)), self.period.zone.text(expires));
+        let reference = request.terms.reference.0.to_string();
+        let expires = request.terms.expires.0;
+        let show = format!("`{}`", approval_command("show", owner, &reference));
+        let until = self.period.zone.text(expires);
         let again = || {
             format!(
                 "{show} shows it; if it is still wanted and was not done in another way, submit it under a new reference"
@@ -277,7 +280,8 @@ impl Inquiry<'_> {
     }
 
     fn of_claim(&self, claim: &UnpaidClaim) -> Exception {
-        let (units, currency) = (claim.coupons.0.saturating_add(claim.principal.0), claim.currency.0);
+        let units = claim.coupons.0.saturating_add(claim.principal.0);
+        let currency = claim.currency.0;
         let amount = self.decimals.text(units, currency.as_str());
         Exception {
             account: claim.account.0.to_string(),

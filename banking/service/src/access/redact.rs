@@ -237,12 +237,16 @@ impl Caller {
         if self.role.is_none() {
             status.problem = status.problem.map(|_| "the node is not following the chain".to_owned());
             status.voting.reason.clear();
-            (status.voting.vote_key, status.voting.weight_heard, status.voting.weight_total) =
-                (None, Whole(0), Whole(0));
+            status.voting.vote_key = None;
+            status.voting.weight_heard = Whole(0);
+            status.voting.weight_total = Whole(0);
             (status.peers, status.views, status.queues, status.disk) = Default::default();
             (status.warnings, status.invalid_batches_of, status.protocol.lacking) = Default::default();
-            (status.lacks, status.disk_free_bytes, status.clock_offset_milliseconds) = (None, None, None);
-            (status.state_entries, status.state_entries_max) = (Whole(0), Whole(0));
+            status.lacks = None;
+            status.disk_free_bytes = None;
+            status.clock_offset_milliseconds = None;
+            status.state_entries = Whole(0);
+            status.state_entries_max = Whole(0);
         }
         status
     }

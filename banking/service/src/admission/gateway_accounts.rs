@@ -405,8 +405,10 @@ mod tests {
 
     #[test]
     fn a_customer_alone_cannot_pay_the_position_or_suspense_account() {
-        let (customer, proxy) = (account("AB"), account("CD"));
-        let (position, suspense) = (position_account(customer.institution), suspense_account(customer.institution));
+        let customer = account("AB");
+        let proxy = account("CD");
+        let position = position_account(customer.institution);
+        let suspense = suspense_account(customer.institution);
         for internal in [position, suspense] {
             assert!(refusal(transfer(customer, internal, "r")).contains("position or suspense"));
         }
@@ -420,7 +422,9 @@ mod tests {
 
     #[test]
     fn no_other_instruction_credits_the_position_or_suspense_account() {
-        let (payer, asset, amount) = (account("AB"), "EUR".parse().unwrap(), Amount::new(1));
+        let payer = account("AB");
+        let asset = "EUR".parse().unwrap();
+        let amount = Amount::new(1);
         let crediting = |payee: AccountId| -> [Instruction; 3] {
             let order = Order { run: "r".parse().unwrap(), id: "1".parse().unwrap() };
             let line = payout::Line { payer, payee, asset, amount, order, end_to_end_id: None, remittance: None };
@@ -475,7 +479,8 @@ mod tests {
                 time: Timestamp::new(1),
                 end_to_end_id: None,
             };
-            let (code, reason) = ("DUPL".parse().unwrap(), "x".parse().unwrap());
+            let code = "DUPL".parse().unwrap();
+            let reason = "x".parse().unwrap();
             refusal(payment_return::Instruction { original, action, code, reason }.into())
         };
         assert_eq!(of("CD", "AB", payment_return::Action::Return { amount: Amount::new(1), sequence: 1 }), "");

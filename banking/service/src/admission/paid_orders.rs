@@ -46,7 +46,8 @@ pub async fn list_paid_orders(
 ) -> Result<PaidOrderPage, Failure> {
     let payer: AccountId = parsed("account", &account)?;
     let before = query.before.as_deref().map(|height| parsed::<Whole>("before", height)).transpose()?;
-    let (before, limit) = (before.map(|height| Height::new(height.0)), page_limit(query.limit));
+    let before = before.map(|height| Height::new(height.0));
+    let limit = page_limit(query.limit);
     service.long_read(move |service| service.paid_orders(payer, before, limit)).await
 }
 
@@ -137,7 +138,8 @@ impl Service {
         if !refusal.is_some_and(needs_comparison) {
             return answer;
         }
-        let (scope, orders) = (scope.clone(), Orders::of(&content.instructions));
+        let scope = scope.clone();
+        let orders = Orders::of(&content.instructions);
         let explain = move |service: &Service| {
             let mut reader = OrderReader::new(service);
             match &mut answer {

@@ -31,7 +31,8 @@ pub async fn get_gift_delivery(
     }
     let mut payment = visible(&service, &Scope::All, id, None).await?;
     // Everybody with the link can ask, and these would identify the payment on the shared ledger.
-    (payment.uetr, payment.shared_transaction) = (None, None);
+    payment.uetr = None;
+    payment.shared_transaction = None;
     Ok(payment)
 }
 
@@ -60,7 +61,8 @@ impl Service {
                 _ => Ok(None),
             },
             Instruction::Notice(own) => {
-                let ((_, to, asset), is_pull) = (own.heading(), !matches!(**own, notice::Instruction::Refuse { .. }));
+                let (_, to, asset) = own.heading();
+                let is_pull = !matches!(**own, notice::Instruction::Refuse { .. });
                 let is_private = to.institution != gateway.bank.0
                     && self.profile_of(to.institution)?.is_some_and(|own| own.books == BooksKind::PrivateLedger);
                 if is_pull && !is_private {
@@ -97,7 +99,8 @@ impl Service {
     }
 
     fn grant_refusal(&self, id: &MandateId, terms: &Terms) -> Result<Option<String>, Failure> {
-        let (creditor, asset) = (id.creditor, terms.asset);
+        let creditor = id.creditor;
+        let asset = terms.asset;
         if let Some(profile) = self.profile_of(creditor.institution)?.filter(|own| own.books == BooksKind::Core)
             && Directory::from_iter([(creditor.institution, profile)]).locate(creditor, true) != Location::Shared
         {

@@ -70,7 +70,8 @@ impl Made {
 
     /// What the postings and events tell for certain.
     fn without_content(posted: &Posted<'_>, original: &Original, is_stated: impl Fn(&Leg) -> bool) -> Self {
-        let (index, receipt) = (original.id.instruction, posted.receipt);
+        let index = original.id.instruction;
+        let receipt = posted.receipt;
         let own: Vec<Posting> = postings_of(receipt).iter().filter(|each| each.instruction == index).copied().collect();
         let legs = Leg::all_of(&own);
         let restated = |payer: AccountId, payee: AccountId, asset, amount| {

@@ -58,8 +58,9 @@ impl Service {
         signed: SignedTransaction,
         admit: impl FnOnce() -> Result<(), E>,
     ) -> Result<Result<TransactionId, SubmitError>, E> {
-        let (arrived, pending, epoch) =
-            (Instant::now(), self.shared.submitter.pending(), self.shared.epoch().terms.epoch());
+        let arrived = Instant::now();
+        let pending = self.shared.submitter.pending();
+        let epoch = self.shared.epoch().terms.epoch();
         let is_pending = |id: &TransactionId| pending.contains(id, epoch);
         // A repeat must not be told that nothing was queued, and no load may keep an operator from governing.
         let may_shed = !is_pending(&id) && !syndic_ledger::governs(&signed.content);
@@ -89,7 +90,8 @@ mod tests {
 
     #[test]
     fn the_backlog_is_full_only_while_many_wait_and_the_oldest_is_overdue() {
-        let (backlog, begun) = (Backlog::default(), Instant::now());
+        let backlog = Backlog::default();
+        let begun = Instant::now();
         let id = |number: usize| TransactionId(hash(Context::Document, &number.to_be_bytes()));
         (1..BACKLOG_MIN).for_each(|number| backlog.add(begun, id(number)));
         assert!(!backlog.is_full(begun + 9 * OVERDUE, |_| true), "few");

@@ -38,7 +38,8 @@ pub async fn query_aliases(service: Arc<Service>, request: Aliases) -> Result<Al
         return Err(Failure::malformed(detail).with_field("aliases"));
     }
     let read = move |service: &Service| {
-        let (view, directory) = (LedgerView::of(service)?, directory(service)?);
+        let view = LedgerView::of(service)?;
+        let directory = directory(service)?;
         let owners = request.aliases.iter().map(|text| owners_of(&view, &directory, text));
         Ok(AliasOwners { owners: owners.collect::<Result<_, _>>()? })
     };
@@ -60,7 +61,8 @@ pub async fn resolve_aliases(service: Arc<Service>, query: AliasOwnersQuery) -> 
 fn owners_of(view: &LedgerView<'_>, directory: &Directory, text: &str) -> Result<Vec<String>, Failure> {
     let Some(alias) = alias::normalised(text) else { return Ok(Vec::new()) };
     let prefix = KeyPrefix::Alias.then(&ALIAS_TAG).then(&alias::digest(&alias));
-    let (mut owners, mut has_rightful_owner) = (Vec::new(), false);
+    let mut owners = Vec::new();
+    let mut has_rightful_owner = false;
     for entry in view.snapshot.scan(StatePrefix::Of(prefix), None)? {
         if let (_, StateValue::Alias(state)) = entry?
             && let alias::State::Alias(owner) = *state

@@ -67,7 +67,8 @@ pub async fn list_deposits(
     query: DepositsQuery,
 ) -> Result<DepositPage, Failure> {
     let read = move |service: &Service| -> Result<DepositPage, Failure> {
-        let (snapshot, bank) = (service.shared.store.snapshot()?, query.bank.0);
+        let snapshot = service.shared.store.snapshot()?;
+        let bank = query.bank.0;
         let prefix = KeyPrefix::Direct.then(&OPEN_TAG).then(&bank);
         let is_seen = |own: &DepositStatus| caller.scope.has(own.payer.0) || caller.scope.has(own.payee.0);
         let (found, next) =
@@ -77,7 +78,8 @@ pub async fn list_deposits(
             })?;
         let deliveries =
             if let Some(Entry::Count(count)) = entry(&snapshot, Key::Deliveries(bank))? { count } else { 0 };
-        let (height, time) = (Whole(snapshot.head().height.get()), Whole(snapshot.head().timestamp.get()));
+        let height = Whole(snapshot.head().height.get());
+        let time = Whole(snapshot.head().timestamp.get());
         let deposits = found.into_iter().collect::<Result<_, _>>()?;
         Ok(DepositPage { height, time, deliveries: Whole(deliveries), deposits, next })
     };

@@ -35,7 +35,8 @@ pub fn banks(view: &LedgerView<'_>) -> Result<BankList, Failure> {
             Some(State { profile, home, .. }) => (Some(in_force(view, code, bank.status, profile)?), home),
             None => (implied(view, code)?, None),
         };
-        let (profile, home) = (Written::of(&profile), Written::of(&home));
+        let profile = Written::of(&profile);
+        let home = Written::of(&home);
         banks.push(ListedBank { institution: InstitutionText(code), name: bank.name.to_string(), profile, home });
     }
     banks.sort_unstable_by_key(|bank| bank.institution.0);
@@ -68,7 +69,8 @@ fn in_force(
         }
     }
     if status != InstitutionStatus::Active {
-        (profile.public_url, profile.shared_url) = (None, None);
+        profile.public_url = None;
+        profile.shared_url = None;
     }
     Ok(profile)
 }

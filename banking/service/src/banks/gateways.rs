@@ -79,7 +79,8 @@ impl Gateways {
             http = http.tls_certs_only([]);
         }
         let http = http.build().map_err(|error| format!("cannot create the client for `gateways`: {error}"))?;
-        let (current, requests) = (AtomicUsize::new(0), Semaphore::new(REQUESTS_MAX));
+        let current = AtomicUsize::new(0);
+        let requests = Semaphore::new(REQUESTS_MAX);
         Ok(Self { urls, authorization, http, current, requests, fault: Mutex::default() })
     }
 
@@ -91,8 +92,10 @@ impl Gateways {
     pub async fn ask<T: DeserializeOwned>(&self, request: &Forwarded, wait: Duration) -> Result<T, Failure> {
         let busy = |_| Failure::new(ProblemKind::TryLater, "too many requests are waiting for the bank's gateway");
         let _permit = self.requests.try_acquire().map_err(busy)?;
-        let (started, first) = (Instant::now(), self.current.load(Ordering::Relaxed));
-        let (mut faults, mut not_ready) = (Vec::new(), None);
+        let started = Instant::now();
+        let first = self.current.load(Ordering::Relaxed);
+        let mut faults = Vec::new();
+        let mut not_ready = None;
         for (index, url) in self.urls.iter().enumerate().cycle().skip(first).take(self.urls.len()) {
             match self.ask_one(url, request, wait.saturating_sub(started.elapsed())).await {
                 Ok(Err(problem)) if problem.code == ProblemKind::NotReady => not_ready = Some(problem),
@@ -139,7 +142,8 @@ impl Gateways {
         };
         let request = request.header(AUTHORIZATION, self.authorization.clone()).header(MIN_HEIGHT_HEADER, *height);
         let mut response = request.timeout(wait.saturating_add(ANSWER_TIMEOUT)).send().await.map_err(cause)?;
-        let (status, mut bytes) = (response.status(), Vec::new());
+        let status = response.status();
+        let mut bytes = Vec::new();
         while let Some(chunk) = response.chunk().await.map_err(cause)? {
             bytes.extend_from_slice(&chunk);
             if bytes.len() > ANSWER_BYTES_MAX {

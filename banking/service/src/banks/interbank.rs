@@ -32,7 +32,8 @@ pub async fn list_interbank_channels(
             (Key::Channel(channel), Entry::Channel(state)) => Some(ChannelStatus::of(channel, state)),
             _ => None,
         })?;
-        let (height, time) = (Whole(snapshot.head().height.get()), Whole(snapshot.head().timestamp.get()));
+        let height = Whole(snapshot.head().height.get());
+        let time = Whole(snapshot.head().timestamp.get());
         Ok(ChannelPage { height, time, channels, next })
     };
     service.scan(read).await
@@ -50,7 +51,8 @@ pub async fn list_interbank_bundles(
             (Key::Bundle(channel, sequence), Entry::Bundle(bundle)) => Some(OpenBundle::of(channel, sequence, bundle)),
             _ => None,
         })?;
-        let (height, time) = (Whole(snapshot.head().height.get()), Whole(snapshot.head().timestamp.get()));
+        let height = Whole(snapshot.head().height.get());
+        let time = Whole(snapshot.head().timestamp.get());
         Ok(BundlePage { height, time, bundles, next })
     };
     service.scan(read).await

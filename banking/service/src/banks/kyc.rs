@@ -22,7 +22,9 @@ const CONSENTS_TAG: u8 = 1;
 /// Returns an account's customer check, and its holder's consents.
 pub async fn get_kyc(service: Arc<Service>, caller: Caller, query: KycQuery) -> Result<Kyc, Failure> {
     let read = move |service: &Service| {
-        let (snapshot, account, now) = (service.shared.store.snapshot()?, query.account.0, clock::now());
+        let snapshot = service.shared.store.snapshot()?;
+        let account = query.account.0;
+        let now = clock::now();
         let mut consents = Vec::new();
         for entry in
             snapshot.scan(StatePrefix::Of(KeyPrefix::Kyc.then(&CONSENTS_TAG).then(&account)), None)?.take(CONSENTS_MAX)
@@ -56,7 +58,8 @@ pub async fn get_kyc(service: Arc<Service>, caller: Caller, query: KycQuery) -> 
 /// Lists the keys to which payment details and customer documents are sealed.
 pub async fn list_sealing_keys(service: Arc<Service>) -> Result<SealingKeyList, Failure> {
     let read = move |service: &Service| {
-        let (snapshot, mut institutions) = (service.shared.store.snapshot()?, Vec::new());
+        let snapshot = service.shared.store.snapshot()?;
+        let mut institutions = Vec::new();
         for entry in snapshot.scan(StatePrefix::Of(KeyPrefix::Sealed), None)? {
             if let (StateKey::Sealed(key), StateValue::Sealed(state)) = entry? {
                 institutions.push(SealingKeys {

@@ -164,10 +164,12 @@ pub async fn forward<T: DeserializeOwned>(
     wait: Option<u32>,
 ) -> Result<T, Failure> {
     let height = *service.shared.executed.borrow();
-    let (gateways, request) = (gateways(service)?, Forwarded { path, body, height });
+    let gateways = gateways(service)?;
+    let request = Forwarded { path, body, height };
     let wait = Duration::from_millis(wait.unwrap_or_default().min(GATEWAY_WAIT_MILLISECONDS_MAX).into());
     if !wait.is_zero() {
-        let (must_go, mut stopping) = (CancellationToken::new(), service.shared.stopping.clone());
+        let must_go = CancellationToken::new();
+        let mut stopping = service.shared.stopping.clone();
         let _place = service.waits.enter_within(WAITS_MAX, must_go.clone());
         let stopped = async move { stopping.wait_for(|stops| *stops).await.is_ok() };
         tokio::select! {

@@ -77,7 +77,8 @@ pub fn cash_left_behind(shared: &NodeContext, change: &Change) -> Result<Option<
 
 /// Lists the faults of the node, and of the bank's cash and suspense accounts.
 pub async fn list_alerts(service: Arc<Service>, caller: Caller) -> Result<Alerts, Failure> {
-    let (shared, bank) = (&*service.shared, service.bank()?);
+    let shared = &*service.shared;
+    let bank = service.bank()?;
     let mut alerts: Vec<Alert> = shared.board.findings().into_iter().map(|(key, text)| alert(&key, text)).collect();
     // The monitor cannot report that it has stalled itself.
     if !alerts.iter().any(|each| each.is_critical) {

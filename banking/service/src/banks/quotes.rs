@@ -32,13 +32,15 @@ pub async fn list_quotes(
         })?;
         let prefix = query.from_asset.map_or(KeyPrefix::Fx, |asset| KeyPrefix::Fx.then(&asset.0));
         let wanted = query.provider.map(|provider| provider.0);
-        let (view, now) = (LedgerView::of(service)?, clock::now());
+        let view = LedgerView::of(service)?;
+        let now = clock::now();
         let (found, next) = scan_page(&view.snapshot, prefix, after, PageLimit::DENSE, |key, value| {
             let (StateKey::Fx(key), StateValue::Fx(state)) = (key, value) else { return None };
             let is_wanted = now < state.quote.expires && wanted.is_none_or(|wanted| wanted == key.2);
             Some((key, is_wanted.then_some((key, state.quote))))
         })?;
-        let (is_own, mut quotes) = (wanted.is_some_and(|provider| caller.scope.has(provider)), Vec::new());
+        let is_own = wanted.is_some_and(|provider| caller.scope.has(provider));
+        let mut quotes = Vec::new();
         let mut last = None;
         for (key, quote) in found {
             if is_own || payable(&view, key)?.is_some_and(|amount| !amount.is_zero()) {
@@ -59,9 +61,12 @@ pub async fn list_quotes(
 
 /// Returns whether a quote is firm, and whether its provider can pay the whole remaining limit now.
 pub async fn get_quote_status(service: Arc<Service>, query: QuoteStatusQuery) -> Result<QuoteStatus, Failure> {
-    let (from, to, provider) = (query.from_asset.0, query.to_asset.0, query.provider.0);
+    let from = query.from_asset.0;
+    let to = query.to_asset.0;
+    let provider = query.provider.0;
     let read = move |service: &Service| {
-        let (view, key) = (LedgerView::of(service)?, fx::Key(from, to, provider));
+        let view = LedgerView::of(service)?;
+        let key = fx::Key(from, to, provider);
         match view.snapshot.get(&StateKey::Fx(key))? {
             Some(StateValue::Fx(state)) if clock::now() < state.quote.expires => Ok(QuoteStatus {
                 is_firm: reserved_for(&view.snapshot, key)?.is_some(),
@@ -86,16 +91,19 @@ pub(crate) fn reserved_for(
 
 /// The funds with which the provider could pay under a quote now; none if something else would stop every payment.
 fn payable(view: &LedgerView<'_>, key: fx::Key) -> Result<Option<Amount>, Failure> {
-    let (fx::Key(from, to, provider), snapshot) = (key, &view.snapshot);
+    let fx::Key(from, to, provider) = key;
+    let snapshot = &view.snapshot;
     let Some(StateValue::Account(account)) = snapshot.get(&StateKey::Account(provider))? else { return Ok(None) };
     let frozen = match account.status {
         AccountStatus::Active => None,
         AccountStatus::Frozen { grade, .. } => Some(grade),
         _ => return Ok(None),
     };
-    let (taken, given) = (holding(snapshot, provider, from)?, holding(snapshot, provider, to)?);
+    let taken = holding(snapshot, provider, from)?;
+    let given = holding(snapshot, provider, to)?;
     let [taking, giving] = [taken, given].map(|own| frozen.max(own.and_then(|own| own.frozen)));
-    let (from_policy, to_policy) = (policy_of(snapshot, from)?, policy_of(snapshot, to)?);
+    let from_policy = policy_of(snapshot, from)?;
+    let to_policy = policy_of(snapshot, to)?;
     if taking.max(giving) == Some(FreezeGrade::HoldAll)
         || from_policy.iter().chain(&to_policy).any(|policy| policy.is_paused || policy.is_redeemed)
     {

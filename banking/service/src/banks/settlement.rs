@@ -45,7 +45,8 @@ fn clearing(snapshot: &StateSnapshot<'_>, currency: AssetCode) -> Result<settlem
 /// Returns who owes whom in a clearing, what would settle now, and the liquidity that each member lacks.
 pub async fn get_clearing(service: Arc<Service>, caller: Caller, query: SettlementQuery) -> Result<Clearing, Failure> {
     let read = move |service: &Service| {
-        let (currency, now) = (query.currency.0, clock::now());
+        let currency = query.currency.0;
+        let now = clock::now();
         let state = LedgerView::of(service)?;
         let preview = settlement_preview(&state, now, currency).map_err(|error| Failure::failed(error.to_string()))?;
         let (clearing, forecasts) = preview.ok_or_else(|| no_clearing(currency))?;
@@ -75,7 +76,9 @@ pub async fn list_obligations(
     query: ObligationsQuery,
 ) -> Result<ObligationPage, Failure> {
     let read = move |service: &Service| {
-        let (snapshot, currency, debtor) = (service.shared.store.snapshot()?, query.currency.0, query.debtor.0);
+        let snapshot = service.shared.store.snapshot()?;
+        let currency = query.currency.0;
+        let debtor = query.debtor.0;
         let clearing = clearing(&snapshot, currency)?;
         let sees = |member| clearing.account_of(member).is_some_and(|account| caller.scope.has(account));
         let (mut obligations, mut page): (Vec<QueuedObligation>, _) = (Vec::new(), 0);
@@ -96,7 +99,8 @@ pub async fn list_obligations(
 /// Returns the report of one of the last 1,000 cycles.
 pub async fn get_report(service: Arc<Service>, caller: Caller, query: ReportQuery) -> Result<CycleReport, Failure> {
     let read = move |service: &Service| {
-        let (snapshot, currency) = (service.shared.store.snapshot()?, query.currency.0);
+        let snapshot = service.shared.store.snapshot()?;
+        let currency = query.currency.0;
         let open = clearing(&snapshot, currency)?.cycle;
         let cycle = query.cycle.map_or(open.saturating_sub(1), |cycle| cycle.0);
         let Some(Entry::Report(report)) = entry(&snapshot, Key::Report(currency, cycle))? else {
@@ -118,7 +122,8 @@ pub async fn get_report(service: Arc<Service>, caller: Caller, query: ReportQuer
 /// Returns the tariff at which one kind of points converts to another.
 pub async fn get_tariff(service: Arc<Service>, query: TariffQuery) -> Result<PointTariff, Failure> {
     let read = move |service: &Service| {
-        let (from, to) = (query.from_asset.0, query.to_asset.0);
+        let from = query.from_asset.0;
+        let to = query.to_asset.0;
         match entry(&service.shared.store.snapshot()?, Key::Tariff(from, to))? {
             Some(Entry::Tariff(currency, tariff)) => {
                 Ok(PointTariff { currency: AssetText(currency), tariff: Written::of(&tariff) })

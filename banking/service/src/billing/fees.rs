@@ -88,7 +88,8 @@ impl Service {
         let mut cursor = cursor.unwrap_or(Cursor { day: first.max(tariffs.day_of(begun)), ..Cursor::default() });
         let until = query.until.map_or(Timestamp::MAX, |until| Timestamp::new(until.0));
         let is_wanted = |day: u64| tariffs.start_of(day) < until && tariffs.start_of(day) <= tariffs.now;
-        let (first, mut itemiser) = (cursor.day, Itemiser::new(self, &tariffs));
+        let first = cursor.day;
+        let mut itemiser = Itemiser::new(self, &tariffs);
         let mut page = FeePage { mandate: tariffs.mandate(), ..FeePage::default() };
         if !is_wanted(first) {
             return Ok(page);
@@ -151,7 +152,8 @@ impl Service {
         cursor: &Cursor,
         set_offs: &[BillPayment],
     ) -> Result<Option<FeeBill>, Failure> {
-        let (day, payments) = (cursor.day, self.bill_payments(tariffs, Some(cursor.day))?);
+        let day = cursor.day;
+        let payments = self.bill_payments(tariffs, Some(cursor.day))?;
         if cursor.sums == [0; 4] && payments.is_empty() {
             return Ok(None);
         }
@@ -213,7 +215,8 @@ impl Service {
 
     /// Newest first.
     fn bill_payments_at(&self, tariffs: &Tariffs, places: BTreeSet<Place>) -> Result<Vec<BillPayment>, Failure> {
-        let (mut reader, mut found) = (BookingReader::new(self), Vec::new());
+        let mut reader = BookingReader::new(self);
+        let mut found = Vec::new();
         for place in places.into_iter().rev() {
             found.extend(reader.any_at(place, BillPayment::all_of)?.flatten().ok_or_else(tariffs::no_content)?);
         }

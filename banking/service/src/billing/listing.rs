@@ -60,7 +60,8 @@ fn offered(
         accept: Vec::new(),
     };
     let Some(shop) = shop.filter(|shop| *shop != offer.account) else { return Ok(json) };
-    let (now, mut mandates) = (view.snapshot.head().timestamp, mandates_of(&view.snapshot, shop, &accounts)?);
+    let now = view.snapshot.head().timestamp;
+    let mut mandates = mandates_of(&view.snapshot, shop, &accounts)?;
     mandates.retain(|each| each.terms.asset == offer.asset);
     let number = |each: &Mandate| each.id.reference.as_str().rsplit_once('-')?.1.parse::<u32>().ok()?.checked_add(1);
     json.next_mandate = mandates.iter().filter_map(number).max().unwrap_or(1);

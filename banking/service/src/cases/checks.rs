@@ -115,7 +115,8 @@ pub fn admit(service: &Service, Verified { id, key, content }: Verified, now: Ti
         return Err(invalid("account", format!("this node takes requests only for accounts of {bank}")));
     }
     // A request must be gone before the ledger forgets its decision, or it would be pending again.
-    let (created, lifetime_max) = (Timestamp::new(content.created.0), parameters(&service.shared).order_retention / 2);
+    let created = Timestamp::new(content.created.0);
+    let lifetime_max = parameters(&service.shared).order_retention / 2;
     let after = |lifetime: u64| created.saturating_add(lifetime.min(lifetime_max));
     if created.since(now) > AHEAD_MILLISECONDS_MAX || after(ACCEPTED_MILLISECONDS) <= now {
         let reason = format!("the request is too old or dated ahead: the node's time is {}", utc(now));

@@ -92,11 +92,14 @@ pub fn staffed_since(service: &Service) -> Result<Option<Timestamp>, Failure> {
 /// Copies the blocks that the store lacks, for a limited time. It always takes one step, so that a slow database, or a new
 /// connection to it, neither stops the progress nor leaves a few new blocks unread.
 pub fn catch_up(service: &Service) -> Result<Coverage, Failure> {
-    let (store, bank, deadline) = (&service.bank_store, service.bank()?, Instant::now() + READING_MAX);
+    let store = &service.bank_store;
+    let bank = service.bank()?;
+    let deadline = Instant::now() + READING_MAX;
     let Some(since) = staffed_since(service)? else {
         return requests::conclude_all(service).map(|()| Coverage::NoStaff);
     };
-    let (kept, missing) = (service.heights_kept()?, missing_history(&service.shared.store)?);
+    let kept = service.heights_kept()?;
+    let missing = missing_history(&service.shared.store)?;
     let mut floor = missing.map_or(1, |missing| missing.through.get() + 1);
     let gaps = || store.read(|session| session.gaps(1..kept.end.get()));
     if gaps()?.first().is_some_and(|gap| gap.start == 1)
@@ -113,7 +116,9 @@ pub fn catch_up(service: &Service) -> Result<Coverage, Failure> {
         if has_copied && Instant::now() >= deadline {
             return Ok(Coverage::Reading);
         }
-        let (mut found, mut start, began) = (Vec::new(), gap.end, Instant::now());
+        let mut found = Vec::new();
+        let mut start = gap.end;
+        let began = Instant::now();
         while start > gap.start.max(floor) && found.len() < STEP && began.elapsed() < READING_MAX {
             match read_block(service, bank, Height::new(start - 1))? {
                 Some(own) => {
@@ -219,7 +224,8 @@ fn read_block(service: &Service, bank: InstitutionCode, height: Height) -> Resul
 }
 
 fn copy(service: &Service, bank: InstitutionCode, found: &[Applied], heights: Range<u64>) -> Result<(), Failure> {
-    let (store, view) = (&service.bank_store, LedgerView::of(service)?);
+    let store = &service.bank_store;
+    let view = LedgerView::of(service)?;
     for some in found.chunks(STEP) {
         store.write(|session| some.iter().try_for_each(|applied| record(service, session, bank, applied)))?;
     }
@@ -301,7 +307,8 @@ fn record(service: &Service, session: &Session, bank: InstitutionCode, applied: 
         subjects.extend(session.case(name)?.map(|case| case.account.0.to_string()));
         subjects.extend(requests::named(session, name)?.map(|request| request.account));
     }
-    let (object, content) = (receipt.transaction.to_string(), hex::encode(encode(content)));
+    let object = receipt.transaction.to_string();
+    let content = hex::encode(encode(content));
     Ok(session.log(
         &Action { height: *height, time: *time, kind: "transaction".to_owned(), by: applied.signer(), object, content },
         &subjects,

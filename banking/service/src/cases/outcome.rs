@@ -40,10 +40,12 @@ pub fn judge(
     account: AccountId,
     decision: TransactionId,
 ) -> Result<Verdict, Failure> {
-    let (store, mut batches) = (&service.shared.store, BatchReader::new(service));
+    let store = &service.shared.store;
+    let mut batches = BatchReader::new(service);
     let Some(at) = store.transaction_location(&decision)? else { return Ok(Verdict::Unknown) };
     let Some(signed) = batches.transaction(&decision, &at) else { return Ok(Verdict::Unknown) };
-    let (kind, instructions) = (entry.content.kind, &signed.content.instructions);
+    let kind = entry.content.kind;
+    let instructions = &signed.content.instructions;
     if let Some(verdict) = deferral(view, entry, account, instructions)? {
         return Ok(verdict);
     }
@@ -114,7 +116,8 @@ fn moves_amount(entry: &Entry, account: AccountId, receipt: &Receipt) -> bool {
 
 /// Whether an instruction does what a request asks for, apart from opening an account.
 fn is_step(entry: &Entry, account: AccountId, instruction: &Instruction) -> bool {
-    let (key, wanted) = (entry.key.0, entry.content.asset.as_ref().map(|asset| asset.0));
+    let key = entry.key.0;
+    let wanted = entry.content.asset.as_ref().map(|asset| asset.0);
     match (entry.content.kind, instruction) {
         (BankRequestKind::TopUp, Instruction::AssetMint { asset, to, .. }) => *to == account && Some(*asset) == wanted,
         (BankRequestKind::TopUp, Instruction::Transfer(paid)) => paid.to == account && Some(paid.asset) == wanted,

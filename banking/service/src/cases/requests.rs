@@ -131,7 +131,8 @@ pub(crate) fn conclude(
             // A later sign-up with the account's key, which may be stolen, does not replace the holder.
             if customer.changed.is_none() && customer.since.is_none_or(|since| entry.received < since) {
                 customer.names = content.name.iter().chain(&content.shop_name).cloned().collect();
-                (customer.contact, customer.since) = (content.contact.clone(), Some(entry.received));
+                customer.contact = content.contact.clone();
+                customer.since = Some(entry.received);
             }
         })
     })?)
@@ -156,7 +157,8 @@ pub fn import_files(store: &Store, data: &Path, is_move: bool) -> Result<usize, 
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(0),
         opened => opened?,
     };
-    let (mut rows, mut paths) = (Vec::new(), Vec::new());
+    let mut rows = Vec::new();
+    let mut paths = Vec::new();
     for file in files {
         let path = file?.path();
         match serde_json::from_slice(&fs::read(&path)?) {
@@ -231,7 +233,8 @@ mod tests {
     #[test]
     fn the_files_of_the_earlier_release_move_once_and_a_damaged_one_is_set_aside() {
         let data = tempfile::tempdir().unwrap();
-        let (store, directory) = (Store::new(None, data.path(), "AA"), data.path().join(FILES));
+        let store = Store::new(None, data.path(), "AA");
+        let directory = data.path().join(FILES);
         fs::create_dir(&directory).unwrap();
         for (name, number) in [("a.json", 1), ("b.json", 2), ("interrupted.new", 3)] {
             fs::write(directory.join(name), file("shop", number, 1, None).to_string()).unwrap();

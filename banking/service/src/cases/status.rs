@@ -50,7 +50,8 @@ pub fn describe(
     progress: Progress,
 ) -> Result<Option<BankRequest>, Failure> {
     let content = &entry.content;
-    let (mut account, now) = (account_of(view, entry)?, clock::now());
+    let mut account = account_of(view, entry)?;
+    let now = clock::now();
     let (status, transaction, reason) = match progress {
         Progress::Approved(transaction) => match judge(service, view, entry, account, transaction)? {
             Verdict::CarriedOut(own) => {
@@ -187,7 +188,8 @@ fn text<const MAX: usize>(name: &str) -> Result<Text<MAX>, Failure> {
 
 /// The account that was opened for a shop's key, or else the first free number of a sequence that follows from the key.
 fn shop_account(view: &LedgerView<'_>, entry: &Entry) -> Result<AccountId, Failure> {
-    let (institution, key) = (entry.content.bank.0, entry.key.0);
+    let institution = entry.content.bank.0;
+    let key = entry.key.0;
     let numbered = |number: u64| AccountId { institution, number: number.into() };
     // Whether the account has the shop's key; none if it does not exist.
     let is_own = |account: AccountId| -> Result<Option<bool>, Failure> {

@@ -56,8 +56,11 @@ fn credits<'a>(cash: AccountId, legs: impl Iterator<Item = &'a Leg>) -> String {
 
 /// Stores the cases that a transaction opens, and the steps that it takes.
 pub fn record(service: &Service, session: &Session, bank: InstitutionCode, applied: &Applied) -> Result<(), Error> {
-    let (postings, transaction) = (postings_of(&applied.receipt), applied.receipt.transaction.to_string());
-    let (legs, cash, mut count) = (Leg::all_of(postings), cash_account(bank), 0);
+    let postings = postings_of(&applied.receipt);
+    let transaction = applied.receipt.transaction.to_string();
+    let legs = Leg::all_of(postings);
+    let cash = cash_account(bank);
+    let mut count = 0;
     for (place, instruction) in (0..=u8::MAX).zip(&applied.content.instructions) {
         let is_own = |leg: &&Leg| postings.get(leg.postings.1).is_some_and(|credit| credit.instruction == place);
         let debit = legs.iter().filter(is_own).find(|leg| leg.to == Some(cash));
@@ -126,10 +129,12 @@ pub fn record(service: &Service, session: &Session, bank: InstitutionCode, appli
 /// Adds the steps that only the state shows, because this node lacks their blocks. Otherwise a case could be paid again once
 /// the ledger has forgotten its keys.
 pub(crate) fn record_from_state(service: &Service, bank: InstitutionCode, case: &BankCase) -> Result<(), Failure> {
-    let (view, own) = (LedgerView::of(service)?, Actor::Institution(bank));
+    let view = LedgerView::of(service)?;
+    let own = Actor::Institution(bank);
     let steps = STEPS.map(|(suffix, kind)| (own, format!("{}{suffix}", case.id), kind));
     let returns = return_key(&view, bank, case)?.map(|(owner, key)| (owner, key, "unverified"));
-    let (kept, mut found) = (service.heights_kept()?, Vec::new());
+    let kept = service.heights_kept()?;
+    let mut found = Vec::new();
     for (owner, key, kind) in steps.into_iter().chain(returns) {
         let Some(claim) = status::claim_state(&view, owner, &key)? else { continue };
         let transaction = Some(claim.transaction.to_string());
@@ -165,7 +170,8 @@ fn return_key(
     // If the account is closed, a payment to another one may have been the return.
     let is_closed = matches!(view.snapshot.get(&StateKey::Account(case.account.0))?, Some(StateValue::Account(own)) if own.status == AccountStatus::Closed);
     let is_spent = |kind: &str| matches!(kind, "void" | "partial") || (kind == "misdirected" && !is_closed);
-    let (mut key, mut attempt) = (format!("{}:returned", case.id), 1);
+    let mut key = format!("{}:returned", case.id);
+    let mut attempt = 1;
     while let Some(claim) = status::claim_state(view, payer, &key)?
         && case.steps.iter().any(|step| is_spent(&step.kind) && step.transaction == Some(claim.transaction.to_string()))
     {

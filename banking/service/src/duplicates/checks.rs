@@ -96,7 +96,8 @@ pub async fn list_recent_payments(
     service: Arc<Service>,
     query: RecentPaymentsQuery,
 ) -> Result<RecentPaymentPage, Failure> {
-    let (account, cursor) = (query.account.0, recent_cursor(query.after.as_deref())?);
+    let account = query.account.0;
+    let cursor = recent_cursor(query.after.as_deref())?;
     service.scan(move |service| service.recent_payments(&[account], false, cursor)).await
 }
 
@@ -130,7 +131,8 @@ fn payer_state(service: &Service, snapshot: &StateSnapshot<'_>, payer: &PayerQue
             Some(StateValue::Holding(own)) => (own.available.get(), own.held.get(), own.frozen.map(FreezeGrade::from)),
             _ => (0, 0, None),
         };
-        let (available, held) = (Whole(available), Whole(held));
+        let available = Whole(available);
+        let held = Whole(held);
         balances.push(Balance { asset: asset.0.to_string(), decimals, available, held, frozen });
     }
     Ok(PayerState { account, balances })
@@ -211,7 +213,8 @@ fn question_of(mut key: KeyFields, scope: &Scope) -> Result<Question, Failure> {
         }
         CheckedKeyKind::Hold => {
             let details = details_of(required("details", &mut key.details)?, None);
-            let (payer, payee) = (parsed("owner", &key.owner.0)?, details.counterparty);
+            let payer = parsed("owner", &key.owner.0)?;
+            let payee = details.counterparty;
             scope.check(Actor::Account(if scope.has(payee) { payee } else { payer }))?;
             if !details.end_to_end_id.as_str().is_empty() {
                 return Err(invalid("details.end_to_end_id", "a hold has none"));

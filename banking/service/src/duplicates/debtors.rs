@@ -49,7 +49,8 @@ impl Service {
             return Ok(answer(known));
         }
         let read = debited(self.executed_after(last, height)?);
-        let (found, mut kept) = (answer(&read), lock());
+        let found = answer(&read);
+        let mut kept = lock();
         if kept.1 > KEPT_MAX {
             *kept = Default::default();
         }

@@ -61,7 +61,8 @@ impl Service {
         stale: Option<Failure>,
     ) -> Result<PaymentChecksAnswer, Failure> {
         let snapshot = self.shared.store.snapshot()?;
-        let (now, (paid, unpaid, decisions, refusals, named, open)) = (snapshot.head().timestamp, Default::default());
+        let now = snapshot.head().timestamp;
+        let (paid, unpaid, decisions, refusals, named, open) = Default::default();
         let mut found = Gathering {
             service: self,
             scope,
@@ -148,7 +149,8 @@ impl<'a> Gathering<'a> {
 
     /// Looks up each row's own keys and the decision about it. Returns the results that idempotency keys give.
     fn read_keys(&mut self) -> Result<HashMap<usize, PaymentCheck>, Failure> {
-        let (mut by_claims, retention) = (HashMap::new(), self.service.shared.genesis.parameters.order_retention);
+        let mut by_claims = HashMap::new();
+        let retention = self.service.shared.genesis.parameters.order_retention;
         let mut runs = HashMap::new();
         for (place, row) in self.request.payments.iter().enumerate() {
             let (owner, kind) = row.owner();
@@ -162,8 +164,8 @@ impl<'a> Gathering<'a> {
                     orders.iter().flatten().any(|instructions| syndic_ledger::is_repeat(&first, instructions));
                 let check: &mut PaymentCheck = by_claims.entry(place).or_default();
                 check.status = if is_same { PaymentCheckStatus::Paid } else { PaymentCheckStatus::KeyConflict };
-                (check.reason, check.transaction) =
-                    (Some(PaymentCheckReason::Key), Some(DigestText(first.transaction.0)));
+                check.reason = Some(PaymentCheckReason::Key);
+                check.transaction = Some(DigestText(first.transaction.0));
                 continue;
             }
             let used = row.key().map(|order| paid_order(self.snapshot, owner, kind, &order)).transpose()?.flatten();
@@ -199,7 +201,8 @@ impl<'a> Gathering<'a> {
             for was_paid in [true, false] {
                 let Some(key) = decisions::row_key(row, was_paid) else { break };
                 if let Some(claim) = self.claim(owner, &key)? {
-                    let (transaction, time) = (claim.transaction, claim.until.saturating_sub(retention).get());
+                    let transaction = claim.transaction;
+                    let time = claim.until.saturating_sub(retention).get();
                     self.decisions.insert(place, Decision { transaction, time, was_paid, target: None });
                     break;
                 }
@@ -294,7 +297,8 @@ impl<'a> Gathering<'a> {
     /// Adds the payments of one state entry. `waiting` has the order keys that the account will still pay.
     fn add_unpaid(&mut self, all: &[Outstanding], waiting: &BTreeSet<&Order>) -> Result<(), Failure> {
         let is_cancelled = |each: &&Outstanding| matches!(each.state, Stage::Cancelled | Stage::Rejected);
-        let (mut lines, mut replaced_by) = (None, None);
+        let mut lines = None;
+        let mut replaced_by = None;
         if let Some(Outstanding { source: Source::File, id: Some(file), payment, .. }) = all.iter().find(is_cancelled) {
             replaced_by = self
                 .claim(payment.payer, &decisions::replacement_key(*file))?
@@ -315,11 +319,12 @@ impl<'a> Gathering<'a> {
                 _ => ExistingState::Failed,
             };
             let mut payment = ExistingPayment::of_intended(state, &IntendedPayment::from(&each.payment));
-            (payment.kind, payment.time) =
-                (PaymentRecordKind::of(each.payment.kind), each.created.map(|time| Whole(time.get())));
+            payment.kind = PaymentRecordKind::of(each.payment.kind);
+            payment.time = each.created.map(|time| Whole(time.get()));
             payment.source =
                 each.id.filter(|_| each.source == Source::File).map(|file| file.to_string()).or(each.approval.clone());
-            (payment.source_lines, payment.replaced_by) = (lines, replaced_by.clone());
+            payment.source_lines = lines;
+            payment.replaced_by = replaced_by.clone();
             self.unpaid.push(payment);
         }
         Ok(())

@@ -70,7 +70,8 @@ impl Service {
         let snapshot = self.shared.store.snapshot()?;
         let now = snapshot.head().timestamp;
         let mut checker = Checker { service: self, snapshot: &snapshot, now, pending: BTreeMap::new() };
-        let (mut checks, mut old_keys) = (Vec::with_capacity(questions.len()), Vec::new());
+        let mut checks = Vec::with_capacity(questions.len());
+        let mut old_keys = Vec::new();
         for (index, question) in questions.iter().enumerate() {
             let (mut check, old_payment) = checker.check(question)?;
             if let Some(DigestText(id)) = check.transaction
@@ -81,7 +82,8 @@ impl Service {
             }
             if with_spellings && let Question::Order { kind, owner, order, .. } = question {
                 let (found, has_more) = spellings(&snapshot, *owner, *kind, order)?;
-                (check.spellings, check.has_more_spellings) = (found, has_more.then_some(true));
+                check.spellings = found;
+                check.has_more_spellings = has_more.then_some(true);
             }
             checks.push(check);
         }
@@ -98,7 +100,8 @@ impl Service {
                     && let Some(paid) = details_of(payment, *kind)
                 {
                     let KeyCheck { status, differs, .. } = compared(differences(order, details, &paid), None);
-                    (check.status, check.differs) = (status, differs);
+                    check.status = status;
+                    check.differs = differs;
                     check.first = Some(known_order(*owner, order, &paid, *id, Some(time)));
                 }
             }

@@ -163,7 +163,8 @@ fn has_details(protocol: u32) -> bool {
 impl Service {
     /// Whether the state may still remember a key that is older than protocol 4.
     pub(crate) fn may_have_old_keys(&self, now: Timestamp) -> Result<bool, Failure> {
-        let (store, parameters) = (&self.shared.store, &self.shared.genesis.parameters);
+        let store = &self.shared.store;
+        let parameters = &self.shared.genesis.parameters;
         if has_details(parameters.protocol) {
             return Ok(false);
         }
@@ -186,7 +187,8 @@ impl Service {
         let snapshot = self.shared.store.snapshot()?;
         let now = snapshot.head().timestamp;
         let may_have_old_keys = self.may_have_old_keys(now)?;
-        let (mut page, mut reads) = (RunOrderPage::default(), 0);
+        let mut page = RunOrderPage::default();
+        let mut reads = 0;
         for (index, &account) in accounts.iter().enumerate().skip(first) {
             let after = after.take();
             if may_have_old_keys && after.is_none() && has_old_keys(&snapshot, account)? {

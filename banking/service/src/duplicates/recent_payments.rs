@@ -92,7 +92,8 @@ impl Service {
                     page.payments.extend(pending.iter().filter_map(known));
                 }
                 let head = snapshot.head();
-                let (since, end) = (head.timestamp.saturating_sub(RECENT_PERIOD), head.height.saturating_add(1));
+                let since = head.timestamp.saturating_sub(RECENT_PERIOD);
+                let end = head.height.saturating_add(1);
                 Position { since, end, next: (Height::ZERO, 0) }
             }
         };
@@ -115,8 +116,10 @@ impl Service {
     ) -> Result<Option<Position>, Failure> {
         let first = position.next.max((self.first_height_from(position.since, &self.heights_kept()?)?, 0));
         let read = |account: &AccountId, from, limit| self.shared.store.history_from(account, from, limit);
-        let (mut history, mut reader) = (MergedHistory::new(accounts, first.0, read)?, BookingReader::new(self));
-        let (wanted, mut transactions) = (accounts.iter().collect::<BTreeSet<_>>(), 0);
+        let mut history = MergedHistory::new(accounts, first.0, read)?;
+        let mut reader = BookingReader::new(self);
+        let wanted = accounts.iter().collect::<BTreeSet<_>>();
+        let mut transactions = 0;
         let is_wanted = |account: AccountId| wanted.contains(&account);
         while let Some((height, place)) = history.next_place()?.filter(|(height, _)| *height < position.end) {
             // Earlier pages have read these, so they do not count against this one.

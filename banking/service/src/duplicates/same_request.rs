@@ -83,7 +83,8 @@ struct Comparison<'a> {
 
 impl Comparison<'_> {
     fn is_same(&self) -> bool {
-        let (first, again) = (self.first, self.again);
+        let first = self.first;
+        let again = self.again;
         if first.fingerprint.is_some() && again.fingerprint.is_some() && first.fingerprint != again.fingerprint {
             return false;
         }
@@ -229,10 +230,12 @@ impl Service {
             return Some(true);
         }
         let at = self.shared.store.transaction_location(&id).ok()??;
-        let (mut block, mut batches) = (None, BatchReader::new(self));
+        let mut block = None;
+        let mut batches = BatchReader::new(self);
         let applied = self.executed_after(&mut block, at.height).ok()?.block.timestamp;
         let content = &batches.transaction(&id, &at)?.content;
-        let (first, signed) = (Request::of(&content.instructions)?, content.valid_until.saturating_sub(USUAL_VALIDITY));
+        let first = Request::of(&content.instructions)?;
+        let signed = content.valid_until.saturating_sub(USUAL_VALIDITY);
         let now = clock::now().max(snapshot.head().timestamp);
         Some(Comparison { snapshot, first: &first, again: &again, signed, applied, now }.is_same())
     }

@@ -25,7 +25,8 @@ pub(crate) fn was_opened_for(
     if syndic_ledger::keys_digest(view, Actor::Account(account)).map_err(unreadable)? == Some(keys.digest()) {
         return Ok(Some(true));
     }
-    let (store, mut batches) = (&service.shared.store, BatchReader::new(service));
+    let store = &service.shared.store;
+    let mut batches = BatchReader::new(service);
     let height = service.first_height_from(state.opened, &service.heights_kept()?)?;
     if store.block(height)?.is_none_or(|block| block.timestamp != state.opened) {
         return Ok(None);

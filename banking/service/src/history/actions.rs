@@ -38,8 +38,10 @@ fn named(instruction: &Instruction, id: PaymentId, state: Lookup<'_>) -> Account
     let text = |names: &[&str]| names.iter().find_map(|name| fields.get(*name)?.as_str().map(str::to_owned));
     let party = |names: &[&str]| text(names)?.parse::<AccountId>().ok().map(AccountText);
     let mut action = AccountAction::default();
-    (action.kind, action.reference) = (text(&["kind"]).unwrap_or_default(), text(&["reference", "end_to_end_id"]));
-    (action.payer, action.payee) = (party(&["payer", "from"]), party(&["creditor", "payee", "to"]));
+    action.kind = text(&["kind"]).unwrap_or_default();
+    action.reference = text(&["reference", "end_to_end_id"]);
+    action.payer = party(&["payer", "from"]);
+    action.payee = party(&["creditor", "payee", "to"]);
     let request = match instruction {
         Instruction::RequestCreate(_) => Some(id),
         Instruction::RequestPay { request, .. } | Instruction::RequestCancel { request } => Some(*request),

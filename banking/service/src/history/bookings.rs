@@ -37,7 +37,8 @@ impl Posted<'_> {
 
     /// The same, and whether all of them have their references.
     pub fn record(&self) -> Option<(Vec<Payment>, bool)> {
-        let (instructions, postings) = (self.instructions?, postings_of(self.receipt));
+        let instructions = self.instructions?;
+        let postings = postings_of(self.receipt);
         let mut payments = Payment::all_of(self.receipt.transaction, postings, instructions, &mut |_| None);
         let mut is_complete = true;
         for own in payments.chunk_by_mut(|one, next| one.id.instruction == next.id.instruction) {
@@ -70,7 +71,8 @@ impl Posted<'_> {
     /// Its movements, or those of one account.
     pub fn movements(&self, account: Option<AccountId>) -> Vec<Movement> {
         let assets = |key: &StateKey| if matches!(key, StateKey::Asset(_)) { self.state.0(key) } else { None };
-        let (instructions, postings) = (self.instructions.unwrap_or_default(), postings_of(self.receipt));
+        let instructions = self.instructions.unwrap_or_default();
+        let postings = postings_of(self.receipt);
         let mut all = Movement::all_of(postings, instructions, account, Lookup(&assets));
         for own in all.chunk_by_mut(|one, next| one.instruction == next.instruction) {
             let Some(known) = own.first().and_then(|first| self.references(first.instruction)) else { continue };
@@ -149,7 +151,8 @@ impl Service {
 
     /// The first of some heights whose block is not before a time; their end if there is none.
     pub(crate) fn first_height_from(&self, time: Timestamp, heights: &Range<Height>) -> Result<Height, Failure> {
-        let (mut low, mut high) = (heights.start.get(), heights.end.get());
+        let mut low = heights.start.get();
+        let mut high = heights.end.get();
         while low < high {
             let middle = low.midpoint(high);
             // A block that was pruned just now is older than any that is kept.

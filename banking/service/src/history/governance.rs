@@ -60,10 +60,12 @@ pub struct History<'a> {
 impl<'a> History<'a> {
     pub fn read(shared: &'a NodeContext, snapshot: &StateSnapshot<'_>) -> Result<Self, Failure> {
         let newest = newest_number(snapshot)?;
-        let (members, present) = (shared.members.present(), parameters(shared));
+        let members = shared.members.present();
+        let present = parameters(shared);
         let (parameters, stakes, active, admitted) = Default::default();
         let mut history = Self { shared, members, present, parameters, stakes, active, admitted, is_complete: false };
-        let (mut found, mut enacted) = (0, BTreeMap::new());
+        let mut found = 0;
+        let mut enacted = BTreeMap::new();
         for number in (1..=newest).rev().take(NUMBERS_PER_PAGE_MAX) {
             let Some(StateValue::Proposal(state)) = snapshot.get(&StateKey::Proposal(ProposalNumber(number)))? else {
                 continue;

@@ -201,7 +201,8 @@ impl Posted<'_> {
         if let Some(found) = source.created_in(self.receipt, own) {
             return Ok(Some(found));
         }
-        let (service, leg) = (self.service, Leg::all_of(&postings_at(self.receipt, index)).pop().ok_or(Unreadable)?);
+        let service = self.service;
+        let leg = Leg::all_of(&postings_at(self.receipt, index)).pop().ok_or(Unreadable)?;
         let paid = service.locate(&self.receipt.transaction).ok().flatten().ok_or(Unreadable)?;
         let first = service.heights_kept().map_err(|_| Unreadable)?.start;
         // A claimant's history lacks the gift, and may have an earlier one with the same key.
@@ -254,7 +255,8 @@ impl Backwards {
 impl Service {
     /// The end-to-end id of the payment that an instruction gives back.
     fn returned_id(&self, reversal: &Instruction, original: PaymentId, returns_left: usize) -> Option<String> {
-        let (at, mut batches) = (self.locate(&original.transaction).ok()??, BatchReader::new(self));
+        let at = self.locate(&original.transaction).ok()??;
+        let mut batches = BatchReader::new(self);
         let instructions: &[Instruction] = &batches.transaction(&original.transaction, &at)?.content.instructions;
         let executed = self.executed_block(at.height).ok()?;
         let receipt = executed.receipt(at.position).ok()?;

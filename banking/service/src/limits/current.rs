@@ -13,7 +13,8 @@ impl Service {
     /// Fails unless the node is current, and waits for the blocks that are known to be final. For decisions about money.
     pub async fn await_current(&self) -> Result<(), Failure> {
         recovered(&self.shared, &self.recovery_waits).await?;
-        let (standing, mut executed) = (Standing::of(&self.shared, clock::now()), self.shared.executed.clone());
+        let standing = Standing::of(&self.shared, clock::now());
+        let mut executed = self.shared.executed.clone();
         let wanted = standing.head.height.saturating_add(standing.blocks_behind).get();
         match tokio::time::timeout(PATIENCE, executed.wait_for(|height| *height >= wanted)).await {
             Ok(Ok(_)) => Ok(()),

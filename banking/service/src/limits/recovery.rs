@@ -34,7 +34,8 @@ pub fn is_outage_short(shared: &NodeContext) -> bool {
 
 /// Fails unless the node is current. During a short outage it waits first, so that a restart refuses few requests.
 pub async fn recovered(shared: &NodeContext, waits: &Semaphore) -> Result<(), Stale> {
-    let (begun, place) = (Instant::now(), waits.try_acquire());
+    let begun = Instant::now();
+    let place = waits.try_acquire();
     while let Some(stale) = Stale::of(shared) {
         if place.is_err() || begun.elapsed() >= PATIENCE || !is_outage_short(shared) || *shared.stopping.borrow() {
             return Err(stale);

@@ -24,7 +24,8 @@ pub async fn list_restricted_keys(
     let owner = query.owner.read("owner").map_err(|error| Failure::malformed(error.to_string()).with_field("owner"))?;
     let after = query.after.map(|after| StateKey::RestrictedKey(restricted_key::Key { owner, key: after.0 }));
     let read = move |service: &Service| {
-        let (view, now) = (LedgerView::of(service)?, clock::now());
+        let view = LedgerView::of(service)?;
+        let now = clock::now();
         let own_keys = syndic_ledger::keys_digest(&view, owner).map_err(unreadable)?;
         match owner {
             Actor::Account(account) => _ = service.account_state(account)?,
@@ -39,7 +40,8 @@ pub async fn list_restricted_keys(
                 let can_sign = Some(state.granted_by) == own_keys && now < state.terms.until;
                 Some((PublicKeyText(key.key), can_sign.then(|| RestrictedKey::of(key, &state, now))))
             })?;
-        let (moment, mut keys) = (service.shared.epoch().moment(now), Vec::new());
+        let moment = service.shared.epoch().moment(now);
+        let mut keys = Vec::new();
         for each in found {
             let key = restricted_key::Key { owner, key: each.key.0 };
             if !syndic_ledger::is_dismissed(&view, moment, key).map_err(unreadable)? {
@@ -63,7 +65,8 @@ pub async fn get_key_recovery(service: Arc<Service>, account: String) -> Result<
 
 /// Returns whether an account's holder has consented to recoveries, and how its last recovery stands.
 pub async fn get_recovery_terms(service: Arc<Service>, account: String) -> Result<RecoveryTerms, Failure> {
-    let (account, now) = (parsed("account", &account)?, clock::now());
+    let account = parsed("account", &account)?;
+    let now = clock::now();
     service.account_state(account)?;
     let consent = service
         .shared

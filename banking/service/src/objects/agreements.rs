@@ -41,7 +41,8 @@ fn page<T>(
     let after = query.after.as_ref().map(|after| key(after.0));
     let visit = |_, value| shown(value).map(|(id, json)| (id, json.map(|json| (id, json))));
     let (found, stopped) = scan_page(&snapshot, kind.then(&FIRST_TAG), after, PAGE_LIMIT, visit)?;
-    let (start, listed) = (query.after.as_ref().map(|after| after.0), found.last().map(|(id, _)| *id));
+    let start = query.after.as_ref().map(|after| after.0);
+    let listed = found.last().map(|(id, _)| *id);
     let next = stopped.and_then(|stopped| Some(round_position(start, stopped)).max(listed));
     Ok((found.into_iter().map(|(_, json)| json).collect(), next.map(DigestText)))
 }
@@ -89,7 +90,9 @@ pub async fn list_agreements(
 /// Lists an agreement's awards that wait to be paid.
 pub async fn list_awards(service: Arc<Service>, caller: Caller, query: AwardsQuery) -> Result<Awards, Failure> {
     let read = move |service: &Service| {
-        let (snapshot, id, mut awards) = (service.shared.store.snapshot()?, query.id.0, Vec::new());
+        let snapshot = service.shared.store.snapshot()?;
+        let id = query.id.0;
+        let mut awards = Vec::new();
         let entry = |key| -> Result<_, Failure> {
             let found = snapshot.get(&StateKey::Agreement(key))?;
             Ok(if let Some(StateValue::Agreement(state)) = found { Some(*state) } else { None })
@@ -122,10 +125,8 @@ pub async fn list_contracts(
             let is_shown = accounts.any(|account| is_wanted(&caller, &query, *account))
                 || query.id.is_some() && found.terms.is_public;
             let json = is_shown.then(|| {
-                let (mut json, is_party) = (
-                    Contract::of(&found, clock::now()),
-                    found.terms.parties.iter().any(|party| caller.scope.has(*party)),
-                );
+                let mut json = Contract::of(&found, clock::now());
+                let is_party = found.terms.parties.iter().any(|party| caller.scope.has(*party));
                 json.deposits.retain(|deposit| is_party || caller.scope.has(deposit.account.0));
                 json
             });
@@ -177,7 +178,8 @@ pub async fn get_contract_record(service: Arc<Service>, query: RecordQuery) -> R
 /// Returns an attestation.
 pub async fn get_attestation(service: Arc<Service>, query: AttestationQuery) -> Result<Attestation, Failure> {
     let read = move |service: &Service| {
-        let (by, topic) = (query.institution.0, &query.topic.0);
+        let by = query.institution.0;
+        let topic = &query.topic.0;
         match service.shared.store.state(&StateKey::Attestation(attestation::Key::of(by, topic)))? {
             Some(StateValue::Attestation(state)) => Ok(Written::of(&*state)),
             _ => Err(Failure::not_found(format!("{by} has not attested {topic:?}"))),

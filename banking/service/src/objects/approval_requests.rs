@@ -34,7 +34,8 @@ pub async fn get_approval(
     caller: Caller,
     query: ApprovalQuery,
 ) -> Result<ApprovalRequest, Failure> {
-    let (owner, reference) = (owner_of(&query.owner)?, query.reference.0);
+    let owner = owner_of(&query.owner)?;
+    let reference = query.reference.0;
     let read = move |service: &Service| {
         let view = LedgerView::of(service)?;
         match view.snapshot.get(&StateKey::Approvals(Key::of(owner, &reference)))? {
@@ -126,7 +127,8 @@ fn request_of(
         Status::Pending => (ApprovalStatus::Pending, None, None),
         Status::Approved(_) => (ApprovalStatus::Approved, None, None),
     };
-    let (mut awaited, mut weight_missing) = (Vec::new(), 0);
+    let mut awaited = Vec::new();
+    let mut weight_missing = 0;
     if status == ApprovalStatus::Pending
         && let Some(own) = keys_of(view, terms.owner)?
     {

@@ -24,7 +24,8 @@ use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 /// Lists the mandates, standing orders and ordinary quotes that let others debit an account.
 pub async fn list_consents(service: Arc<Service>, query: ConsentsQuery) -> Result<ConsentPage, Failure> {
     let read = move |service: &Service| {
-        let (view, account) = (LedgerView::of(service)?, query.account.0);
+        let view = LedgerView::of(service)?;
+        let account = query.account.0;
         let decimals_of = |asset: AssetCode| service.decimals_of(asset);
         let money = Money::new(&decimals_of);
         let mandates = KeyPrefix::Mandate.then(&MANDATES_TAG).then(&account);
@@ -59,7 +60,8 @@ fn consent(account: AccountId, key: StateKey, value: StateValue, money: &Money<'
         (StateKey::StandingOrder(_), value) => {
             let (state, dates) = syndic_ledger::standing_order_of(&value)?;
             let standing_order::Terms { payee, asset, amount, period, .. } = &state.terms;
-            let (reference, amount) = (&state.id.reference, money.of(*amount, *asset));
+            let reference = &state.id.reference;
+            let amount = money.of(*amount, *asset);
             let when = if dates.is_empty() { format!("every {period}") } else { format!("on {} date(s)", dates.len()) };
             let description = format!("standing order {reference:?}: {amount} to {payee} {when}");
             Some((ConsentKind::StandingOrder, description))
@@ -71,7 +73,8 @@ fn consent(account: AccountId, key: StateKey, value: StateValue, money: &Money<'
                 MandateStatus::Paused => ", paused",
                 _ => "",
             };
-            let (reference, creditor) = (&state.id.reference, state.id.creditor);
+            let reference = &state.id.reference;
+            let creditor = state.id.creditor;
             let each = money.of(state.each, state.terms.asset);
             let description = format!("mandate {reference:?}: {creditor} collects up to {each} at a time{paused}");
             Some((ConsentKind::Mandate, description))
@@ -82,7 +85,8 @@ fn consent(account: AccountId, key: StateKey, value: StateValue, money: &Money<'
 /// Lists the successors of removed institutions.
 pub async fn list_successors(service: Arc<Service>) -> Result<Successors, Failure> {
     let read = |service: &Service| {
-        let (snapshot, members) = (service.shared.store.snapshot()?, service.shared.members.present());
+        let snapshot = service.shared.store.snapshot()?;
+        let members = service.shared.members.present();
         let mut successors = Vec::new();
         for code in members.keys() {
             if let Some(StateValue::Authority(state)) =

@@ -30,7 +30,9 @@ pub async fn list_cards(service: Arc<Service>, query: CardsQuery) -> Result<Card
 }
 
 fn page(service: &Service, query: &CardsQuery) -> Result<CardPage, Failure> {
-    let (store, shop, cursor) = (&service.shared.store, query.account.0, ScanCursor::read(query.after.as_deref()));
+    let store = &service.shared.store;
+    let shop = query.account.0;
+    let cursor = ScanCursor::read(query.after.as_deref());
     let mut after = cursor.position().map(read_key_cursor).transpose()?;
     let is_recent = |card: &Card| query.from.is_none_or(|from| from.0 <= card.created.0);
     let is_wanted = |card: &Card| {
@@ -39,12 +41,14 @@ fn page(service: &Service, query: &CardsQuery) -> Result<CardPage, Failure> {
             && query.asset.as_ref().is_none_or(|asset| *asset == card.asset)
             && (query.sale.is_none() || query.sale == card.sale)
     };
-    let (mut cards, mut last) = (Vec::new(), None);
+    let mut cards = Vec::new();
+    let mut last = None;
     if !matches!(after, Some(StateKey::Gift(_))) {
         if after.is_some_and(|key| !matches!(key, StateKey::Card(Key::Listed(owner, ..)) if owner == shop)) {
             return Err(Failure::malformed("after: expected the `next` of a page").with_field("after"));
         }
-        let (snapshot, start) = (store.snapshot()?, after.take());
+        let snapshot = store.snapshot()?;
+        let start = after.take();
         let prefix = StatePrefix::Of(KeyPrefix::Card.then(&LISTED_TAG).then(&shop));
         for (read, entry) in (1..).zip(snapshot.scan(prefix, start.as_ref())?) {
             let (listed, _) = entry?;
@@ -80,7 +84,8 @@ pub fn paper_of(service: &Service, key: PublicKey) -> Result<Option<Paper>, Fail
 }
 
 fn find(service: &Service, key: PublicKey) -> Result<Option<Card>, Failure> {
-    let (store, now) = (&service.shared.store, clock::now());
+    let store = &service.shared.store;
+    let now = clock::now();
     // The gift is read first: one that is converted in between must not look cancelled.
     let gift = store.state(&StateKey::Gift(key))?;
     if let Some(paper) = paper_of(service, key)? {

@@ -131,13 +131,15 @@ fn last_payment(service: &Service, id: PaymentId, by: AccountId, at: Timestamp) 
     if !heights.contains(&height) {
         return Ok(None);
     }
-    let (mut block, mut batches) = (None, BatchReader::new(service));
+    let mut block = None;
+    let mut batches = BatchReader::new(service);
     let pays =
         |each: &Instruction| each.purpose().is_some_and(|purpose| purpose.referenced == Some(Referenced::Request(id)));
     for receipt in service.executed_after(&mut block, height)?.receipts.iter().rev() {
         // By postings, because a direct credit can name a request and fail.
         for posting in postings_of(receipt).iter().rev().filter(|posting| posting.place == Place::Account(by)) {
-            let (transaction, instruction) = (receipt.transaction, posting.instruction);
+            let transaction = receipt.transaction;
+            let instruction = posting.instruction;
             if batches.instructions(&transaction).and_then(|all| all.get(usize::from(instruction))).is_some_and(pays) {
                 return Ok(Some(PaymentId { transaction, instruction }));
             }

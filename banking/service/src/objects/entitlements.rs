@@ -36,7 +36,8 @@ pub async fn list_claims(service: Arc<Service>, query: ClaimsQuery) -> Result<Cl
 /// Returns what the next date of a distribution needs, the payer's limit for it, and the delay of the payment.
 pub async fn get_funding(service: Arc<Service>, query: DistributionQuery) -> Result<Funding, Failure> {
     let read = move |service: &Service| {
-        let (view, asset) = (LedgerView::of(service)?, query.asset.0);
+        let view = LedgerView::of(service)?;
+        let asset = query.asset.0;
         let (needed, limit) = syndic_ledger::distribution_need(&view, clock::now(), asset)
             .map_err(unreadable)?
             .ok_or_else(|| Failure::not_found(format!("no distribution of {asset} is announced")))?;
@@ -61,7 +62,8 @@ fn entry(snapshot: &StateSnapshot<'_>, key: Key) -> Result<Option<Entry>, Failur
 
 fn unpaid(snapshot: &StateSnapshot<'_>, claim: &Claim) -> Result<UnpaidClaim, Failure> {
     let ClaimId { asset, account, payer, currency } = claim.id;
-    let (mut units, mut principal) = (0, 0);
+    let mut units = 0;
+    let mut principal = 0;
     if let Some(Entry::Principal(waiting)) = entry(snapshot, Key::Principal(asset))?
         && (waiting.payer, waiting.currency) == (payer, currency)
         && let Some(StateValue::Holding(holding)) = snapshot.get(&StateKey::Holding(account, asset))?

@@ -63,7 +63,8 @@ pub async fn list_mandates(service: Arc<Service>, query: MandatesQuery) -> Resul
 
 /// A mandate that its payer has suspended is reported as paused: the same instruction resumes both.
 fn listed(view: &LedgerView<'_>, state: &mandate::Mandate) -> Result<Mandate, Failure> {
-    let (mut json, key) = (Mandate::of(state, clock::now()), StateKey::Mandate(state.id.key()));
+    let mut json = Mandate::of(state, clock::now());
+    let key = StateKey::Mandate(state.id.key());
     if json.status == MandateStatus::Active
         && syndic_ledger::is_suspended(view, state.id.payer, key).map_err(unreadable)?
     {
@@ -100,7 +101,8 @@ pub async fn list_standing_orders(
     let payer = query.payer.0;
     let after = query.after.map(|after| StateKey::StandingOrder(standing_order::Key(payer, after.0)));
     let read = move |service: &Service| {
-        let (snapshot, prefix) = (service.shared.store.snapshot()?, KeyPrefix::StandingOrder.then(&payer));
+        let snapshot = service.shared.store.snapshot()?;
+        let prefix = KeyPrefix::StandingOrder.then(&payer);
         let (standing_orders, next) = scan_page(&snapshot, prefix, after, PageLimit::DENSE, |key, value| {
             let StateKey::StandingOrder(key) = key else { return None };
             let (state, dates) = syndic_ledger::standing_order_of(&value)?;

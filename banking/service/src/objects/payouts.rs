@@ -21,7 +21,8 @@ pub async fn list_payouts(service: Arc<Service>, query: PayoutsQuery) -> Result<
     let payer = query.payer.0;
     let after = query.after.map(|after| StateKey::Payout(Key::Payout(PayoutId { payer, opened: after.0 })));
     let read = move |service: &Service| {
-        let (snapshot, prefix) = (service.shared.store.snapshot()?, KeyPrefix::Payout.then(&PAYOUTS_TAG).then(&payer));
+        let snapshot = service.shared.store.snapshot()?;
+        let prefix = KeyPrefix::Payout.then(&PAYOUTS_TAG).then(&payer);
         let (payouts, next) = scan_page(&snapshot, prefix, after, PageLimit::DENSE, |key, value| {
             let (StateKey::Payout(Key::Payout(id)), StateValue::Payout(state)) = (key, value) else { return None };
             let payout::State::Payout(state) = *state else { return None };
@@ -41,14 +42,16 @@ pub fn own(instruction: &AnyInstruction) -> Option<&Instruction> {
 impl Service {
     /// The key of the chunk that ran a line, and the line with its salt and its path.
     pub fn line_of(&self, payment: PaymentId) -> Result<Option<(StateKey, Line, Digest, ReceiptPath)>, Failure> {
-        let (location, mut batches) = (self.locate(&payment.transaction)?, BatchReader::new(self));
+        let location = self.locate(&payment.transaction)?;
+        let mut batches = BatchReader::new(self);
         let signed = location.and_then(|at| batches.transaction(&payment.transaction, &at));
         let mut instructions = signed.iter().flat_map(|signed| &signed.content.instructions).filter_map(own);
         let Some(Instruction::Chunk(chunk)) = instructions.next() else { return Ok(None) };
         let lines: Vec<&Line> = instructions
             .filter_map(|each| if let Instruction::Line(line) = each { Some(line) } else { None })
             .collect();
-        let (index, key) = (chunk.path.position, Key::Chunk(chunk.payout.opened, chunk.path.position));
+        let index = chunk.path.position;
+        let key = Key::Chunk(chunk.payout.opened, chunk.path.position);
         let state = |key| {
             self.shared.store.state(&StateKey::Payout(key)).map(|value| match value {
                 Some(StateValue::Payout(state)) => Some(*state),
@@ -62,7 +65,8 @@ impl Service {
         };
         let place = payment.instruction.checked_sub(1).filter(|_| done.transaction == payment.transaction);
         Ok(place.and_then(|place| {
-            let (salt, line) = (&payout.header.salt, (*lines.get(usize::from(place))?).clone());
+            let salt = &payout.header.salt;
+            let line = (*lines.get(usize::from(place))?).clone();
             let path = ReceiptPath::new(&leaves(salt, index, lines.iter().copied()), u32::from(place))?;
             Some((StateKey::Payout(key), line, line_salt(salt, index, place), path))
         }))

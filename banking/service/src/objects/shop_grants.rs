@@ -28,7 +28,8 @@ const WHOLE: PageLimit = PageLimit { listed: usize::MAX, read: usize::MAX };
 pub async fn list_shop_grants(service: Arc<Service>, query: ShopGrantsQuery) -> Result<ShopGrantPage, Failure> {
     let owner = query.owner.read("owner").map_err(|error| Failure::malformed(error.to_string()).with_field("owner"))?;
     let read = move |service: &Service| {
-        let (view, shops) = (LedgerView::of(service)?, KeyPrefix::Rights.then(&SHOPS_TAG));
+        let view = LedgerView::of(service)?;
+        let shops = KeyPrefix::Rights.then(&SHOPS_TAG);
         match owner {
             Actor::Institution(bank) => {
                 let mut page = stored(&view, bank, shops.then(&bank), query.after.as_deref(), PageLimit::DENSE)?;
@@ -55,7 +56,8 @@ fn stored(
     let Some(StateValue::Institution(member)) = view.snapshot.get(&StateKey::Institution(bank))? else {
         return Err(Failure::not_found(format!("there is no institution {bank}")));
     };
-    let (owner, now) = (Actor::Institution(bank), clock::now());
+    let owner = Actor::Institution(bank);
+    let now = clock::now();
     let operator = syndic_ledger::keys_digest(view, owner)
         .map_err(unreadable)?
         .filter(|_| member.status != InstitutionStatus::Removed);
@@ -129,7 +131,8 @@ struct Search<'a> {
 
 impl Search<'_> {
     fn fit(&self, view: &LedgerView<'_>, account: AccountId, state: &AccountState) -> Result<Fit, Failure> {
-        let (name, has_key) = (self.grant.name.as_str(), has_key(state, self.grant));
+        let name = self.grant.name.as_str();
+        let has_key = has_key(state, self.grant);
         let has_name = !name.is_empty()
             && name == grant_label(state.label.as_str())
             && (has_key

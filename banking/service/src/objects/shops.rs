@@ -44,8 +44,10 @@ pub fn public_name(service: &Service, account: AccountId) -> Result<Option<Strin
     {
         return Ok(Some(shop.name.to_string()).filter(|name| !name.is_empty() && state.status != AccountStatus::Closed));
     }
-    let (owner, own_prefix) = (Actor::Institution(account.institution), shop_prefix(account));
-    let (mut is_named, mut other_keys) = (false, Vec::new());
+    let owner = Actor::Institution(account.institution);
+    let own_prefix = shop_prefix(account);
+    let mut is_named = false;
+    let mut other_keys = Vec::new();
     for own in &state.keys.keys {
         match service.shared.store.state(&StateKey::RestrictedKey(Key { owner, key: own.key }))? {
             Some(StateValue::RestrictedKey(grant))

@@ -10,7 +10,8 @@ use syndic_types::state::{InstitutionStatus, StateKey, StateValue};
 /// Lists the standbys of institutions.
 pub async fn list_standbys(service: Arc<Service>) -> Result<Standbys, Failure> {
     let read = |service: &Service| {
-        let (snapshot, members) = (service.shared.store.snapshot()?, service.shared.members.present());
+        let snapshot = service.shared.store.snapshot()?;
+        let members = service.shared.members.present();
         let mut standbys = Vec::new();
         for (code, _) in members.iter().filter(|(_, member)| member.status != InstitutionStatus::Removed) {
             if let Some(StateValue::Standby(state)) = snapshot.get(&StateKey::Standby(Key(*code)))? {

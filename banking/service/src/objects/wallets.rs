@@ -20,7 +20,8 @@ use syndic_types::state::{StateKey, StateValue};
 pub async fn get_wallet(service: Arc<Service>, key: String) -> Result<Wallet, Failure> {
     let keys = KeySet::single(parsed("key", &key)?);
     let read = move |service: &Service| {
-        let (view, mut accounts) = (LedgerView::of(service)?, Vec::new());
+        let view = LedgerView::of(service)?;
+        let mut accounts = Vec::new();
         for institution in service.shared.members.present().keys() {
             let account = Receiver::New { institution: *institution, keys: keys.clone() }.account();
             if matches!(view.snapshot.get(&StateKey::Account(account))?, Some(StateValue::Account(state)) if state.keys == keys)
@@ -42,11 +43,13 @@ const fn is_waiting_work(key: &StateKey) -> bool {
 /// Lists an account's open gifts, offers, auctions, presented vouchers, holds and other reservations.
 pub async fn list_reservations(service: Arc<Service>, query: AllReservationsQuery) -> Result<ReservationPage, Failure> {
     let cursor = ScanCursor::read(query.after.as_deref());
-    let (after, limit) = (cursor.position().map(read_key_cursor).transpose()?, PAGE_LIMIT_MAX as usize);
+    let after = cursor.position().map(read_key_cursor).transpose()?;
+    let limit = PAGE_LIMIT_MAX as usize;
     let read = move |service: &Service| {
         let (keys, next) =
             service.shared.reservations.of_account(&service.shared.store, query.account.0, after, limit)?;
-        let (mut reservations, mut last) = (Vec::new(), None);
+        let mut reservations = Vec::new();
+        let mut last = None;
         // Clients of release 0.3.0 cannot read the expiry of a deposit, and deposits have a list of their own.
         for key in keys.iter().filter(|key| !is_waiting_work(key) && !matches!(key, StateKey::Direct(_))) {
             let open = service.shared.store.state(key)?.and_then(|value| syndic_ledger::reservation(key, &value));

@@ -140,8 +140,8 @@ impl Search {
         let missing = service.shared.store.history_start()?.filter(|origin| origin.timestamp >= from);
         let missing_through = missing.map(|origin| Whole(origin.height.get()));
         let mut page = Page { items: Vec::new(), next: None, missing_through };
-        let (mut reader, limit) =
-            (BookingReader::new(service), self.query.limit.unwrap_or(100).clamp(1, BOOKINGS_LIMIT_MAX));
+        let mut reader = BookingReader::new(service);
+        let limit = self.query.limit.unwrap_or(100).clamp(1, BOOKINGS_LIMIT_MAX);
         let (places, stopped) = self.places(service, &mut reader, self.heights(service, from)?)?;
         for place in places.into_iter().filter(|place| self.is_new(*place)) {
             let mut found =
@@ -175,7 +175,8 @@ impl Search {
         let kept = service.heights_kept()?;
         let until =
             self.query.until.map(|until| service.first_height_from(Timestamp::new(until.0), &kept)).transpose()?;
-        let (start, end) = (service.first_height_from(from, &kept)?, until.unwrap_or(kept.end));
+        let start = service.first_height_from(from, &kept)?;
+        let end = until.unwrap_or(kept.end);
         Ok(match self.cursor {
             None => start..end,
             Some((height, position)) if self.is_newest_first => {
@@ -221,7 +222,8 @@ impl Search {
         reader: &mut BookingReader<'_>,
         heights: Range<Height>,
     ) -> Result<(Vec<Place>, Option<Height>), Failure> {
-        let (mut places, mut left) = (Vec::new(), heights.start.get()..heights.end.get());
+        let mut places = Vec::new();
+        let mut left = heights.start.get()..heights.end.get();
         for read in 1.. {
             let Some(height) = if self.is_newest_first { left.next_back() } else { left.next() }.map(Height::new)
             else {
@@ -289,7 +291,8 @@ impl Search {
 
     /// Whether a payment matches every filter but the period.
     pub(crate) fn matches_tracked(&self, payment: &TrackedPayment) -> bool {
-        let (transaction, amount) = (payment.instruction().map(|id| id.transaction.0), Amount::new(payment.amount.0));
+        let transaction = payment.instruction().map(|id| id.transaction.0);
+        let amount = Amount::new(payment.amount.0);
         self.query.transaction.as_ref().is_none_or(|wanted| Some(wanted.0) == transaction)
             && self.matches_references(
                 payment.end_to_end_id.as_deref(),

@@ -32,7 +32,8 @@ const READ_MAX: usize = 5_000;
 pub async fn get_campaigns(service: Arc<Service>, query: CampaignsQuery) -> Result<Campaigns, Failure> {
     let account = query.account.0;
     let read = move |service: &Service| {
-        let (snapshot, mut paused) = (service.shared.store.snapshot()?, Vec::new());
+        let snapshot = service.shared.store.snapshot()?;
+        let mut paused = Vec::new();
         let pauses = snapshot.scan(StatePrefix::Of(KeyPrefix::Campaign.then(&account)), None)?;
         for entry in pauses.take(PAGE_LIMIT_MAX as usize) {
             if let (StateKey::Campaign(key), _) = entry? {
@@ -51,7 +52,8 @@ pub async fn get_campaigns(service: Arc<Service>, query: CampaignsQuery) -> Resu
 fn grant_of(service: &Service, account: AccountId) -> Result<Option<CampaignGrant>, Failure> {
     let shop = service.shared.store.with_state(|state| syndic_ledger::valid_shop(state, account, clock::now()));
     if let Some(shop) = shop.map_err(unreadable)? {
-        let (asset_prefix, until) = (shop.asset_prefix.to_string(), Whole(shop.until.get()));
+        let asset_prefix = shop.asset_prefix.to_string();
+        let until = Whole(shop.until.get());
         let key =
             service.account_state(account)?.keys.keys.iter().rev().max_by_key(|own| own.weight).map(|own| own.key);
         return Ok(key.map(|key| CampaignGrant { key: PublicKeyText(key), asset_prefix, until }));
@@ -66,7 +68,8 @@ fn grant_of(service: &Service, account: AccountId) -> Result<Option<CampaignGran
             && clock::now() < state.terms.until
             && state.terms.permissions.contains(&Permission::Campaign)
         {
-            let (asset_prefix, until) = (state.terms.asset_prefix.to_string(), Whole(state.terms.until.get()));
+            let asset_prefix = state.terms.asset_prefix.to_string();
+            let until = Whole(state.terms.until.get());
             return Ok(Some(CampaignGrant { key: PublicKeyText(own.key), asset_prefix, until }));
         }
     }
@@ -81,9 +84,12 @@ pub async fn list_redemptions(service: Arc<Service>, query: RedemptionsQuery) ->
 
 /// A page ends at a block boundary.
 fn redemptions(service: &Service, query: &RedemptionsQuery, before: Option<Height>) -> Result<RedemptionPage, Failure> {
-    let (store, from) = (service.indexed_store()?, Timestamp::new(query.from.unwrap_or_default().0));
+    let store = service.indexed_store()?;
+    let from = Timestamp::new(query.from.unwrap_or_default().0);
     let places = store.history(&query.account.0, before, READ_MAX)?;
-    let (mut batches, mut redemptions, mut next) = (BatchReader::new(service), Vec::new(), None);
+    let mut batches = BatchReader::new(service);
+    let mut redemptions = Vec::new();
+    let mut next = None;
     for in_block in places.chunk_by(|one, other| one.0 == other.0) {
         let Some((height, _)) = in_block.first() else { continue };
         if redemptions.len() >= page_limit(query.limit) {

@@ -13,7 +13,8 @@ pub async fn get_history_range(service: Arc<Service>) -> Result<HistoryRange, Fa
     let read = |service: &Service| {
         // The report is read first, so that `done` never comes with an older range.
         let report = service.shared.board.backfill.report();
-        let (origin, head) = (service.shared.store.history_start()?, service.shared.store.head());
+        let origin = service.shared.store.history_start()?;
+        let head = service.shared.store.head();
         Ok(HistoryRange {
             is_complete: origin.is_none() && Stale::of(&service.shared).is_none(),
             missing_through: origin.map(|origin| point(origin.height, origin.timestamp)),

@@ -46,11 +46,12 @@ fn notices_in(posted: &Posted<'_>) -> Result<Vec<Notice>, Failure> {
 }
 
 fn notices(service: &Service, search: &Search) -> Result<NoticePage, Failure> {
-    let (from, mut page) = (Timestamp::new(search.query.from.unwrap_or_default().0), NoticePage::default());
+    let from = Timestamp::new(search.query.from.unwrap_or_default().0);
+    let mut page = NoticePage::default();
     let missing = service.shared.store.history_start()?.filter(|origin| origin.timestamp >= from);
     page.missing_through = missing.map(|origin| Whole(origin.height.get()));
-    let (mut reader, limit) =
-        (BookingReader::new(service), search.query.limit.unwrap_or(100).clamp(1, BOOKINGS_LIMIT_MAX));
+    let mut reader = BookingReader::new(service);
+    let limit = search.query.limit.unwrap_or(100).clamp(1, BOOKINGS_LIMIT_MAX);
     let (places, stopped) = search.places(service, &mut reader, search.heights(service, from)?)?;
     page.next = stopped.map(|height| format!("{height}:{}", if search.is_newest_first { 0 } else { u32::MAX }));
     for place in places.into_iter().filter(|place| search.is_new(*place)) {
@@ -66,7 +67,8 @@ fn notices(service: &Service, search: &Search) -> Result<NoticePage, Failure> {
 
 /// Returns why a pull was refused, if it was.
 pub async fn get_pull(service: Arc<Service>, id: String, query: PullQuery) -> Result<PullStatus, Failure> {
-    let (id, mut status) = (parsed("pull", &id)?, PullStatus::default());
+    let id = parsed("pull", &id)?;
+    let mut status = PullStatus::default();
     status.reason_code = service.scan(move |service| refusal_of(service, id, query.account.0)).await?;
     Ok(status)
 }

@@ -30,7 +30,8 @@ pub async fn list_open_items(
     let code: InstitutionCode = parsed("institution", &query.institution)?;
     caller.scope.check(Actor::Institution(code))?;
     let read = move |service: &Service| {
-        let (snapshot, after) = (service.shared.store.snapshot()?, query.after.as_deref());
+        let snapshot = service.shared.store.snapshot()?;
+        let after = query.after.as_deref();
         let (items, next) = scan_prefixes(&snapshot, &prefixes(code), after, PageLimit::SPARSE, |key, value| {
             open_item(key, value).map(|(account, kind)| OpenItem { account: AccountText(account), kind })
         })?;

@@ -48,7 +48,8 @@ pub async fn list_outstanding_payments(
     let malformed = || Failure::malformed("after: expected the `next` of a page").with_field("after");
     let start = query.after.as_deref().map(|text| read_cursor(text).ok_or_else(malformed)).transpose()?;
     let read = move |service: &Service| {
-        let (view, page) = (LedgerView::of(service)?, OutstandingPage::default());
+        let view = LedgerView::of(service)?;
+        let page = OutstandingPage::default();
         let mut reader =
             Reader { service, view: &view, caller, query: &query, account, institution, trials: BTreeMap::new(), page };
         if start.is_none() && query.incoming == Some(true) && reader.caller.role.is_some() {
@@ -92,11 +93,16 @@ impl Reader<'_, '_> {
     }
 
     fn fill(&mut self, start: Option<Cursor>) -> Result<Option<Cursor>, Failure> {
-        let (service, view, query) = (self.service, self.view, self.query);
-        let (snapshot, ended, mut read) = (&view.snapshot, query.ended == Some(true), 0);
+        let service = self.service;
+        let view = self.view;
+        let query = self.query;
+        let snapshot = &view.snapshot;
+        let ended = query.ended == Some(true);
+        let mut read = 0;
         let runs = Vec::from_iter(query.run.as_deref().filter(|_| ended));
         let filter = Filter { incoming: query.incoming == Some(true), ended: ended && runs.is_empty(), runs: &runs };
-        let (index, first) = (service.shared.reservations.outstanding(), start.map(|start| start.0));
+        let index = service.shared.reservations.outstanding();
+        let first = start.map(|start| start.0);
         let accounts = match self.account {
             Some(account) => vec![account],
             None => index.accounts(snapshot, first, ACCOUNTS_MAX + 1, |account| self.is_asked(account))?,
@@ -131,7 +137,8 @@ impl Reader<'_, '_> {
 
     /// A distribution names neither its holders nor its issuer, so the index has it only under its payer.
     fn add_distributions(&mut self) -> Result<(), Failure> {
-        let (service, view) = (self.service, self.view);
+        let service = self.service;
+        let view = self.view;
         let prefix = self.account.map_or(StatePrefix::Of(KeyPrefix::Distribution), StatePrefix::HoldingsOf);
         for entry in view.snapshot.scan(prefix, None)? {
             let (StateKey::Holding(_, asset) | StateKey::Distribution(distribution::Key(asset)), _) = entry? else {
@@ -151,8 +158,8 @@ impl Reader<'_, '_> {
 
     /// Lists a payment if it has the references of the query.
     fn add(&mut self, each: Outstanding) -> Result<(), Failure> {
-        let (query, mut json) =
-            (self.query, OutstandingPayment::new(each.source.name(), each.state.name(), each.payment));
+        let query = self.query;
+        let mut json = OutstandingPayment::new(each.source.name(), each.state.name(), each.payment);
         let references =
             [(&query.run, &json.run), (&query.order, &json.order), (&query.end_to_end_id, &json.end_to_end_id)];
         if references.iter().any(|(wanted, found)| wanted.is_some() && wanted != found) {
@@ -172,10 +179,13 @@ impl Reader<'_, '_> {
         let recorded = each.cause.map(|(code, words)| (code.to_owned(), words.to_owned()));
         (json.reason_code, json.reason) =
             tried.map(|found| (found.code, found.message)).or(refused).or(recorded).unzip();
-        (json.id, json.reference, json.approval) = (each.id.map(PaymentText), each.reference, each.approval);
+        json.id = each.id.map(PaymentText);
+        json.reference = each.reference;
+        json.approval = each.approval;
         [json.created, json.deadline] = [each.created, each.deadline].map(|time| time.map(|time| Whole(time.get())));
-        (json.is_live, json.is_reserved, json.is_bound_to_keys) =
-            (each.state.is_live(), each.is_reserved, each.is_bound_to_keys);
+        json.is_live = each.state.is_live();
+        json.is_reserved = each.is_reserved;
+        json.is_bound_to_keys = each.is_bound_to_keys;
         self.page.payments.push(json);
         Ok(())
     }

@@ -25,7 +25,8 @@ pub async fn query_payment_details(
 ) -> Result<PaymentDetailsAnswer, Failure> {
     check_count("payments", request.payments.len(), DETAILS_PER_REQUEST_MAX)?;
     let read = move |service: &Service| {
-        let (mut batches, mut block) = (BatchReader::new(service), None);
+        let mut batches = BatchReader::new(service);
+        let mut block = None;
         let mut reader = Reader::new(|id: TransactionId| {
             let lacking = || {
                 Failure::new(ProblemKind::NotReady, format!("this node lacks transaction {id}: ask an archive node"))

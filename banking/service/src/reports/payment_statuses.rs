@@ -79,7 +79,9 @@ pub async fn list_pending_payments(
 }
 
 fn statuses(service: &Service, scope: &Scope, request: &PaymentStatusRequest) -> Result<TrackedPaymentPage, Failure> {
-    let (mut tracker, mut payments, mut next) = (Tracker::new(service, scope)?, Vec::new(), None);
+    let mut tracker = Tracker::new(service, scope)?;
+    let mut payments = Vec::new();
+    let mut next = None;
     tracker.note_lacking(service.heights_kept()?)?;
     // A request in the ledger's order reads each transaction and each block once.
     for asked in request.payments.chunk_by(|one, other| one.0.transaction == other.0.transaction) {
@@ -192,8 +194,10 @@ fn file_prefixes(search: &Search) -> Vec<KeyPrefix> {
 }
 
 fn pending(service: &Service, search: &Search, after: Option<(PayoutId, u32)>) -> Result<TrackedPaymentPage, Failure> {
-    let (snapshot, query) = (service.shared.store.snapshot()?, &search.query);
-    let (mut payments, mut read) = (Vec::new(), 0usize);
+    let snapshot = service.shared.store.snapshot()?;
+    let query = &search.query;
+    let mut payments = Vec::new();
+    let mut read = 0usize;
     // Adds the lines of a file from a chunk on, and gives a cursor if the page is full.
     let mut add = |id: PayoutId, file: &File, first: u32| -> Result<Option<String>, Failure> {
         let due = file.header.from;
@@ -218,7 +222,8 @@ fn pending(service: &Service, search: &Search, after: Option<(PayoutId, u32)>) -
         read += 1;
         Ok((read >= READ_MAX).then(|| format!("{}.{}.{}", id.payer, id.opened, u32::MAX)))
     };
-    let (mut prefixes, mut next) = (file_prefixes(search), None);
+    let mut prefixes = file_prefixes(search);
+    let mut next = None;
     let mut last = after.map(|(id, _)| StateKey::Payout(Key::File(id)));
     if let Some((id, chunk)) = after {
         let own = stored_files::files_of(id.payer);

@@ -89,8 +89,10 @@ pub async fn list_stored_lines(service: Arc<Service>, query: StoredLinesQuery) -
         // Chunks are keyed without their payer, so this also confirms that they are in the caller's scope.
         let file = stored_files::file(&snapshot, id)?
             .ok_or_else(|| Failure::not_found(format!("account {} has no stored file {}", id.payer, id.opened)))?;
-        let (is_live, chunks) = (status_of(&snapshot, &file)?.is_live(), file.header.chunks());
-        let (end, mut lines) = (first.saturating_add(CHUNKS_PER_PAGE).min(chunks), Vec::new());
+        let is_live = status_of(&snapshot, &file)?.is_live();
+        let chunks = file.header.chunks();
+        let end = first.saturating_add(CHUNKS_PER_PAGE).min(chunks);
+        let mut lines = Vec::new();
         for index in first..end {
             if let Some(stored) = stored_files::chunk(&snapshot, id, index)? {
                 let placed = (0..u8::MAX).zip(&stored.chunk.lines);

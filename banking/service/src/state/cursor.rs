@@ -61,7 +61,8 @@ impl ScanCursor {
 }
 
 fn encrypt(position: &str) -> Option<String> {
-    let (nonce, mut bytes) = (entropy::bytes::<NONCE_LEN>().ok()?, format!("{position:POSITION_BYTES$}").into_bytes());
+    let nonce = entropy::bytes::<NONCE_LEN>().ok()?;
+    let mut bytes = format!("{position:POSITION_BYTES$}").into_bytes();
     KEY.as_ref()?.seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::empty(), &mut bytes).ok()?;
     Some(hex::encode([nonce.as_slice(), bytes.as_slice()].concat()))
 }
@@ -83,7 +84,8 @@ mod tests {
     #[tokio::test]
     async fn a_scan_lists_each_own_entry_once_and_its_cursors_name_no_other() {
         let node = TestNode::new().await;
-        let (snapshot, limit) = (node.shared.store.snapshot().unwrap(), PageLimit { listed: 10, read: 1 });
+        let snapshot = node.shared.store.snapshot().unwrap();
+        let limit = PageLimit { listed: 10, read: 1 };
         let [other, own] = [1, 2].map(|number| StateKey::Account(account(number)));
         let page = |after: Option<&str>| {
             scan_prefixes(&snapshot, &[KeyPrefix::Account], after, limit, |key, _| (key == own).then_some(key)).unwrap()
@@ -106,7 +108,8 @@ mod tests {
         let next = |listed: Option<&str>| {
             foreign().next(listed.map(str::to_owned), Some("secret".to_owned())).unwrap().unwrap()
         };
-        let (empty, full) = (next(None), next(Some("second")));
+        let empty = next(None);
+        let full = next(Some("second"));
         assert!(empty.starts_with("first~") && empty.ends_with("~elsewhere") && !empty.contains("secret"));
         assert!(full.starts_with("second~") && !full.contains("elsewhere"));
         assert_eq!(ScanCursor::read(Some(&empty)).position(), Some("secret"));

@@ -216,7 +216,8 @@ impl Service {
         if refusal.reason.code() == "idempotency_key_repeated" {
             return Ok(Vec::new());
         }
-        let (instructions, mut found) = (posted.instructions.unwrap_or_default(), Vec::new());
+        let instructions = posted.instructions.unwrap_or_default();
+        let mut found = Vec::new();
         for payment in (0..u8::MAX).take(instructions.len()).filter_map(|index| refused(posted, index)) {
             // Any key can send a transaction in another's name. It enters the account's history only if the account signed.
             let is_signed_kind = matches!(payment.kind, PaymentRecordKind::Transfer | PaymentRecordKind::DirectDebit);

@@ -27,7 +27,9 @@ pub use syndic_api_schema::booked::POSITION_NUMBER;
 /// The institutions that `syndic-gateway setup` has recorded as other banks, if there are any. Clients ask before each
 /// payment between institutions, so this short read does not queue behind long ones.
 pub fn other_banks(service: &Service) -> Result<Option<GatewayInfo>, Failure> {
-    let (snapshot, mut bank, mut others) = (service.shared.store.snapshot()?, None::<InstitutionCode>, Vec::new());
+    let snapshot = service.shared.store.snapshot()?;
+    let mut bank = None::<InstitutionCode>;
+    let mut others = Vec::new();
     for entry in snapshot.scan(StatePrefix::Institutions, None)? {
         if let (StateKey::Institution(code), StateValue::Institution(state)) = entry?
             && state.node_key.is_none()
@@ -129,7 +131,8 @@ impl Conclusion {
             let parked = parked?;
             let Parked { proxy, payee, returns } = Parked::read(parked.remittance.as_deref()?)?;
             let (payment, reason) = returns?;
-            let (effect, code) = (Effect::ReturnedLate(proxy, parked.asset.0), Some(reason.to_string()));
+            let effect = Effect::ReturnedLate(proxy, parked.asset.0);
+            let code = Some(reason.to_string());
             return Some(Self { payment, effect, amount, code, release, parties: vec![payee, proxy], time });
         };
         let code = Some(Reason::AM03.to_string());
@@ -153,7 +156,8 @@ impl Conclusion {
 
     /// The credit of an incoming line, if it is a transfer whose text names the payment that it returns.
     fn transferred_back(gateway: &GatewayInfo, credit: &PaymentRecord, time: u64) -> Option<Self> {
-        let (proxy, payer) = (credit.originator.as_ref()?.0, credit.beneficiary.as_ref()?.0);
+        let proxy = credit.originator.as_ref()?.0;
+        let payer = credit.beneficiary.as_ref()?.0;
         if credit.kind != PaymentRecordKind::Transfer || !gateway.is_proxy(proxy) {
             return None;
         }

@@ -37,8 +37,9 @@ pub(crate) async fn awaited(
     wait: Option<u32>,
 ) -> Result<Vec<OutboundPayment>, Failure> {
     let wait = Duration::from_millis(wait.unwrap_or_default().min(GATEWAY_WAIT_MILLISECONDS_MAX).into());
-    let (started, mut executed, must_go) =
-        (tokio::time::Instant::now(), service.shared.executed.clone(), CancellationToken::new());
+    let started = tokio::time::Instant::now();
+    let mut executed = service.shared.executed.clone();
+    let must_go = CancellationToken::new();
     let mut stopping = service.shared.stopping.clone();
     let _place = (!wait.is_zero()).then(|| service.waits.enter_within(WAITS_MAX, must_go.clone()));
     loop {

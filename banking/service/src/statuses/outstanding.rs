@@ -78,7 +78,8 @@ impl Service {
         snapshot: &StateSnapshot<'_>,
         key: StateKey,
     ) -> Result<Vec<Outstanding>, Failure> {
-        let (state, now) = (SnapshotView(snapshot), snapshot.head().timestamp);
+        let state = SnapshotView(snapshot);
+        let now = snapshot.head().timestamp;
         let mut all = of_entry(&state, now, key).map_err(unreadable)?;
         let line = all.first().filter(|each| each.source == Source::File);
         if let Some((payer, order)) = line.and_then(|line| Some((line.payment.payer, line.payment.order.clone()?))) {
@@ -105,7 +106,9 @@ impl Service {
         account: AccountId,
         kind: OrderKind,
     ) -> Result<Vec<Outstanding>, Failure> {
-        let (now, filter, mut all) = (snapshot.head().timestamp, Filter::sent(&[]), Vec::new());
+        let now = snapshot.head().timestamp;
+        let filter = Filter::sent(&[]);
+        let mut all = Vec::new();
         for key in self.outstanding_entries(snapshot, account, filter)? {
             if matches!(key, StateKey::Payout(_) | StateKey::Approvals(_) | StateKey::StandingOrder(_)) {
                 all.extend(of_entry(&SnapshotView(snapshot), now, key).map_err(unreadable)?);
@@ -132,7 +135,8 @@ impl Service {
 
 /// A payment from its sender's side; none without a payee.
 pub fn known(each: &Outstanding) -> Option<KnownPayment> {
-    let (payment, details) = (&each.payment, each.payment.details()?);
+    let payment = &each.payment;
+    let details = each.payment.details()?;
     Some(KnownPayment {
         account: AccountText(payment.sender()),
         counterparty: AccountText(details.counterparty),

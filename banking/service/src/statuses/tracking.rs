@@ -55,12 +55,13 @@ impl Tracked {
 
     /// A payment that this node's history lacks, as far as a return or a recall describes it.
     fn described_by(reversal: &Reversal) -> Self {
-        let (stated, part) = (reversal.stated.as_ref(), reversal.part);
+        let stated = reversal.stated.as_ref();
+        let part = reversal.part;
         let kind =
             if reversal.creditor.is_some() { PaymentRecordKind::DirectDebit } else { PaymentRecordKind::Transfer };
         let amount = stated.map(|original| original.amount).or(reversal.returned).unwrap_or(Amount::ZERO);
-        let (time, parties) =
-            (stated.map_or(reversal.time, |original| original.time), (reversal.payer, reversal.payee));
+        let time = stated.map_or(reversal.time, |original| original.time);
+        let parties = (reversal.payer, reversal.payee);
         let payment = TrackedPayment {
             id: Some(format!("{}{}", reversal.original, part.map(|part| format!(".{part}")).unwrap_or_default())),
             creditor: reversal.creditor.map(AccountText),
@@ -179,8 +180,9 @@ impl<'a> Tracker<'a> {
 
     /// A tracker that reads only some of the node's blocks.
     pub(crate) fn within(service: &'a Service, scope: &'a Scope, kept: Range<Height>) -> Result<Self, Failure> {
-        let (index, originals, reversals) =
-            (service.indexed(&kept)?, BookingReader::new(service), BookingReader::new(service));
+        let index = service.indexed(&kept)?;
+        let originals = BookingReader::new(service);
+        let reversals = BookingReader::new(service);
         Ok(Self {
             service,
             scope,
@@ -243,7 +245,8 @@ impl<'a> Tracker<'a> {
 
     /// The gateway's bookings about a payment to another bank, oldest first. None has a `release` that was made.
     fn conclusions(&mut self, payment: PaymentRecordId) -> Result<Vec<(Place, Conclusion)>, Failure> {
-        let (term, mut all) = (conclusion_term(Uetr::of_payment(self.service.shared.chain, payment)), Vec::new());
+        let term = conclusion_term(Uetr::of_payment(self.service.shared.chain, payment));
+        let mut all = Vec::new();
         for place in self.index.find(term, self.kept.clone(), false, REVERSALS_MAX)? {
             let Some(mut conclusion) = self.conclusion_at(place)? else {
                 self.note_missing(place.0);
@@ -286,7 +289,8 @@ impl<'a> Tracker<'a> {
 
     /// The refused payments of the transaction at a place.
     pub(crate) fn refused_at(&mut self, place: Place) -> Result<Vec<TrackedPayment>, Failure> {
-        let (service, scope) = (self.service, self.scope);
+        let service = self.service;
+        let scope = self.scope;
         let read = |posted: &Posted<'_>| posted.instructions.map(|_| service.refused_payments(posted, place.1, scope));
         let found = self.originals.any_at(place, read)?.flatten().transpose()?;
         if found.is_none() {
@@ -314,13 +318,16 @@ impl<'a> Tracker<'a> {
         if only_reversed && later.is_empty() && self.gateway.is_none() {
             return Ok(Vec::new());
         }
-        let (scope, place) = (self.scope, self.place_of(transaction)?);
+        let scope = self.scope;
+        let place = self.place_of(transaction)?;
         let made = match place {
             Some(place) => self.originals.any_at(place, |posted| Tracked::all_of(posted, scope))?.flatten(),
             None => None,
         };
-        let (is_known, mut all) = (made.is_some(), made.unwrap_or_default());
-        let (mut unsettled, mut reversals) = (Vec::new(), Vec::<(Place, Reversal)>::new());
+        let is_known = made.is_some();
+        let mut all = made.unwrap_or_default();
+        let mut unsettled = Vec::new();
+        let mut reversals = Vec::<(Place, Reversal)>::new();
         for place in later {
             for reversal in self.reversals_at(place)? {
                 if reversal.declines {
@@ -332,7 +339,9 @@ impl<'a> Tracker<'a> {
                 }
             }
         }
-        let (mut reversals, mut effective, mut repeated) = (VecDeque::from(reversals), Vec::new(), 0_usize);
+        let mut reversals = VecDeque::from(reversals);
+        let mut effective = Vec::new();
+        let mut repeated = 0_usize;
         while let Some((place, reversal)) = reversals.pop_front() {
             if !is_known && !all.iter().any(|each| each.is_subject_of(&reversal)) {
                 all.push(Tracked::described_by(&reversal));
@@ -380,7 +389,8 @@ impl<'a> Tracker<'a> {
                 .map(|party| party.as_ref().map(|account| account.0));
             if let Some(part) = each.part.filter(|_| self.leaves(payer, payee)) {
                 let conclusions = self.conclusions(PaymentRecordId { instruction: each.instruction, part })?;
-                let (in_suspense, asset) = (each.conclude(conclusions), each.payment.asset.0);
+                let in_suspense = each.conclude(conclusions);
+                let asset = each.payment.asset.0;
                 if (1..each.payment.amount.0).contains(&in_suspense)
                     && let Some(decimals) = self.service.decimals_of(asset)
                 {
@@ -418,8 +428,8 @@ mod tests {
     #[test]
     fn a_payment_to_another_bank_is_paid_only_while_it_is_settled() {
         let [position, suspense] = internal();
-        let (settled, parked) =
-            (outcome(record(BOB, &position, &settlement())), outcome(record(BOB, &suspense, "AC04 closed")));
+        let settled = outcome(record(BOB, &position, &settlement()));
+        let parked = outcome(record(BOB, &suspense, "AC04 closed"));
         for (conclusions, (status, returned, code)) in [
             (vec![], ("pending", None, "")),
             (vec![settled.clone()], ("paid", None, "")),
@@ -465,7 +475,8 @@ mod tests {
     #[test]
     fn a_failed_return_leaves_a_recall_open() {
         let mut payment = tracked(BOB, ALICE);
-        (payment.payment.status, payment.payment.reason_code) = (PaymentStatus::Recalled, Some("MD06".to_owned()));
+        payment.payment.status = PaymentStatus::Recalled;
+        payment.payment.reason_code = Some("MD06".to_owned());
         payment.apply_unsettled(PLACE, 1, Some(outcome(record(BOB, ALICE, "AB05 timeout"))));
         assert_eq!(state(payment), ("recalled", None, "MD06".to_owned()));
     }

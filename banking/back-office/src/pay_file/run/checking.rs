@@ -74,7 +74,9 @@ async fn keep_used_ids(payments: &Payments<'_>, orders: &mut [Order], lines: &[u
     let shared: Vec<(Order, &mut Order)> =
         shared.filter_map(|order| Some((Order { id: order.end_to_end_id.clone()?, ..order.clone() }, order))).collect();
     let asked: Vec<(usize, &Order)> = shared.iter().map(|(plain, _)| plain).enumerate().collect();
-    let (found, mut taken, mut held) = (payments.find(&asked).await?, BTreeSet::new(), BTreeSet::new());
+    let found = payments.find(&asked).await?;
+    let mut taken = BTreeSet::new();
+    let mut held = BTreeSet::new();
     for (place, (plain, order)) in shared.into_iter().enumerate() {
         let key = (plain.payer, plain.id.clone());
         match found.outcomes.get(&place) {
@@ -110,7 +112,8 @@ impl PayFile {
         input: &Input<'_>,
         purpose: Purpose,
     ) -> Result<Checked, Failure> {
-        let (mut reading, mut warnings) = (input.reading()?, input.warnings.clone());
+        let mut reading = input.reading()?;
+        let mut warnings = input.warnings.clone();
         let zone = self.stored.timezone.clone().unwrap_or_else(TimeZone::system);
         // Both options override whatever date the file states.
         reading.today = (!self.early && self.stored.date.is_none()).then(|| calendar::local(now(), &zone).date());
@@ -221,7 +224,8 @@ impl PayFile {
             other => self.input.fault(other),
         })?;
         let path = beside(&self.input.file, ".layout.toml");
-        let (shown, word) = (path.display(), quoting::path(&path));
+        let shown = path.display();
+        let word = quoting::path(&path);
         let next = match save_layout(&reading.layout, &path)? {
             true => format!("this layout is saved as {shown}: check it, and pass --layout {word}"),
             false => format!("{shown} has another layout: pass --layout {word}, or delete it to save this one"),
@@ -249,10 +253,8 @@ impl PayFile {
             Directory::of(client.institutions().await?.institutions.iter().filter_map(|each| each.code.parse().ok()));
         let read = |directory: &Directory| {
             let creditor = if let Purpose::Collect(platform) = purpose { platform } else { None };
-            let (known, progress) = (
-                Known { decimals_of: &|asset| book.known_decimals(asset), directory, creditor },
-                Progress::start(0, "rows read"),
-            );
+            let known = Known { decimals_of: &|asset| book.known_decimals(asset), directory, creditor };
+            let progress = Progress::start(0, "rows read");
             let file = orders::read(reading, &known, || progress.advance(1));
             progress.finish();
             file.map_err(|error| self.input.fault(error).code(INVALID_FILE))

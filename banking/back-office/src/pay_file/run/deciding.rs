@@ -119,7 +119,8 @@ impl PayFile {
             order.end_to_end_id.as_ref().is_some_and(|id| id.as_str().parse() == Ok(number))
         };
         let mut options = PaymentChecksRequest::default();
-        (options.file, options.run_is_generated) = (true, self.run.is_none());
+        options.file = true;
+        options.run_is_generated = self.run.is_none();
         options.unique_references = input.has_unique_references();
         options.ids_are_row_numbers = !options.unique_references && (1..).zip(orders).all(is_numbered);
         options.ignore = self.stored.replace.iter().map(ToString::to_string).collect();
@@ -160,8 +161,10 @@ impl PayFile {
         (input, plan, file): (&Input<'_>, &Plan, &Path),
         (outcomes, earlier): (&mut BTreeMap<usize, Outcome>, &mut EarlierRows),
     ) -> Result<Decided, Failure> {
-        let (assets, run, mut decided, mut asked) =
-            (payments.assets, payments.run.as_str(), Decided::default(), Vec::new());
+        let assets = payments.assets;
+        let run = payments.run.as_str();
+        let mut decided = Decided::default();
+        let mut asked = Vec::new();
         let taken = findings.checks.iter().filter(|(_, check)| check.free_order.is_some());
         let taken: HashSet<String> = taken.filter_map(|(place, _)| Some(orders.get(*place)?.id.to_string())).collect();
         let id_in_run =
@@ -323,7 +326,8 @@ impl PayFile {
         (signers, keys): (&BTreeMap<AccountId, Vec<SigningKey>>, &[SigningKey]),
         protocol: u32,
     ) -> Result<Option<String>, Failure> {
-        let (mut jobs, mut warning) = (Vec::new(), None);
+        let mut jobs = Vec::new();
+        let mut warning = None;
         for (owner, claims) in claims {
             let mut own = signers.get(owner).filter(|_| protocol >= super::checking::PAYOUTS_SINCE).cloned();
             if own.is_none() && ProtocolConfig::for_version(protocol).one_key_can_record_decisions {

@@ -124,7 +124,9 @@ impl PayFile {
         let mut reasons = vec![(code, failure.error.as_str())];
         reasons.extend(faults.iter().map(|fault| (code, fault.as_str())));
         reasons.push((NARRATIVE, EARLIER_PAYMENTS));
-        let (own_id, created, mut report) = (format!("STS-{}", now()), utc(now()), Vec::new());
+        let own_id = format!("STS-{}", now());
+        let created = utc(now());
+        let mut report = Vec::new();
         let header = Header {
             id: &own_id,
             created: &created,

@@ -87,7 +87,8 @@ impl Plan {
 
     /// The orders that are stored instead, each with the time from which it can be paid.
     pub(super) fn stored<'a>(&self, orders: &[Placed<'a>]) -> Vec<(usize, &'a Order, Timestamp)> {
-        let (now, waiting) = (now(), orders.iter().filter(|(place, _)| !self.is_due_now(*place)));
+        let now = now();
+        let waiting = orders.iter().filter(|(place, _)| !self.is_due_now(*place));
         waiting.map(|&(place, order)| (place, order, self.later.get(&place).copied().unwrap_or(now))).collect()
     }
 
@@ -160,7 +161,8 @@ impl StoredArguments {
     fn dates(&self, orders: &[Order], zone: &TimeZone, now: Timestamp) -> Result<Dates, String> {
         let today = calendar::local(now, zone).date();
         let by_default = self.business_days.calendar.as_ref().map(|_| Execution::Date(today));
-        let (mut dates, mut earliest) = (Dates::default(), now);
+        let mut dates = Dates::default();
+        let mut earliest = now;
         let mut previous: Option<(Execution, Timestamp)> = None;
         for (place, order) in orders.iter().enumerate() {
             let Some(requested) = self.date.or(order.execution).or(by_default) else { continue };
@@ -168,7 +170,8 @@ impl StoredArguments {
                 Some((same, due)) if same == requested => due,
                 _ => self.due(requested, zone, now).map_err(|reason| format!("line {}: {reason}", order.line))?,
             };
-            (previous, earliest) = (Some((requested, due)), earliest.min(due));
+            previous = Some((requested, due));
+            earliest = earliest.min(due);
             dates.later.extend((due > now).then_some((place, due)));
         }
         calendar::note_zone(zone, dates.later.values().copied().chain(previous.map(|(_, due)| due)));
@@ -214,7 +217,8 @@ impl PayFile {
         })?;
         let mut too_early = None;
         if let Some((place, due)) = later.first_key_value().filter(|_| !options.schedule && !self.early) {
-            let (line, due) = (orders.get(*place).map_or(0, |order| order.line), local_text(*due, &zone));
+            let line = orders.get(*place).map_or(0, |order| order.line);
+            let due = local_text(*due, &zone);
             let reason = input.placed(&format!("line {line}: the file requests execution on {due}"));
             if !self.dry_run {
                 let hint = match can_store {
@@ -263,7 +267,8 @@ impl PayFile {
                 pending.entry(order.payer).or_default().insert(order.id.as_str(), row);
             }
         }
-        let (client, run) = (payments.client, payments.run);
+        let client = payments.client;
+        let run = payments.run;
         let wanted = Wanted { run, mode: Mode::LineByLine, is_for_approval: false, now: now() };
         for (payer, rows) in pending {
             let files = client.stored_files(payer, Some(RunText(run.clone()))).await?;

@@ -106,7 +106,8 @@ impl Wanted<'_> {
             return Err(differs(file, format!("stored file {} lacks {} of the rows", file.payout.0, left.len())));
         }
         for (file, _) in live.iter().filter(|(file, _)| file.status == StoredFileStatus::Preparing) {
-            let (due, header) = (self.due_of(file), file.header.read().map_err(Failure::usage)?);
+            let due = self.due_of(file);
+            let header = file.header.read().map_err(Failure::usage)?;
             let is_same = |rows: &Vec<Row<'a>>| header.mode == self.mode && are_lines_of(&header, &self.lines(rows));
             let Some(rows) = by_date.remove(&due).filter(is_same) else {
                 let reason = format!("stored file {} of this run is incomplete, and has other rows", file.payout.0);
@@ -121,8 +122,11 @@ impl Wanted<'_> {
 
     /// Fails if a row differs from its stored line, or is due at another time.
     pub fn check_row(&self, file: &StoredFile, stored: &StoredLine, row: &Row<'_>) -> Result<(), Failure> {
-        let (id, name, due) = (&row.order.id, file.payout.0, self.due_of(file));
-        let (line, mut own) = (Line::from(&stored.line), row.order.payout_line(self.run));
+        let id = &row.order.id;
+        let name = file.payout.0;
+        let due = self.due_of(file);
+        let line = Line::from(&stored.line);
+        let mut own = row.order.payout_line(self.run);
         let forms = text_digests(own.remittance.as_ref().map_or("", Text::as_str));
         if remittance_digest(line.remittance.as_ref().map(Text::as_str)).is_some_and(|text| forms.contains(&text)) {
             own.remittance.clone_from(&line.remittance);
@@ -135,7 +139,8 @@ impl Wanted<'_> {
         let is_same_day = row.local_day.is_some_and(|day| day.get().abs_diff(file.header.from.0) <= ZONES_APART_MAX);
         if self.effective(row.due) != due && !is_same_day {
             let text = |time| if time == Timestamp::ZERO { "now".to_owned() } else { format!("at {}", utc(time)) };
-            let (stored, wanted) = (text(due), text(self.effective(row.due)));
+            let stored = text(due);
+            let wanted = text(self.effective(row.due));
             return Err(differs(file, format!("order {id} is due {wanted}, but {stored} in stored file {name}")));
         }
         Ok(())
@@ -148,11 +153,15 @@ impl Wanted<'_> {
         left: &mut BTreeMap<&'a str, Row<'a>>,
         division: &mut Division<'a>,
     ) -> Result<(), Failure> {
-        let (name, due, mut rows, mut lacking) = (file.payout.0, self.due_of(file), Vec::new(), 0usize);
+        let name = file.payout.0;
+        let due = self.due_of(file);
+        let mut rows = Vec::new();
+        let mut lacking = 0usize;
         let may_pay =
             |stored: &&StoredLine| matches!(stored.status, StoredLineStatus::Pending | StoredLineStatus::Paid);
         for stored in lines.iter().filter(may_pay) {
-            let (id, is_pending) = (stored.line.order.0.as_str(), stored.status == StoredLineStatus::Pending);
+            let id = stored.line.order.0.as_str();
+            let is_pending = stored.status == StoredLineStatus::Pending;
             let Some(row) = left.remove(id) else {
                 lacking += usize::from(is_pending);
                 continue;

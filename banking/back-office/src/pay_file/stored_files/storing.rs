@@ -84,7 +84,9 @@ impl Storer<'_> {
     pub async fn store(&self, rows: &BTreeMap<AccountId, Vec<Row<'_>>>) -> Result<Stored, Failure> {
         let asking = stream::iter(rows).map(|(payer, rows)| self.divide(*payer, rows));
         let divisions: Vec<Division<'_>> = asking.buffered(AT_ONCE).try_collect().await?;
-        let (parameters, mut jobs, mut stored) = (self.client.parameters().await?, Vec::new(), Stored::default());
+        let parameters = self.client.parameters().await?;
+        let mut jobs = Vec::new();
+        let mut stored = Stored::default();
         let latest = self.wanted.now.saturating_add(approvals::horizon(parameters.order_retention.0));
         for division in &divisions {
             division.warnings.iter().for_each(|warning| feedback::note(format_args!("warning: {warning}")));
@@ -109,8 +111,8 @@ impl Storer<'_> {
         }
         let mut cancelled_first = Vec::new();
         for old in self.files_to_replace(rows).await? {
-            let (payer, is_scheduled) =
-                (old.header.payer.0, |job: &Job<'_>| job.group.found.as_ref().is_some_and(is_released));
+            let payer = old.header.payer.0;
+            let is_scheduled = |job: &Job<'_>| job.group.found.as_ref().is_some_and(is_released);
             let unchanged =
                 jobs.iter().filter(|job| job.group.payer == payer && is_scheduled(job)).map(|job| job.group.rows.len());
             let rest = rows.get(&payer).map_or(0, Vec::len).saturating_sub(unchanged.sum());
@@ -153,8 +155,8 @@ impl Storer<'_> {
     }
 
     async fn divide<'a>(&self, payer: AccountId, rows: &[Row<'a>]) -> Result<Division<'a>, Failure> {
-        let (files, mut live) =
-            (self.client.stored_files(payer, Some(RunText(self.wanted.run.clone()))).await?, Vec::new());
+        let files = self.client.stored_files(payer, Some(RunText(self.wanted.run.clone()))).await?;
+        let mut live = Vec::new();
         let is_wanted = |file: &&StoredFile| {
             file.status.is_live()
                 && !self.replaced.contains(&file.payout.0)
@@ -170,7 +172,8 @@ impl Storer<'_> {
 
     /// The header of a new file, unless it exceeds a limit of the ledger.
     fn header(&self, group: &Group<'_>, lines_max: u32, latest: Timestamp) -> Result<Header, Failure> {
-        let (payer, from) = (group.payer, group.due);
+        let payer = group.payer;
+        let from = group.due;
         let refused = |reason: String| Failure::usage(format!("{reason}; nothing was paid or stored"));
         let count = u32::try_from(group.rows.len()).unwrap_or(u32::MAX);
         if count > lines_max {
@@ -180,7 +183,8 @@ impl Storer<'_> {
             .hint("split the rows into several files, each with a run of its own"));
         }
         if from >= latest {
-            let (due, latest) = (local_text(from, self.zone), local_text(latest, self.zone));
+            let due = local_text(from, self.zone);
+            let latest = local_text(latest, self.zone);
             return Err(refused(format!(
                 "orders of {payer} are due {due}, but the ledger takes dates before {latest}"
             ))
@@ -194,7 +198,8 @@ impl Storer<'_> {
             true => self.wanted.now.saturating_add(LIFETIME_DEFAULT),
             false => from.saturating_add(LATE_MAX),
         };
-        let (Wanted { run, mode, .. }, window) = (self.wanted, (from, until.min(latest)));
+        let Wanted { run, mode, .. } = self.wanted;
+        let window = (from, until.min(latest));
         let made = payout_header(&group.rows, |row| row.order.payout_line(run), random()?, window, mode);
         made.map(|(header, _)| header).ok_or_else(too_much)
     }
@@ -222,7 +227,8 @@ impl Storer<'_> {
             Some(file) => (file.id(), file.status),
             None => {
                 let prepare = Instruction::Prepare { header: job.header.clone(), by: job.preparer.public() };
-                let (keys, orders) = (std::slice::from_ref(&job.preparer), job.group.rows.iter().map(|row| row.order));
+                let keys = std::slice::from_ref(&job.preparer);
+                let orders = job.group.rows.iter().map(|row| row.order);
                 let index = publish(self.client, (job.group.payer, keys), orders, self.patience).await?;
                 let sent = send_all(self.client, keys, [vec![prepare.into()], index].concat(), self.patience).await?;
                 (
@@ -243,7 +249,8 @@ impl Storer<'_> {
 
     async fn upload(&self, job: &Job<'_>, id: PayoutId, at_once: usize, progress: &Progress) -> Result<(), Failure> {
         let lines = self.wanted.lines(&job.group.rows);
-        let (paths, mut chunks) = (ReceiptPath::all(&chunk_roots(&job.header.salt, &lines, Line::clone)), Vec::new());
+        let paths = ReceiptPath::all(&chunk_roots(&job.header.salt, &lines, Line::clone));
+        let mut chunks = Vec::new();
         for (path, lines) in paths.into_iter().zip(lines.chunks(CHUNK_LINES)) {
             chunks.push(FileChunk { payout: id, path, lines: List::try_from(lines.to_vec()).map_err(Failure::usage)? });
         }

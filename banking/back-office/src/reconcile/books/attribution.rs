@@ -77,7 +77,8 @@ impl Books {
             record.account = account.or(own);
             record.counterparty = counterparty.filter(|party| Some(*party) != record.account);
         }
-        let (stated, only) = (self.balances.len(), own.filter(|_| named_accounts.len() <= 1));
+        let stated = self.balances.len();
+        let only = own.filter(|_| named_accounts.len() <= 1);
         self.balances.iter_mut().for_each(|balance| balance.account = account_of(balance.account).or(only));
         self.balances
             .retain(|balance| balance.account.is_some() && (balance.account == own || is_covered(balance.account)));

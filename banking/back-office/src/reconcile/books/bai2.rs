@@ -225,7 +225,8 @@ pub(super) fn read(text: &str, books: &mut Books) -> Result<(), String> {
 
 impl Reader {
     fn record(&mut self, record: &Logical, books: &mut Books) -> Result<(), String> {
-        let (line, mut fields) = (record.line, Fields(&record.fields));
+        let line = record.line;
+        let mut fields = Fields(&record.fields);
         let fault = |reason: String| format!("line {line}, record {:02}: {reason}", record.code);
         if let Some(section) = self.section.as_ref().filter(|_| !matches!(record.code, 16 | 49)) {
             return Err(fault(format!("the account of line {} has no trailer (record 49)", section.line)));
@@ -284,9 +285,12 @@ impl Reader {
         let account = books.parties.named(fields.field());
         let code = [fields.field(), group_currency.as_str()].into_iter().find(|code| !code.is_empty()).unwrap_or("USD");
         let asset: AssetCode = code.parse().map_err(|reason| format!("the currency {:?}: {reason}", excerpt(code)))?;
-        let (mut sum, mut credits, mut debits) = (0i128, Summary::default(), Summary::default());
+        let mut sum = 0i128;
+        let mut credits = Summary::default();
+        let mut debits = Summary::default();
         while !fields.0.is_empty() {
-            let (kind, units) = (fields.field(), fields.units()?);
+            let kind = fields.field();
+            let units = fields.units()?;
             // Some banks write zero for a count that they do not give.
             let count = fields.field().parse::<i128>().ok().filter(|count| *count > 0);
             fields.funds();
@@ -327,7 +331,8 @@ impl Reader {
         let (Some(section), Some((as_of, ..))) = (&mut self.section, &self.group) else {
             return Err("no account (record 03) has begun".to_owned());
         };
-        let (kind, units) = (fields.field(), fields.units()?);
+        let kind = fields.field();
+        let units = fields.units()?;
         section.sum = section.sum.map(|sum| sum.saturating_add(units.unwrap_or_default()));
         let is_credit = match kind.parse::<u16>() {
             Ok(100..=399 | 920..=959) => true,
@@ -341,7 +346,8 @@ impl Reader {
         let amount = Decimal::of_units(units, implied_decimals(section.asset.as_str()));
         // A group may cover several days. A later value date says only when the funds are available.
         let date = fields.funds().map_or(*as_of, |value_date| value_date.min(*as_of));
-        let (bank, customer) = (fields.field(), fields.field());
+        let bank = fields.field();
+        let customer = fields.field();
         let details = Details::of(fields.0, is_credit);
         let record = Record {
             origin: Origin::Line(line_number(line)),

@@ -41,7 +41,8 @@ fn date(line: usize, text: &str) -> Result<Option<Date>, String> {
 }
 
 fn add_balance(account: &str, found: &StatedBalance, books: &mut Books) -> Result<(), String> {
-    let (mut day, created) = (date(found.line, &found.date)?, found.created.parse::<Date>().ok());
+    let mut day = date(found.line, &found.date)?;
+    let created = found.created.parse::<Date>().ok();
     // A day that had not ended when the statement was made is not closed, whatever the statement says.
     let is_unfinished = created.is_some() && created <= day;
     let moment = match found.code.as_str() {
@@ -53,7 +54,8 @@ fn add_balance(account: &str, found: &StatedBalance, books: &mut Books) -> Resul
     if moment == Moment::Interim && is_unfinished {
         day = created;
     }
-    let (line, asset) = (line_number(found.line), asset(found.line, &found.currency)?);
+    let line = line_number(found.line);
+    let asset = asset(found.line, &found.currency)?;
     let account = books.parties.named(account);
     books.add_balance(Balance { line, moment, account, asset, date: day, amount: found.amount })
 }

@@ -134,7 +134,8 @@ impl BooksArguments {
             Some(heading) => row.cells.iter().position(|cell| !heading.is_empty() && cell.trim() == heading),
             None => dictionary::place(&plain, lists),
         };
-        let (debit, credit) = (find("debit", &[DEBIT]), find("credit", &[CREDIT]));
+        let debit = find("debit", &[DEBIT]);
+        let credit = find("credit", &[CREDIT]);
         // Beside debits and credits, a column such as `Total` is not the amount.
         let is_amount = |place: &usize| {
             debit.and(credit).is_none() || !is_among(plain.cell(*place), "total gross net salary amt 工资 人民币金额")

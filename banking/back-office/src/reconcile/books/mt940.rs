@@ -107,8 +107,9 @@ impl<'a> Reader<'a> {
             return Ok(());
         }
         self.end_entry(books)?;
-        let (line, tag, first) =
-            (field.line, field.tag, field.value.lines().next().unwrap_or_default().trim().to_owned());
+        let line = field.line;
+        let tag = field.tag;
+        let first = field.value.lines().next().unwrap_or_default().trim().to_owned();
         let fault = |reason: String| format!("line {line}, field {tag}: {reason}");
         match tag {
             "20" => {
@@ -126,7 +127,9 @@ impl<'a> Reader<'a> {
                     "62M" => Moment::Interim,
                     _ => Moment::Opening,
                 };
-                let (line, account, date) = (line_number(line), self.party, Some(date));
+                let line = line_number(line);
+                let account = self.party;
+                let date = Some(date);
                 books.add_balance(Balance { line, moment, account, asset, date, amount })?;
             }
             "61" => self.entry = Some((field, String::new())),

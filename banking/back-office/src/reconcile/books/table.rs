@@ -119,18 +119,23 @@ impl BooksArguments {
             && !self.invert
             && self.named("amount").is_none()
             && self.named("direction").is_none();
-        let (titles, mut evidence) = (headed.title_rows()?, Evidence::default());
-        let (amounts, headings) = (places.amounts(), &headed.headings);
+        let titles = headed.title_rows()?;
+        let mut evidence = Evidence::default();
+        let amounts = places.amounts();
+        let headings = &headed.headings;
         let decimal = self.decimal.as_ref().and_then(|sign| sign.chars().next());
         let mut numbers = NumberFormat { decimal, thousands: decimal.map(|sign| if sign == '.' { ',' } else { '.' }) };
         let mut date_order = self.date_order;
-        let (mut debits, mut credits, mut has_marks) = (Signs::default(), Signs::default(), false);
+        let mut debits = Signs::default();
+        let mut credits = Signs::default();
+        let mut has_marks = false;
         headed.each_row(|row| {
             for place in amounts.iter().filter(|place| !row.is_number(**place)) {
                 numbers.learn(without_remark(cell(&row, Some(*place))));
             }
             has_marks |= amounts.iter().any(|place| without_mark(cell(&row, Some(*place))).1.is_some());
-            let (amount, direction) = (without_remark(cell(&row, places.amount)), cell(&row, places.direction));
+            let amount = without_remark(cell(&row, places.amount));
+            let direction = cell(&row, places.direction);
             if places.amount.is_none() {
                 debits.learn(without_remark(cell(&row, places.debit)));
             } else if !direction.is_empty() && is_outgoing(direction) == Some(true) {
@@ -241,7 +246,8 @@ impl Reader<'_> {
         if self.places.amount.is_some() {
             return self.number(row, self.places.amount);
         }
-        let (debit, credit) = (self.number(row, self.places.debit)?, self.number(row, self.places.credit)?);
+        let debit = self.number(row, self.places.debit)?;
+        let credit = self.number(row, self.places.credit)?;
         let debit = debit.map(|debit| self.on_side(row, self.places.debit, debit, true));
         Ok(debit.or(credit).map(|_| credit.unwrap_or_default() + debit.unwrap_or_default()))
     }
@@ -342,7 +348,8 @@ impl Reader<'_> {
     }
 
     fn row(&mut self, row: &Row, books: &mut Books) -> Result<(), String> {
-        let (line, places) = (line_number(row.line), self.places);
+        let line = line_number(row.line);
+        let places = self.places;
         // A payment's text may mention a balance, so a balance row has no id and no counterparty.
         let is_bare =
             [places.order, places.counterparty, places.payment].into_iter().all(|place| cell(row, place).is_empty());
@@ -370,8 +377,8 @@ impl Reader<'_> {
         let stated = self.amount(row)?.ok_or_else(missing)?;
         let amount = self.directed(row, stated)?;
         self.sums = self.sums.map(|sums| sums.map(|sum| sum + stated));
-        let (status, fee) =
-            (cell(row, places.status), self.number(row, places.fee)?.filter(|fee| *fee != Decimal::ZERO));
+        let status = cell(row, places.status);
+        let fee = self.number(row, places.fee)?.filter(|fee| *fee != Decimal::ZERO);
         let is_unpaid = !status.is_empty() && is_stopped(status) && !is_among(MADE_WORDS, status);
         let Some(amount) = amount.filter(|amount| (*amount != Decimal::ZERO || fee.is_some()) && !is_unpaid) else {
             self.left_out += 1;
@@ -497,7 +504,8 @@ impl Reader<'_> {
     /// Gives balance rows the date and the currency that they leave out.
     fn complete_balance_rows(&self, books: &mut Books) {
         let dates = || books.records.iter().filter_map(|record| record.date);
-        let (first, last) = (dates().min(), dates().max());
+        let first = dates().min();
+        let last = dates().max();
         let asset = books.records.first().map(|record| record.asset);
         let only_asset = asset.filter(|asset| books.records.iter().all(|record| record.asset == *asset));
         let account = books.records.first().and_then(|record| record.account);

@@ -18,7 +18,8 @@ fn read(text: &str) -> Result<Books, String> {
 fn summary(books: &Books) -> Vec<String> {
     let party = |party: Option<_>| party.map_or("-", |party| books.parties.text(party));
     let records = books.records.iter().map(|record| {
-        let (day, reference) = (record.date.map_or(0, |date| date.day()), &record.references.shown);
+        let day = record.date.map_or(0, |date| date.day());
+        let reference = &record.references.shown;
         format!("{day} {} {reference} {} {}", record.amount, party(record.account), party(record.counterparty))
     });
     let balances = books.balances.iter().map(|balance| format!("{:?} {}", balance.moment, balance.amount));

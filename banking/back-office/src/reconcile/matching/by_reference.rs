@@ -48,7 +48,8 @@ pub(super) type Paired<'a> = Vec<Vec<&'a Record>>;
 
 impl Field {
     fn keys(self, record: &Record) -> Vec<Key> {
-        let ([first, second], references) = (record.references.ids, &record.references);
+        let [first, second] = record.references.ids;
+        let references = &record.references;
         let single = match (self, record.origin) {
             (Self::BothIds, _) => {
                 first.zip(second).and_then(|(one, other)| Key::new(one.get().rotate_left(1) ^ other.get()))
@@ -124,7 +125,8 @@ impl<'a> Matcher<'a> {
     /// Turns a pair into a break if one reference agrees and another does not. A column of the books may hold their own
     /// numbers, so it is compared with an id of the ledger only if at least half of the pairs agree in the two.
     pub(super) fn compare_references(&mut self) {
-        let (books, ledger) = (self.books, self.ledger);
+        let books = self.books;
+        let ledger = self.ledger;
         let partners: HashMap<u32, &Record> =
             (0u32..).zip(ledger).filter_map(|(place, record)| Some((self.group_of(LEDGER, place)?, record))).collect();
         let pairs: Vec<(u32, &Record, &Record)> = (0u32..)
@@ -137,7 +139,9 @@ impl<'a> Matcher<'a> {
         let id = |record: &Record, place: usize| record.references.ids.get(place).copied().flatten();
         for places in [(0, 0), (0, 1), (1, 0), (1, 1)] {
             let is_certain = places == (0, 0) && self.rules.has_end_to_end_ids;
-            let (mut stated, mut equal, mut differing) = (0usize, 0usize, Vec::new());
+            let mut stated = 0usize;
+            let mut equal = 0usize;
+            let mut differing = Vec::new();
             for &(number, own, theirs) in &pairs {
                 let Some((one, other)) = id(own, places.0).zip(id(theirs, places.1)) else { continue };
                 stated += 1;
@@ -228,12 +232,14 @@ impl<'a> Matcher<'a> {
                 return;
             }
         }
-        let (mut next_own, mut next_theirs) = (0, 0);
+        let mut next_own = 0;
+        let mut next_theirs = 0;
         while let (Some(&one), Some(&other)) = (own.get(next_own), theirs.get(next_theirs)) {
             if self.is_near(one.record.amount, other.record.amount) {
                 let kind = self.difference(&[one], &[other]).unwrap_or(Kind::Matched);
                 self.group(kind, by, &[one, other]);
-                (next_own, next_theirs) = (next_own + 1, next_theirs + 1);
+                next_own = next_own + 1;
+                next_theirs = next_theirs + 1;
             } else if one.record.amount < other.record.amount {
                 next_own += 1;
             } else {

@@ -122,11 +122,14 @@ impl<'a> Matcher<'a> {
     /// Pairs as many records as possible. The others are rivals of these pairs, unless they only repeat a line of the books.
     fn pair_most(&mut self, slots: &[Slot<'a>], by: By) {
         let (own, theirs) = self.sides(slots);
-        let (mut groups, mut next_own, mut next_theirs) = (Vec::new(), 0, 0);
+        let mut groups = Vec::new();
+        let mut next_own = 0;
+        let mut next_theirs = 0;
         while let (Some(one), Some(other)) = (own.get(next_own), theirs.get(next_theirs)) {
             if (one.day - other.day).abs() <= self.rules.days {
                 groups.push(self.group(Kind::Matched, by, &[one.member, other.member]));
-                (next_own, next_theirs) = (next_own + 1, next_theirs + 1);
+                next_own = next_own + 1;
+                next_theirs = next_theirs + 1;
             } else if one.day < other.day {
                 next_own += 1;
             } else {
@@ -152,7 +155,8 @@ impl<'a> Matcher<'a> {
             .iter()
             .map(|slot| ((slot.bucket, slot.day, slot.member.record.amount, slot.member.place), slot.member))
             .collect();
-        let (tolerance, days) = (self.rules.amount, self.rules.days);
+        let tolerance = self.rules.amount;
+        let days = self.rules.days;
         for Slot { bucket, day, member } in own {
             let amount = member.record.amount;
             let on = |day: i32| (bucket, day, amount + -tolerance, 0u32)..=(bucket, day, amount + tolerance, u32::MAX);

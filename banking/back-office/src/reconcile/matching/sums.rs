@@ -31,7 +31,8 @@ impl<'a> Matcher<'a> {
         if singles.is_empty() {
             return;
         }
-        let (mut wholes, few) = (self.wholes(other), Vec::from_iter(self.open(other).take(SEARCHED_MAX)));
+        let mut wholes = self.wholes(other);
+        let few = Vec::from_iter(self.open(other).take(SEARCHED_MAX));
         for (number, one) in singles.into_iter().enumerate() {
             if self.match_whole(one, &mut wholes) || number >= SEARCHED_MAX {
                 continue;
@@ -65,7 +66,8 @@ impl<'a> Matcher<'a> {
         let all = runs.into_values().map(|parts| (true, parts)).chain(days.into_values().map(|parts| (false, parts)));
         let mut wholes = Wholes::new();
         for (number, (is_run, parts)) in all.filter(|(_, parts)| parts.len() > 1).enumerate() {
-            let (sum, extent) = (total(&parts), Extent::of(&parts));
+            let sum = total(&parts);
+            let extent = Extent::of(&parts);
             let is_named = !is_run && parts.iter().any(|part| part.is_named);
             wholes.insert((sum, extent.days.map_or(0, |(first, _)| first), number), Whole { parts, extent, is_named });
         }
@@ -74,7 +76,9 @@ impl<'a> Matcher<'a> {
 
     /// Matches a record with the run or day of the closest date that has its amount as total, and says whether there is one.
     fn match_whole(&mut self, one: Member<'a>, wholes: &mut Wholes<'a>) -> bool {
-        let (amount, days, extent) = (one.record.amount, self.rules.days, Extent::of(&[one]));
+        let amount = one.record.amount;
+        let days = self.rules.days;
+        let extent = Extent::of(&[one]);
         let own_day = day(one.record.date);
         let (first, last) = own_day.map_or((i32::MIN, i32::MAX), |day| (day - days, day + days));
         let between = |first: i32, last: i32| (amount, first, 0usize)..=(amount, last, usize::MAX);

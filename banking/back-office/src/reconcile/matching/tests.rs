@@ -11,7 +11,8 @@ fn records(text: &str, parties: &mut Parties) -> Vec<Record> {
         let words: Vec<&str> = text.split_whitespace().collect();
         let field = |name: &str| words.iter().find_map(|word| word.strip_prefix(name)).unwrap_or("");
         let remittance = field("text=").replace('+', " ");
-        let (order, run) = (field("order="), field("run="));
+        let order = field("order=");
+        let run = field("run=");
         Record {
             origin: Origin::Line(0),
             asset: "EUR".parse().unwrap(),

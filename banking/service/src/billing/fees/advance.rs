@@ -2,7 +2,9 @@
 
 /// Deducts waivers from the credits that follow them. Both are amounts, in ascending order of their positions.
 pub(super) fn deduct<P: Ord>(waivers: &[(P, u64)], credits: &[(P, u64)]) -> Vec<u64> {
-    let (mut waivers, mut advance, mut due) = (waivers.iter().peekable(), 0_u64, Vec::new());
+    let mut waivers = waivers.iter().peekable();
+    let mut advance = 0_u64;
+    let mut due = Vec::new();
     for (position, credit) in credits {
         while let Some((_, amount)) = waivers.next_if(|waiver| waiver.0 <= *position) {
             advance = advance.saturating_add(*amount);
@@ -32,8 +34,10 @@ mod tests {
             };
             let fees = up_to(1_000);
             let written_off = up_to(1) * up_to(fees);
-            let (mut waivers, mut credits) = (vec![(0, written_off)], Vec::new());
-            let (mut unrefunded, mut before) = (fees, Vec::<u64>::new());
+            let mut waivers = vec![(0, written_off)];
+            let mut credits = Vec::new();
+            let mut unrefunded = fees;
+            let mut before = Vec::<u64>::new();
             for step in 1..=12 {
                 if step < 12 && up_to(2) == 0 {
                     let amount = up_to(kept(fees, &waivers, &credits));

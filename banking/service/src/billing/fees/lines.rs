@@ -83,7 +83,8 @@ impl<'a> Itemiser<'a> {
 
     /// The lines of one transaction.
     pub(super) fn lines_at(&mut self, place: Place) -> Result<Vec<FeeLine>, Failure> {
-        let (tariffs, mut lines) = (self.tariffs, Vec::new());
+        let tariffs = self.tariffs;
+        let mut lines = Vec::new();
         let Some(Content { time, epoch, payments, refunds, waivers }) = self.read(place)? else { return Ok(lines) };
         for payment in payments {
             let refund = refunds.iter().find(|refund| refund.by == Some(payment.id));
@@ -126,7 +127,9 @@ impl<'a> Itemiser<'a> {
 
     /// The refunds of a day's sales, oldest first.
     pub(super) fn credits_of_day(&mut self, day: u64) -> Result<Vec<Refunded>, Failure> {
-        let (service, tariffs, mut found) = (self.service, self.tariffs, Vec::new());
+        let service = self.service;
+        let tariffs = self.tariffs;
+        let mut found = Vec::new();
         let height_of = |day: u64| service.first_height_from(tariffs.start_of(day), &tariffs.heights);
         let sales = height_of(day)?..height_of(day + 1)?;
         let term = reversed_term(Some(Actor::Account(tariffs.shop)));
@@ -151,7 +154,8 @@ impl<'a> Itemiser<'a> {
     }
 
     fn read(&mut self, place: Place) -> Result<Option<Content>, Failure> {
-        let (shop, asset) = (self.tariffs.shop, self.tariffs.first.asset);
+        let shop = self.tariffs.shop;
+        let asset = self.tariffs.first.asset;
         let accounts = &self.tariffs.accounts;
         self.reads += 1;
         let content_of = |posted: &Posted<'_>| {
@@ -180,7 +184,8 @@ impl<'a> Itemiser<'a> {
     /// None unless the payment is a sale under a mandate.
     fn fee(&self, payment: &Payment, time: Timestamp, epoch: Epoch) -> Result<Option<u64>, Failure> {
         use PaymentKind::{DirectDebit, Hold, Request, Split, Transfer};
-        let (shop, asset) = (self.tariffs.shop, self.tariffs.first.asset);
+        let shop = self.tariffs.shop;
+        let asset = self.tariffs.first.asset;
         let is_sale = matches!(payment.kind, Transfer | Split | Request | Hold | DirectDebit)
             && (payment.beneficiary, payment.asset) == (Some(shop), asset)
             && self.tariffs.apply_at(time);
@@ -230,7 +235,8 @@ impl<'a> Itemiser<'a> {
 
     /// Goes through all refunds of a transaction's sales, in order.
     fn credits_for(&mut self, transaction: TransactionId, place: Place) -> Result<Credits, Failure> {
-        let (tariffs, mut credits) = (self.tariffs, Credits::new());
+        let tariffs = self.tariffs;
+        let mut credits = Credits::new();
         let Some(Content { time: sold, epoch, payments, .. }) = self.read(place)? else { return Ok(credits) };
         self.needs_history_from(sold);
         let mut places = reversals_of(tariffs, transaction)?;

@@ -79,7 +79,8 @@ pub(crate) fn mandates_of(
     shop: AccountId,
     creditors: &[AccountId],
 ) -> Result<Vec<Mandate>, Failure> {
-    let (prefix, mut found) = (KeyPrefix::Mandate.then(&MANDATES_TAG).then(&shop), Vec::new());
+    let prefix = KeyPrefix::Mandate.then(&MANDATES_TAG).then(&shop);
+    let mut found = Vec::new();
     for (read, entry) in snapshot.scan(StatePrefix::Of(prefix), None)?.enumerate() {
         if read >= MANDATES_MAX {
             return Err(too_many_mandates(shop));

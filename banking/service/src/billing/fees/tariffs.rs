@@ -69,7 +69,8 @@ impl Tariffs {
         let snapshot = service.shared.store.snapshot()?;
         let (offers, _) = offers_of(&snapshot, shop.institution)?;
         let Some(first) = offers.iter().find(|each| each.offer.asset == asset) else { return Ok(None) };
-        let (now, end) = (snapshot.head().timestamp, snapshot.head().height.saturating_add(1));
+        let now = snapshot.head().timestamp;
+        let end = snapshot.head().height.saturating_add(1);
         let heights = service.first_height_from(first.time, &(service.heights_kept()?.start..end))?..end;
         if heights.is_empty() {
             return Err(no_content());
@@ -176,7 +177,8 @@ impl Tariffs {
     }
 
     fn spans_on(&self, day: u64) -> impl Iterator<Item = &Span> {
-        let (start, end) = (self.start_of(day), self.start_of(day + 1));
+        let start = self.start_of(day);
+        let end = self.start_of(day + 1);
         self.spans.iter().filter(move |span| span.time.start < end && start < span.time.end)
     }
 

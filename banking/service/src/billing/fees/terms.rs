@@ -41,7 +41,9 @@ impl BillPayment {
     }
 
     fn of(posted: &Posted<'_>, payment: &Payment) -> Option<Self> {
-        let (payer, payee, id) = (payment.originator?, payment.beneficiary?, payment.id.instruction);
+        let payer = payment.originator?;
+        let payee = payment.beneficiary?;
+        let id = payment.id.instruction;
         let (shop, bank) = match payment.kind {
             PaymentKind::Transfer | PaymentKind::Payout => (payee, payer),
             // Not the payee: any creditor can collect for the fee account, under keys of its own.

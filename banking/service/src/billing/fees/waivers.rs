@@ -62,7 +62,8 @@ impl Service {
             return self.check_separate_payment(original);
         };
         let Some(tariffs) = Tariffs::read(self, original.payer, original.asset)? else { return Ok(()) };
-        let (day, payments) = (bill.day, self.bill_payments(&tariffs, Some(bill.day))?);
+        let day = bill.day;
+        let payments = self.bill_payments(&tariffs, Some(bill.day))?;
         let earlier = returns(self, &tariffs, &payments)?;
         // The ledger answers a repeat.
         if usize::try_from(sequence).is_ok_and(|number| number <= earlier.len())
@@ -107,7 +108,8 @@ impl Service {
             return Ok(u64::MAX);
         }
         itemiser.bills_excess_waivers = false;
-        let (mut cursor, mut reads) = (Cursor { day, ..Cursor::default() }, 0);
+        let mut cursor = Cursor { day, ..Cursor::default() };
+        let mut reads = 0;
         while !self.itemise_day(tariffs, &mut itemiser, &mut cursor, &mut Vec::new())? {
             reads += std::mem::take(&mut itemiser.reads);
             if reads > READS_MAX {
@@ -167,7 +169,8 @@ pub(super) fn returns(
     tariffs: &Tariffs,
     payments: &[BillPayment],
 ) -> Result<Vec<(Place, u64)>, Failure> {
-    let (mut reader, mut found) = (BookingReader::new(service), Vec::new());
+    let mut reader = BookingReader::new(service);
+    let mut found = Vec::new();
     for payment in payments.iter().filter(|each| !each.is_credit) {
         for place in reversals_of(tariffs, payment.id.transaction)? {
             let all = reader.any_at(place, Reversal::all_of)?.ok_or_else(no_content)?;

@@ -45,7 +45,8 @@ struct Lookups {
 impl Lookups {
     fn add(&mut self, term: Term, since: u64, reads: usize) {
         let (earliest, limit) = self.terms.entry(term).or_insert((since, SPARE_READS));
-        (*earliest, *limit) = (since.min(*earliest), limit.saturating_add(reads));
+        *earliest = since.min(*earliest);
+        *limit = limit.saturating_add(reads);
     }
 
     fn need(&mut self, payer: AccountId, since: u64) {
@@ -123,7 +124,8 @@ impl Gathering<'_> {
     }
 
     fn lookups(&self) -> Result<Lookups, Failure> {
-        let (request, mut lookups) = (self.request, Lookups::default());
+        let request = self.request;
+        let mut lookups = Lookups::default();
         let retention = self.service.shared.genesis.parameters.order_retention;
         let recent = request.paid_since.map_or(self.now.get().saturating_sub(RECENT_PERIOD), |time| time.0);
         let retained = self.now.get().saturating_sub(retention).min(recent);
@@ -134,9 +136,11 @@ impl Gathering<'_> {
             }
         }
         for &(place, row) in &self.open {
-            let (between, id) = (between(row), row.order.as_ref().map_or("", |id| id.0.as_str()));
+            let between = between(row);
+            let id = row.order.as_ref().map_or("", |id| id.0.as_str());
             let reference = invoice_reference(request.stated_id(row), id);
-            let (decision, mut since) = (self.decisions.get(&place), recent);
+            let decision = self.decisions.get(&place);
+            let mut since = recent;
             let first = ended.get(&(row.payer.0, fold(id))).into_iter().chain(self.refusals.get(&place)).min();
             if let Some((first, payee)) = first.zip(row.payee.as_ref()) {
                 since = recent.min(*first);
@@ -190,7 +194,8 @@ impl Gathering<'_> {
         lookups: &Lookups,
         heights: &Range<Height>,
     ) -> Result<(), Failure> {
-        let (mut places, mut starts) = (BTreeSet::<Place>::new(), HashMap::new());
+        let mut places = BTreeSet::<Place>::new();
+        let mut starts = HashMap::new();
         for term in index.present(lookups.terms.keys().copied())? {
             let Some(&(since, limit)) = lookups.terms.get(&term) else { continue };
             let start = match starts.get(&since) {
@@ -226,19 +231,24 @@ impl Gathering<'_> {
 
     /// A payment of the history, unless the caller may not read it.
     fn existing(&self, posted: &Posted<'_>, payment: Payment) -> Option<(PaymentRecordId, ExistingPayment)> {
-        let (parties, time, id) = (terms::parties(&payment)?, posted.block.timestamp, payment.id);
+        let parties = terms::parties(&payment)?;
+        let time = posted.block.timestamp;
+        let id = payment.id;
         let creditor = posted.instructions?.get(usize::from(id.instruction.instruction)).and_then(creditor_of);
         [Some(parties.0), parties.1, creditor].into_iter().flatten().find(|account| self.scope.has(*account))?;
         let mut found = ExistingPayment::new(ExistingState::Paid, parties, payment.asset, Some(payment.amount.get()));
         if let Some(order) = payment.references.order {
-            (found.run, found.order) = (Some(order.run.to_string()), Some(order.id.to_string()));
+            found.run = Some(order.run.to_string());
+            found.order = Some(order.id.to_string());
             found.key_until =
                 Some(Whole(time.saturating_add(self.service.shared.genesis.parameters.order_retention).get()));
         }
-        (found.kind, found.creditor) = (PaymentRecordKind::of(payment.kind), creditor.map(AccountText));
+        found.kind = PaymentRecordKind::of(payment.kind);
+        found.creditor = creditor.map(AccountText);
         found.end_to_end_id = payment.references.end_to_end_id.filter(|id| !id.is_empty());
         found.remittance_digest = remittance_digest(payment.references.remittance.as_deref()).map(DigestText);
-        (found.payment, found.time) = (Some(PaymentText(id.instruction)), Some(Whole(time.get())));
+        found.payment = Some(PaymentText(id.instruction));
+        found.time = Some(Whole(time.get()));
         Some((id, found))
     }
 
@@ -268,8 +278,8 @@ impl Gathering<'_> {
     /// Reads which payment each decision names, if this node has the history in which that payment must be.
     fn read_targets(&mut self) -> Result<(), Failure> {
         let mut reader = BookingReader::new(self.service);
-        let (first, is_whole) =
-            (self.service.heights_kept()?.start, self.service.shared.store.history_start()?.is_none());
+        let first = self.service.heights_kept()?.start;
+        let is_whole = self.service.shared.store.history_start()?.is_none();
         let known: BTreeSet<String> = self
             .paid
             .values()

@@ -20,7 +20,8 @@ pub(crate) struct Between {
 
 impl Between {
     pub(crate) fn new(payer: AccountId, payee: Option<AccountId>) -> Self {
-        let ([one, two, ..], [three, four, ..]) = (term(payer), term(payee));
+        let [one, two, ..] = term(payer);
+        let [three, four, ..] = term(payee);
         Self { parties: (payer, payee), start: [one, two, three, four] }
     }
 
@@ -63,7 +64,8 @@ pub(super) fn parties(payment: &Payment) -> Option<(AccountId, Option<AccountId>
 }
 
 pub(crate) fn of(payment: &Payment) -> Vec<Term> {
-    let (references, mut terms) = (&payment.references, Vec::new());
+    let references = &payment.references;
+    let mut terms = Vec::new();
     let id = references.order.as_ref().map(|order| order.id.as_str());
     let reference = invoice_reference(references.end_to_end_id.as_deref(), id.unwrap_or_default());
     let text = remittance_digest(references.remittance.as_deref());

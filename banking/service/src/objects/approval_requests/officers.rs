@@ -42,7 +42,8 @@ pub(super) fn awaited(
 
 /// The valid staff keys of a pending request's owner, and whether each is an officer's.
 fn staff_of(view: &LedgerView<'_>, request: &State) -> Result<Vec<(PublicKey, bool)>, Failure> {
-    let (now, prefix) = (ledger_time(&view.snapshot)?, KeyPrefix::RestrictedKey.then(&request.terms.owner));
+    let now = ledger_time(&view.snapshot)?;
+    let prefix = KeyPrefix::RestrictedKey.then(&request.terms.owner);
     let (staff, _) = scan_page(&view.snapshot, prefix, None, PageLimit::SPARSE, |key, value| {
         let (StateKey::RestrictedKey(key), StateValue::RestrictedKey(state)) = (key, value) else { return None };
         let is_officer = state.terms.permissions.contains(&Permission::Officer);

@@ -87,7 +87,8 @@ impl BooksArguments {
         if places.amount.is_none() || self.invert || self.named("direction").is_some() {
             return Ok(None);
         }
-        let (extras, heading) = (Extras::of(headed, places, self), |place: usize| headed.headings.cell(place));
+        let extras = Extras::of(headed, places, self);
+        let heading = |place: usize| headed.headings.cell(place);
         let is_open =
             |place: &usize| !places.uses(*place) && !self.ignores(heading(*place)) && !is_about_cards(heading(*place));
         // Each candidate has its first direction, and whether it is certain to hold directions.
@@ -135,9 +136,13 @@ impl Reader<'_> {
         let mut read = probe();
         read.asset = asset.as_ref().unwrap_or(&self.asset).as_str();
         read.amount = Some((cell(self.headings, column), plain.as_str()));
-        (read.power, read.numbers, read.date_order) = (power, self.numbers, self.date_order);
+        read.power = power;
+        read.numbers = self.numbers;
+        read.date_order = self.date_order;
         for found in self.extras.unused.contradictions(row, &read) {
-            let (place, text, heading) = (found.place, row.cell(found.place), self.headings.cell(found.place));
+            let place = found.place;
+            let text = row.cell(found.place);
+            let heading = self.headings.cell(found.place);
             let name = match found.subject {
                 Subject::Account | Subject::Direction | Subject::Date => {
                     if found.subject != Subject::Date || !self.extras.bank_dates.contains(&place) {
@@ -184,7 +189,8 @@ impl Reader<'_> {
     /// Keeps what a cell states, unless an option has settled its subject.
     fn claim(&self, row: &Row, place: usize, subject: Subject, books: &mut Books) {
         let Some(heading) = self.extras.headings.get(place) else { return };
-        let (text, named) = (row.cell(place), |name: &str| self.arguments.named(name));
+        let text = row.cell(place);
+        let named = |name: &str| self.arguments.named(name);
         let is_clearing = |date: Date| {
             let own = self.date(row).ok().flatten().filter(|_| self.extras.bank_dates.contains(&place));
             own.is_some_and(|own| own.min(date).saturating_add(CLEARING_DAYS.days()) >= own.max(date))
