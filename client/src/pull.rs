@@ -4,7 +4,7 @@
 //! a repeat finds them, and makes a new attempt only after the last one has ended unpaid.
 
 use crate::client::{Client, ClientError};
-use crate::interbank::direct::collection_reference;
+use crate::interbank::direct::{collection_reference, short_collection_reference};
 use crate::interbank::{Line, LineKind, Party, Reason, Uetr};
 use crate::routing::{PayerSecret, Route, RouteError};
 use crate::signer::Signer;
@@ -22,6 +22,7 @@ use syndic_types::families::directory::BooksKind;
 use syndic_types::families::mandate::{Collect, MandateId};
 use syndic_types::families::{direct, idempotency, notice};
 use syndic_types::hash::{self, Context};
+use syndic_types::instruction::ORDER_ID_BYTES_MAX;
 use syndic_types::instruction::{Actor, Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::request::PaymentRequest;
@@ -116,15 +117,23 @@ impl Pull<'_> {
     /// See [`PullError`]. Repeating the call is safe.
     pub async fn run(&self) -> Result<Pulled, PullError> {
         let started = Instant::now();
+        let mut reference = collection_reference(self.collect.amount);
+        let short_reference = short_collection_reference(self.collect.amount);
         loop {
             let (request, was_paid) = self.open_request(started).await?;
             if was_paid {
                 return Ok(Pulled { request, state: PullState::PaidBefore });
             }
             let key = format!("pull {:.32}", request.to_string());
-            let (pull, is_new) = self.once(&key, self.instruction(request).await?, started).await?;
+            let (pull, is_new) = self.once(&key, self.instruction(request, reference.clone()).await?, started).await?;
             let state = match self.await_payment(request, pull, started).await {
                 Ok(PullState::Declined(reason)) if is_outdated(reason, is_new) => continue,
+                // A gateway of release 0.4.0 takes the whole amount for a malformed reference. The declined request
+                // is over, so it cannot be paid too.
+                Ok(PullState::Declined(Reason::FF01)) if self.route.is_deposit() && reference != short_reference => {
+                    reference = short_reference.clone();
+                    continue;
+                }
                 Ok(state) => state,
                 Err(error) => PullState::Pending(error.to_string()),
             };
@@ -199,7 +208,11 @@ impl Pull<'_> {
         .into())
     }
 
-    async fn instruction(&self, request: PaymentId) -> Result<Instruction, PullError> {
+    async fn instruction(
+        &self,
+        request: PaymentId,
+        reference: Text<ORDER_ID_BYTES_MAX>,
+    ) -> Result<Instruction, PullError> {
         let MandateId { payer, creditor, reference: mandate } = self.mandate.clone();
         let Collect { asset, amount, order, end_to_end_id, remittance, .. } = self.collect.clone();
         let pull = notice::Instruction::PullMandate {
@@ -226,7 +239,6 @@ impl Pull<'_> {
             .secret
             .ok_or_else(|| RouteError::Unsupported("a pull is sealed, which needs a key of the creditor".to_owned()))?;
         let line = address.seal(creditor, &line, secret.hash(&("pull", line.to_bytes())).as_bytes())?;
-        let reference = collection_reference(amount);
         Ok(direct::Instruction::Message {
             payer: creditor,
             payee: address.account,

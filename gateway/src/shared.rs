@@ -49,6 +49,9 @@ pub trait SharedLedger: Send + Sync {
     /// The direct credits and deposits of a transaction that was applied, each with its index.
     async fn direct_instructions(&self, id: TransactionId) -> Result<Vec<(u8, direct::Instruction)>, Fault>;
 
+    /// Whether an account's own keys have signed a transaction, so that no restricted key's limit applies to it.
+    async fn has_own_signers(&self, id: TransactionId, account: AccountId) -> Result<bool, Fault>;
+
     /// The deposits that wait for the bank's answer, in a state no older than any snapshot or event so far.
     async fn open_deposits(&self) -> Result<Vec<OpenDeposit>, Fault>;
 

@@ -176,14 +176,36 @@ pub fn unseal_deposit(chain: ChainId, instruction: &Instruction, keys: &[Opener]
 
 /// The reference of a message that pulls on a mandate. With it, the ledger applies the `collect` permission and its limit.
 pub fn collection_reference(amount: Amount) -> Text<ORDER_ID_BYTES_MAX> {
-    clean_text(&format!("collect:{}", amount.get()))
+    // The longest amount has 20 digits, so it fits.
+    format!("collect:{}", amount.get()).parse().unwrap_or_default()
 }
 
-/// Whether a line pulls on a mandate for another amount than its message declares.
+/// The reference of release 0.4.0, which has only the amount's first digit. Gateways of that release accept no other.
+pub(crate) fn short_collection_reference(amount: Amount) -> Text<ORDER_ID_BYTES_MAX> {
+    clean_text(collection_reference(amount).as_str())
+}
+
+/// The amount that a line pulls on a mandate.
+fn collected(line: &Line) -> Option<Amount> {
+    match codec::decode::<notice::Instruction>(&line.details.object, OBJECT_BYTES_MAX) {
+        Ok(notice::Instruction::PullMandate { amount, .. }) => Some(amount),
+        _ => None,
+    }
+}
+
+fn has_reference(instruction: &Instruction, expected: &Text<ORDER_ID_BYTES_MAX>) -> bool {
+    matches!(instruction, Instruction::Message { reference, .. } if reference == expected)
+}
+
+/// Whether a line pulls on a mandate for another amount than the ledger has counted against a restricted key's limit.
+pub fn understates_collection(instruction: &Instruction, line: &Line) -> bool {
+    collected(line).is_some_and(|amount| !has_reference(instruction, &collection_reference(amount)))
+}
+
+/// Whether a line pulls on a mandate with a reference that no release gives such a pull.
 fn hides_collection(instruction: &Instruction, line: &Line) -> bool {
-    let pull = codec::decode::<notice::Instruction>(&line.details.object, OBJECT_BYTES_MAX);
-    let Ok(notice::Instruction::PullMandate { amount, .. }) = pull else { return false };
-    !matches!(instruction, Instruction::Message { reference, .. } if *reference == collection_reference(amount))
+    understates_collection(instruction, line)
+        && collected(line).is_some_and(|amount| !has_reference(instruction, &short_collection_reference(amount)))
 }
 
 /// What the ledger says about a deposit.

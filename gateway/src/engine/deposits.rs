@@ -13,7 +13,7 @@ use crate::screening::{Direction, Screened};
 use crate::shared::{ClosedBundle, Submitted, reason_of_refusal};
 use std::collections::BTreeMap;
 use syndic_client::api::name::NameMatch;
-use syndic_client::interbank::direct::{Delivery, OpenDeposit};
+use syndic_client::interbank::direct::{Delivery, OpenDeposit, understates_collection};
 use syndic_client::interbank::{Line, LineKind, OpenError, Reason, Verdict};
 use syndic_types::families::direct::Instruction;
 use syndic_types::families::directory::Location;
@@ -116,6 +116,12 @@ impl Engine {
         if matches!(line, Err(OpenError::NoKey)) {
             // A gateway that lacks the published key leaves the deposit to another.
             self.own_key().await?;
+        }
+        // Clients of release 0.4.0 declare too little, which would let a restricted key exceed its daily limit.
+        if line.as_ref().is_ok_and(|line| understates_collection(&sealed, line))
+            && !self.parts.shared.has_own_signers(deposit.sealed.transaction, deposit.payer).await?
+        {
+            return Ok(Err(Reason::FF01));
         }
         Ok(line.map_err(|error| error.reason()))
     }

@@ -402,6 +402,16 @@ impl SharedLedger for SharedNodes {
         })
     }
 
+    async fn has_own_signers(&self, id: TransactionId, account: AccountId) -> Result<bool, Fault> {
+        let transaction = self.client.transaction(id, None, Duration::ZERO).await.map_err(unavailable)?;
+        let content = transaction
+            .content
+            .ok_or_else(|| Fault::unavailable(format!("the node does not show transaction {id}")))?;
+        let account = self.client.account(&account.to_string()).await.map_err(unavailable)?;
+        let signed = account.keys.iter().filter(|own| content.signers.contains(&own.key));
+        Ok(signed.map(|own| u64::from(own.weight)).sum::<u64>() >= u64::from(account.threshold))
+    }
+
     async fn open_deposits(&self) -> Result<Vec<OpenDeposit>, Fault> {
         self.client.open_deposits(self.settings.membership.bank).await.map_err(unavailable)
     }

@@ -128,6 +128,11 @@ impl SharedLedger for Port {
             .collect())
     }
 
+    async fn has_own_signers(&self, _: TransactionId, _: AccountId) -> Result<bool, Fault> {
+        // The simulation grants no restricted keys to customers.
+        self.call(|_| Ok(true)).await
+    }
+
     async fn open_deposits(&self) -> Result<Vec<OpenDeposit>, Fault> {
         self.call(|world| {
             let open =

@@ -104,7 +104,7 @@ fn a_pull_on_a_mandate_opens_only_if_its_message_declares_the_amount() {
         from: payer,
         to: pull.payee.account,
         asset: currency,
-        amount: Amount::new(5),
+        amount: Amount::new(3500),
         request: id(0),
         mandate: clean_text("gym"),
         run: clean_text("may"),
@@ -116,8 +116,13 @@ fn a_pull_on_a_mandate_opens_only_if_its_message_declares_the_amount() {
         OpenDeposit { id: id(0), sealed: id(0), payer, payee, currency, amount: Amount::ZERO, expires: Timestamp::MAX };
     let opens = |reference: &str| {
         let line = seal_deposit(CHAIN, Source::Account(payer), &pull, &[keys()[0].public()], &[7; 32]).unwrap();
-        let message = Instruction::Message { payer, payee, currency, reference: clean_text(reference), lasts: 1, line };
-        deposit.open(CHAIN, &message, &keys()).is_ok()
+        let message =
+            Instruction::Message { payer, payee, currency, reference: reference.parse().unwrap(), lasts: 1, line };
+        deposit.open(CHAIN, &message, &keys()).ok().map(|line| understates_collection(&message, &line))
     };
-    assert_eq!(["collect:5", "collect:4", ""].map(opens), [true, false, false]);
+    assert_eq!(collection_reference(Amount::new(3500)).as_str(), "collect:3500");
+    assert_eq!(collection_reference(Amount::new(u64::MAX)).as_str(), format!("collect:{}", u64::MAX));
+    // Release 0.4.0 declared only the first digit.
+    assert_eq!(["collect:3500", "collect:3"].map(opens), [Some(false), Some(true)]);
+    assert_eq!(["collect:35", "collect:4", ""].map(opens), [None; 3]);
 }
