@@ -93,6 +93,11 @@ impl GlobalArguments {
         }
     }
 
+    /// Adds findings that the command has put into its own words to the answer of `--json`.
+    pub(crate) fn list_findings(&self, findings: impl IntoIterator<Item = Finding>) {
+        self.findings.lock().unwrap_or_else(PoisonError::into_inner).extend(findings);
+    }
+
     /// Answers: the object with `--json`, else the text, and then whether it is filtered or stale. Says whether somebody
     /// still reads.
     pub(crate) fn answer<T: Serialize>(&self, object: &T, text: impl FnOnce() -> String) -> bool {

@@ -14,6 +14,7 @@ use syndic_client::api::gateway::{GatewayInfo, OutboundId};
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
 use syndic_client::api::payment_status::PaymentStatus;
 use syndic_client::api::reason::{PAID_BEFORE, Reason};
+use syndic_client::api::review::Finding;
 use syndic_client::api::text::DigestText;
 use syndic_client::api::transaction::{Direction, Posting, TransactionState, TransactionStatus};
 use syndic_client::client::{Client, ClientError};
@@ -360,6 +361,11 @@ impl Outbound {
 
     pub fn listed(&self) -> Vec<Listed> {
         self.deliveries.iter().map(|each| Listed { is_in_suspense: self.is_held(each), ..Listed::of(each) }).collect()
+    }
+
+    /// What the node has found about them, such as why one was returned.
+    pub fn findings(&self) -> Vec<Finding> {
+        self.deliveries.iter().flat_map(|each| &each.answer).flat_map(|answer| answer.findings.clone()).collect()
     }
 
     fn is_held(&self, delivery: &Delivery) -> bool {

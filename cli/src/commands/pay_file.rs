@@ -9,6 +9,7 @@ use jiff::tz::TimeZone;
 use serde::Serialize;
 use std::io::IsTerminal;
 use std::path::PathBuf;
+use std::sync::OnceLock;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::calendar;
 use syndic_back_office::failure::{Failure, Report};
@@ -120,6 +121,7 @@ impl Options for PayFileOptions {
             payee_check: self.payee_check.0,
             rejection: Rejection::default(),
             stored: self.stored.0,
+            findings: OnceLock::new(),
             clerk: &Terminal,
         }
     }
@@ -200,6 +202,9 @@ struct Answer<'a> {
 
 pub(crate) async fn run(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> Result<(), Failure> {
     let Finished { summary, verdict } = run::run(&|| global.client(), command, purpose).await?;
+    if verdict.as_ref().err().is_none_or(|failure| failure.findings.is_empty()) {
+        global.list_findings(command.findings.get().cloned().unwrap_or_default());
+    }
     let answer = Answer { summary: &summary, failure: verdict.as_ref().err().map(Failure::object) };
     global.answer_done(&answer, || summary.text());
     verdict.map_err(Failure::answered)

@@ -185,6 +185,7 @@ pub(crate) async fn submit(
             sentence(&short.chain(told(&status.events, assets)).collect::<Vec<_>>(), &status, milliseconds)
         }
     };
+    global.list_findings(outbound.findings());
     global.answer_done(&report, || headline() + outbound.text().as_str());
     outbound.verdict(client.node())?;
     Ok(status.id)

@@ -14,7 +14,7 @@ use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use syndic_client::api::payment_details::{PartyAddress, PaymentDetails, files};
-use syndic_client::api::review::PlannedPayment;
+use syndic_client::api::review::{Finding, PlannedPayment};
 use syndic_client::api::text::{AccountText, AssetText};
 use syndic_client::client::Client;
 use syndic_client::routing::{Route, check_details, transfer_of};
@@ -80,30 +80,31 @@ async fn route_debits(client: &Client, orders: &mut Vec<Order>, faults: &mut Vec
     Ok(())
 }
 
-/// Makes a fault of each credit transfer that its review stops. Gives the warnings about the others.
-async fn review_transfers(
+/// Makes a fault of each credit transfer that its review stops. Gives all findings.
+pub(super) async fn review_transfers(
     client: &Client,
     orders: &mut Vec<Order>,
     faults: &mut Vec<Fault>,
-) -> Result<Vec<String>, Failure> {
+) -> Result<Vec<Finding>, Failure> {
     let parties = |order: &Order| order.debit.is_none().then_some((order.payer, order.payee, order.asset));
     let distinct = Vec::from_iter(orders.iter().filter_map(parties).collect::<BTreeSet<_>>());
     let planned =
         |&(payer, payee, asset)| PlannedPayment::new(AccountText(payer), AccountText(payee), AssetText(asset));
     let plan = Plan { payments: distinct.iter().map(planned).collect(), ..Plan::default() };
     let mut stops = BTreeMap::new();
-    let mut warnings = BTreeSet::new();
-    for finding in review::findings(client, &plan).await? {
-        match finding.payment.and_then(|index| distinct.get(index as usize)) {
-            Some(payment) if finding.stops() => _ = stops.insert(*payment, review::text(&finding)),
-            _ => _ = warnings.insert(review::text(&finding)),
+    let mut findings = review::findings(client, &plan).await?;
+    for finding in &mut findings {
+        // The index is among the distinct payments, which the reader does not know.
+        let payment = finding.payment.take().and_then(|index| distinct.get(index as usize));
+        if let Some(payment) = payment.filter(|_| finding.stops()) {
+            stops.insert(*payment, review::text(finding));
         }
     }
     orders.retain(|order| {
         let stop = parties(order).and_then(|payment| stops.get(&payment));
         stop.map(|reason| faults.push(Fault::on_line(order.line, "", reason))).is_none()
     });
-    Ok(warnings.into_iter().collect())
+    Ok(findings)
 }
 
 /// Finds the routes of orders, which must be in the file's order. One whose details cannot arrive whole becomes a fault.
@@ -115,17 +116,6 @@ pub async fn assign(
     opens_accounts: bool,
 ) -> Result<Vec<String>, Failure> {
     route_debits(client, orders, faults).await?;
-    let mut warnings = review_transfers(client, orders, faults).await?;
-    warnings.extend(route_transfers(client, input, (orders, faults), opens_accounts).await?);
-    Ok(warnings)
-}
-
-async fn route_transfers(
-    client: &Client,
-    input: &Input<'_>,
-    (orders, faults): (&mut Vec<Order>, &mut Vec<Fault>),
-    opens_accounts: bool,
-) -> Result<Vec<String>, Failure> {
     let mut payees = BTreeSet::new();
     payees.extend(orders.iter().filter(|order| order.debit.is_none()).map(|order| (order.payee, order.asset)));
     let routes = client.routes(payees).await?;

@@ -35,8 +35,9 @@ use futures::future::LocalBoxFuture;
 use judging::{EarlierRows, Judged};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::sync::Mutex;
+use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};
+use syndic_client::api::review::Finding;
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -74,6 +75,8 @@ pub struct PayFile {
     pub payee_check: PayeeCheckArguments,
     pub rejection: rejection::Rejection,
     pub stored: stored::StoredArguments,
+    /// What the review of the file has found.
+    pub findings: OnceLock<Vec<Finding>>,
     pub clerk: &'static dyn Clerk,
 }
 
@@ -419,8 +422,13 @@ impl PayFile {
         if faults.is_empty() || self.skip_bad.is_some() {
             return Ok(());
         }
-        Err(Failure::usage(format!("{}: {} invalid rows; nothing was paid", self.input.file.display(), faults.len()))
-            .hint("correct the rows, or add --skip-bad FILE to skip them and write them to FILE"))
+        let mut failure =
+            Failure::usage(format!("{}: {} invalid rows; nothing was paid", self.input.file.display(), faults.len()))
+                .hint("correct the rows, or add --skip-bad FILE to skip them and write them to FILE");
+        failure.findings = self.findings.get().cloned().unwrap_or_default().into();
+        failure.code =
+            failure.findings.iter().find(|finding| finding.stops()).map(|stop| stop.refusal_code().to_owned());
+        Err(failure)
     }
 
     /// Shows the refusals that a dry run predicts, and fails if there are any.

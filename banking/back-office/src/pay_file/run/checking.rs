@@ -20,6 +20,7 @@ use crate::pay_file::outcome::Outcome;
 use crate::pay_file::paid::Payments;
 use crate::pay_file::report::beside;
 use crate::pay_file::{left_out, routes};
+use crate::review;
 use crate::signing_key::SigningKey;
 use crate::tables::excerpt;
 use jiff::tz::TimeZone;
@@ -143,6 +144,9 @@ impl PayFile {
             feedback::note(format_args!("note:  line {} is read as a title: {:?}", title.line, excerpt(&title.text())));
         }
         warnings.extend(doubts.warnings());
+        let findings = routes::review_transfers(client, &mut orders, &mut faults).await?;
+        warnings.extend(BTreeSet::from_iter(findings.iter().filter(|finding| !finding.stops()).map(review::text)));
+        self.findings.get_or_init(|| findings);
         warnings.extend(routes::assign(client, input, (&mut orders, &mut faults), self.open_accounts).await?);
         if orders.is_empty() && faults.is_empty() {
             warnings.push(format!("{} has a header row but no orders", self.input.file.display()));
