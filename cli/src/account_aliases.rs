@@ -11,7 +11,7 @@ use std::any::TypeId;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
 use syndic_back_office::failure::{Exit, Failure};
-use syndic_back_office::pay_file::naming::{check_spelling, is_like_iban};
+use syndic_back_office::naming::{check_spelling, is_like_iban};
 use syndic_client::api::account::{AccountsAnswer, AccountsRequest};
 use syndic_client::api::families::alias::{ALIASES_QUERY, AliasOwners, Aliases};
 use syndic_client::api::instruction::parse_actor;

@@ -4,10 +4,10 @@
 use crate::commands::{genesis, gift};
 use crate::signing::key_file::{KeyFile, Protection, Secrets, identity_of};
 use age::secrecy::SecretString;
+use syndic_back_office::naming::Directory;
 use syndic_back_office::pay_file::input::Reading;
 use syndic_back_office::pay_file::journal::Noted;
 use syndic_back_office::pay_file::layout::Layout;
-use syndic_back_office::pay_file::naming::Directory;
 use syndic_back_office::pay_file::orders::{self, Known};
 use syndic_back_office::tables::decoding::decode;
 use syndic_back_office::tables::rows;

@@ -19,6 +19,7 @@ pub mod feedback;
 pub(crate) mod gift_claims;
 pub mod interbank;
 pub mod names;
+pub mod naming;
 pub mod obligations;
 pub mod ordering;
 pub mod outbound;

@@ -1,9 +1,6 @@
-//! Account holders' names, which are not on the chain: for statements, and to check the payees of a file.
+//! Account holders' names, which are not on the chain, for statements.
 
 mod file;
-pub mod payees;
-
-pub use payees::{PayeeCheckArguments, check_payees};
 
 use crate::failure::Failure;
 use crate::sending::visible;
@@ -56,7 +53,7 @@ impl Names {
 }
 
 /// A name without control characters and of a length that every format takes.
-fn one_line(name: &str) -> String {
+pub(crate) fn one_line(name: &str) -> String {
     let spaced = name.trim().chars().map(|character| if character.is_control() { ' ' } else { character });
     spaced.take(NAME_CHARACTERS_MAX).collect()
 }

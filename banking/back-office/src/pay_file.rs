@@ -1,7 +1,7 @@
 //! Paying or collecting a file of orders, each exactly once.
 //!
 //! 1. [`input`]: the file as a table, with its [`layout`], that of a [`message`], or an inferred one;
-//! 2. [`columns`], [`naming`] and [`orders`]: rows to orders, checked against all that the file has [`stated`], with their
+//! 2. [`columns`], [`naming`](crate::naming) and [`orders`]: rows to orders, checked against all that the file has [`stated`], with their
 //!    execution dates, and every fault with its line, column and reason;
 //! 3. [`accounts`]: which accounts are missing, and who can sign for the payers;
 //! 4. [`journal`]: what was sent, kept beside the result, so that an edited file shows;
@@ -18,12 +18,12 @@ pub mod forecast;
 pub mod input;
 pub mod journal;
 pub mod left_out;
-pub mod naming;
 pub mod orders;
 pub mod other_banks;
 pub mod outcome;
 pub mod outputs;
 pub mod paid;
+pub mod payees;
 pub mod payouts;
 pub mod pulls;
 pub mod questions;

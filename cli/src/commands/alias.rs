@@ -8,7 +8,7 @@ use std::time::Duration;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::failure::Failure;
 use syndic_back_office::feedback::Progress;
-use syndic_back_office::pay_file::naming::check_spelling;
+use syndic_back_office::naming::check_spelling;
 use syndic_back_office::sending::send_all;
 use syndic_back_office::tables::read_pairs;
 use syndic_client::api::families::alias::{ALIASES, ALIASES_QUERY, AliasOwners, Aliases, AliasesQuery};

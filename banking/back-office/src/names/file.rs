@@ -3,7 +3,7 @@
 use super::one_line;
 use crate::failure::Failure;
 use crate::feedback;
-use crate::pay_file::naming::{alias_owners, check_spelling};
+use crate::naming::{alias_owners, check_spelling};
 use crate::tables::read_pairs;
 use std::collections::BTreeMap;
 use std::path::Path;

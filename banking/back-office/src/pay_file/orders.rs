@@ -5,7 +5,7 @@
 use super::columns::{Accepted, Columns, Doubts, Fault, shared_id};
 use super::input::Reading;
 use super::layout::{ColumnLayout, Party};
-use super::naming::{Directory, Part};
+use crate::naming::{Directory, Part};
 use crate::tables::rows::Row;
 use std::cell::RefCell;
 use std::collections::HashMap;

@@ -4,7 +4,7 @@
 //! or most numbers of a column do identify accounts, the others count as different accounts.
 
 use crate::failure::Failure;
-use crate::pay_file::naming::alias_owners;
+use crate::naming::alias_owners;
 use crate::sending::visible;
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::num::NonZeroU32;

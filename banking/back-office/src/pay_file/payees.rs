@@ -4,9 +4,9 @@
 //! - a name that differs stops the file, and so does a check that was asked for and cannot be made;
 //! - any other name that is not checked is counted in a note.
 
-use super::one_line;
 use crate::failure::{Exit, Failure};
 use crate::feedback;
+use crate::names::one_line;
 use crate::pay_file::orders::Order;
 use crate::sending::visible;
 use futures::StreamExt;
