@@ -68,7 +68,8 @@ fn every_case_names_a_test() {
 #[test]
 fn nobody_calls_the_repair_of_the_database() {
     let mut seen = BTreeSet::new();
-    let mut folders: Vec<PathBuf> = ["storage", "api", "node", "cli", "client"].map(|name| root().join(name)).into();
+    let mut folders: Vec<PathBuf> =
+        ["storage", "banking", "api", "node", "cli", "client"].map(|name| root().join(name)).into();
     while let Some(folder) = folders.pop() {
         for entry in std::fs::read_dir(folder).unwrap() {
             let path = entry.unwrap().path();

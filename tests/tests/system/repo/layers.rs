@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 type Graph = BTreeMap<String, BTreeSet<String>>;
 
 /// A file without its comments and its inline tests.
-fn product_code(source: &str) -> String {
+pub(super) fn product_code(source: &str) -> String {
     let product = source.split("#[cfg(test)]\nmod tests {").next().unwrap();
     product.lines().filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n")
 }

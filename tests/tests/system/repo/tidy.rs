@@ -1,6 +1,7 @@
 //! The house rules that no lint can say. A failure names the place and the cure.
 #![allow(clippy::unwrap_used, reason = "a test that can't read the tree has failed")]
 
+use super::layers::product_code;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -91,6 +92,31 @@ const IMPORTS: &[(&str, &[&str])] = &[
     ),
 ];
 
+/// The libraries that a banking crate must not depend on.
+const FOREIGN_LIBRARIES: &[(&str, &[&str])] = &[
+    ("banking/rules", &["tokio", "reqwest", "rocksdb", "axum", "tonic", "clap"]),
+    ("banking/service", &["axum", "tonic", "tower", "hyper", "clap"]),
+    ("banking/back-office", &["clap", "indicatif", "console", "rpassword", "axum", "tonic"]),
+];
+
+/// The route files of release 0.1.0 that read the state themselves. The list only shrinks.
+const HANDLERS_WITH_STATE_KEYS: &[&str] = &[
+    "accounts",
+    "assets",
+    "auctions",
+    "audit",
+    "audit_history",
+    "elections",
+    "gifts",
+    "institutions",
+    "offers",
+    "payment_requests",
+    "proofs",
+    "proposals",
+    "records",
+    "vouchers",
+];
+
 /// Files longer than this have a second subject. The list only shrinks.
 const LINES_MAX: usize = 600;
 const LONG_FILES: &[&str] = &[];
@@ -152,6 +178,46 @@ fn a_crate_imports_only_what_the_table_allows() {
 }
 
 #[test]
+fn a_banking_crate_depends_on_no_library_of_another_layer() {
+    for (folder, foreign) in FOREIGN_LIBRARIES {
+        let manifest: toml::Table =
+            std::fs::read_to_string(root().join(folder).join("Cargo.toml")).unwrap().parse().unwrap();
+        for name in manifest["dependencies"].as_table().unwrap().keys() {
+            let family = name.split(['-', '_']).next().unwrap();
+            assert!(!foreign.contains(&family), "{folder} depends on {name}: move that code to api or cli");
+        }
+    }
+}
+
+/// The product code of the files in a folder: no tests and no comments.
+fn product_files(folder: &str) -> Vec<(String, String)> {
+    let is_product = |name: &str| name.starts_with(folder) && !name.ends_with("tests.rs") && !name.contains("/tests/");
+    let files = sources().into_iter().filter(|(name, _)| is_product(name));
+    let files: Vec<_> = files.map(|(name, text)| (name, product_code(&text))).collect();
+    assert!(!files.is_empty(), "{folder} has no files");
+    files
+}
+
+#[test]
+fn the_banking_crates_do_not_use_the_terminal() {
+    for (name, code) in product_files("banking/") {
+        for word in ["print!(", "println!(", "stdout()", "stderr()", "stdin()", "process::exit"] {
+            assert!(!code.contains(word), "{name} has {word}: return a value, or use the back office's `feedback`");
+        }
+    }
+}
+
+#[test]
+fn handlers_read_the_state_through_the_service() {
+    let handlers = product_files("api/src/routes/").into_iter().chain(product_files("api/src/grpc/"));
+    let readers = handlers.filter(|(_, code)| code.contains("StateKey") || code.contains("StatePrefix"));
+    let found: Vec<String> = readers.map(|(name, _)| name).collect();
+    let expected: Vec<String> =
+        HANDLERS_WITH_STATE_KEYS.iter().map(|name| format!("api/src/routes/{name}.rs")).collect();
+    assert_eq!(found, expected, "read the state in banking/service, and call that from the handler");
+}
+
+#[test]
 fn a_file_begins_with_its_subject() {
     for (name, text) in sources() {
         let is_test_module =
@@ -175,9 +241,7 @@ fn a_file_has_one_subject() {
 
 /// The first impure name in a source file, leaving out comments and its module of tests.
 fn impurity(source: &str) -> Option<String> {
-    let product = source.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
-    let code: Vec<&str> = product.lines().filter(|line| !line.trim_start().starts_with("//")).collect();
-    let code = code.join("\n");
+    let code = product_code(source);
     let words = |text: &str| -> Vec<String> {
         text.split(|letter: char| !letter.is_alphanumeric() && letter != '_').map(str::to_owned).collect()
     };
@@ -193,7 +257,7 @@ fn impurity(source: &str) -> Option<String> {
 #[test]
 fn the_pure_crates_use_no_clock_file_socket_float_or_hash_map() {
     for (name, text) in sources() {
-        let is_pure = ["types/src", "consensus/src", "ledger/engine/src", "ledger/src"]
+        let is_pure = ["types/src", "consensus/src", "ledger/engine/src", "ledger/src", "banking/rules/src"]
             .iter()
             .any(|folder| name.starts_with(folder));
         if is_pure && !name.ends_with("tests.rs") {
