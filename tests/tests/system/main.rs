@@ -130,6 +130,7 @@ mod process {
         mod bridge_rig;
         mod bridge_sinks;
         mod interbank;
+        mod pulls;
         mod short_help;
     }
 

@@ -1,4 +1,4 @@
-//! The duplicate check against a node that lacks its route, as those of release 0.3.0 do.
+//! The command line against a node that lacks the routes of duplicate checks, reviews and work lists, as older ones do.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
 use super::office::{EMPLOYER, HEADINGS, Office, STAFF};
@@ -6,11 +6,8 @@ use std::io::{Read, Write};
 use std::net::{Shutdown, TcpListener, TcpStream};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-const CHECK: &[u8] = b"POST /v1/payment-checks ";
-static HIDDEN: AtomicUsize = AtomicUsize::new(0);
-
-/// Starts a proxy that misspells the route, so that the node itself answers 404. Returns its URL.
-fn without_the_route(port: u16) -> String {
+/// Starts a proxy that misspells the route, so that the node itself answers 404. It counts those requests. Returns its URL.
+fn without_the_route(port: u16, route: &'static str, hidden: &'static AtomicUsize) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
     std::thread::spawn(move || {
@@ -21,9 +18,9 @@ fn without_the_route(port: u16) -> String {
             std::thread::spawn(move || {
                 let mut bytes = [0; 16_384];
                 while let Ok(length @ 1..) = client.read(&mut bytes) {
-                    if bytes[..length].starts_with(CHECK) {
-                        bytes[CHECK.len() - 2] = b'x';
-                        HIDDEN.fetch_add(1, Ordering::Relaxed);
+                    if bytes[..length].starts_with(route.as_bytes()) {
+                        bytes[route.len() - 2] = b'x';
+                        hidden.fetch_add(1, Ordering::Relaxed);
                     }
                     node.write_all(&bytes[..length])?;
                 }
@@ -36,8 +33,10 @@ fn without_the_route(port: u16) -> String {
 
 #[test]
 fn the_client_finds_duplicates_and_decisions_in_downloaded_payments() {
+    static HIDDEN: AtomicUsize = AtomicUsize::new(0);
     let office = Office::open();
-    let earlier = format!("SYNDIC_NODE={}", without_the_route(office.shell.base_port + 100));
+    let proxy = without_the_route(office.shell.base_port + 100, "POST /v1/payment-checks ", &HIDDEN);
+    let earlier = format!("SYNDIC_NODE={proxy}");
     let row = |id: &str, invoice: &str| format!("{id},{EMPLOYER},{},7.00,EUR,Goods,{invoice}\n", STAFF[0]);
     office.write("first.csv", &format!("{HEADINGS}{}", row("a", "INV-701")));
     office.write("second.csv", &format!("{HEADINGS}{}{}", row("b", "INV-701"), row("c", "INV-702")));
@@ -53,4 +52,42 @@ fn the_client_finds_duplicates_and_decisions_in_downloaded_payments() {
     }
     assert_eq!(office.received(), [1400, 0]);
     assert!(HIDDEN.load(Ordering::Relaxed) >= 5);
+}
+
+#[test]
+fn the_client_reviews_a_closure_as_the_node_does() {
+    static HIDDEN: AtomicUsize = AtomicUsize::new(0);
+    let office = Office::open();
+    let proxy = without_the_route(office.shell.base_port + 100, "POST /v1/reviews ", &HIDDEN);
+    let payee = STAFF[0];
+    let setup = format!(
+        "syndic mandate grant gym --payer $EMPLOYER --creditor {payee} --asset EUR --max-each 30 $ALICE
+         $PAY later.csv --run May --schedule --date $(date -u -d '+30 days' +%F)"
+    );
+    office.write("later.csv", &format!("{HEADINGS}a,{EMPLOYER},{payee},7.00,EUR,Goods,INV-1\n"));
+    office.run(&setup).done();
+
+    let close = |node: &str| office.run(&format!("{node} syndic account close {payee} $CD --json")).json();
+    let served = close("");
+    let codes: Vec<_> = served["findings"].as_array().unwrap().iter().map(|finding| &finding["code"]).collect();
+    assert_eq!(codes, ["closure_strands_payment", "closure_ends_mandate"], "{served}");
+    assert_eq!(close(&format!("SYNDIC_NODE={proxy}")), served);
+    assert_eq!(HIDDEN.load(Ordering::Relaxed), 1);
+}
+
+#[test]
+fn the_client_lists_the_exceptions_that_the_node_lists() {
+    static HIDDEN: AtomicUsize = AtomicUsize::new(0);
+    let office = Office::open();
+    let proxy = without_the_route(office.shell.base_port + 100, "GET /v1/exceptions?", &HIDDEN);
+    office
+        .run(&format!("syndic transfer 7 EUR --from $EMPLOYER --to {} --end-to-end-id INV-1 $ALICE", STAFF[0]))
+        .done();
+    office.run(&format!("syndic return {} $BOB", office.payment("INV-1"))).done();
+
+    let list = |node: &str| office.run(&format!("{node} syndic exceptions $EMPLOYER --json")).json();
+    let served = list("");
+    assert_eq!(served["exceptions"][0]["end_to_end_id"], "INV-1", "{served}");
+    assert_eq!(list(&format!("SYNDIC_NODE={proxy}")), served);
+    assert_eq!(HIDDEN.load(Ordering::Relaxed), 1);
 }

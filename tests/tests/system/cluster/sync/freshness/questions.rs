@@ -42,6 +42,7 @@ const BODIES: &[(&str, &str)] = &[
     ("/v1/bank/held-payments/decision", r#"{"id":"00","release":true}"#),
     ("/v1/collections/query", ORDERS),
     ("/v1/gifts/{gift}/claimants", r#"{"account":"$PAYEE"}"#),
+    ("/v1/locations/query", r#"{"asset":"PTS","payees":["$PAYEE"]}"#),
     ("/v1/names/check", r#"{"payees":[{"account":"$PAYEE","name":"Bob"}]}"#),
     ("/v1/names/query", ACCOUNTS),
     ("/v1/orders/query", ORDERS),
@@ -59,6 +60,11 @@ const BODIES: &[(&str, &str)] = &[
     ("/v1/payment-statuses", PAYMENTS),
     ("/v1/proofs/transactions", r#"{"transactions":["$TRANSACTION"]}"#),
     ("/v1/proposals/trial", r#"{"by":"AB","changes":[{"kind":"set-stake","institution":"AB","stake":"2"}]}"#),
+    (
+        "/v1/returns/prepare",
+        r#"{"payment":"$TRANSACTION:0","amount":"0","idempotency_key":"return","signers":["$KEY"]}"#,
+    ),
+    ("/v1/reviews", r#"{"payments":[{"payer":"$PAYER","payee":"$PAYEE","asset":"PTS"}]}"#),
     ("/v1/transactions", r#"{"transaction":"00"}"#),
     ("/v1/transactions/batch", r#"{"transactions":["00"]}"#),
     (

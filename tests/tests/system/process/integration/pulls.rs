@@ -1,0 +1,80 @@
+//! The daily limit of a key that collects direct debits from a private ledger.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
+
+use serde_json::Value;
+use std::time::Duration;
+use syndic_client::client::Client;
+use syndic_client::submission::{fresh_reference, valid_for};
+use syndic_client::tasks::keys::first_use;
+use syndic_tests::network::processes::{PATIENCE, Said, text, until};
+use syndic_tests::network::shell::Shell;
+use syndic_types::families::{direct, idempotency};
+use syndic_types::hash::parse_hex;
+use syndic_types::instruction::Actor;
+use syndic_types::signature::SecretKey;
+
+const GYM: &str = "CD23-2002";
+const MANDATE: &str = "GYM --payer AB11-1001 --creditor CD23-2002 --asset DEM";
+
+struct Gym(Shell);
+
+impl Gym {
+    fn shared_node(&self) -> String {
+        format!("http://127.0.0.1:{}", self.0.base_port + 100)
+    }
+
+    fn collect(&self, run: &str) -> Said {
+        let node = self.shared_node();
+        self.0.run(&format!(
+            "syndic --node {node} mandate collect {MANDATE} 7 --run {run} --key till.key --timeout 120 --json"
+        ))
+    }
+
+    /// Sends the message of a collection again as release 0.4.0 wrote it, and gives the reason code of its rejection.
+    fn repeat_with_first_digit(&self, request: &str, key_file: &str) -> Value {
+        let file = std::fs::read_to_string(self.0.path(key_file)).unwrap();
+        let seed = file.lines().find_map(|line| line.strip_prefix("secret: ")).and_then(parse_hex).unwrap();
+        let key = SecretKey::from_seed(&seed);
+        let client = Client::new(&self.shared_node()).unwrap();
+        let runtime = tokio::runtime::Runtime::new().unwrap();
+        let sent = runtime.block_on(async {
+            let by = Actor::Account(GYM.parse().unwrap());
+            let claim = idempotency::Instruction::Claim { by, key: format!("pull {request:.32}").parse().unwrap() };
+            let first = first_use(&client, &claim).await.unwrap().unwrap();
+            let (_, mut message) = client.direct_instructions(first).await.unwrap().unwrap().remove(0);
+            let direct::Instruction::Message { reference, .. } = &mut message else { panic!("{message:?}") };
+            assert_eq!(reference.as_str(), "collect:700");
+            *reference = "collect:7".parse().unwrap();
+            let until = valid_for(Duration::from_secs(300));
+            let signed = client.build_and_sign(vec![message.into()], &[&key], fresh_reference(until), until).await;
+            client.submit(&signed.unwrap(), PATIENCE).await.unwrap().id
+        });
+        let answered = until(PATIENCE, || {
+            let deposit: Value = runtime.block_on(client.fetch(&format!("/v1/deposits/{sent}:0"), &())).unwrap();
+            (deposit["status"] != "open").then_some(deposit)
+        });
+        answered.unwrap()["code"].clone()
+    }
+}
+
+#[test]
+fn a_restricted_key_cannot_pull_more_than_its_daily_limit() {
+    let gym = Gym(Shell::installed());
+    let shared = gym.shared_node();
+    let private = format!("http://127.0.0.1:{}", gym.0.base_port + 120);
+    let setup = format!(
+        "set -e; syndic testnet up --private AB --epoch 0
+         syndic keys new --unprotected --out till.key
+         syndic --node {shared} restricted-key grant {GYM} till.key --allow collect,request --daily-limit '10 DEM' \
+             --key testnet/keys/bob.key
+         syndic --node {private} mandate grant {MANDATE} --max-each 40 --key testnet/keys/alice.key --timeout 120"
+    );
+    gym.0.run(&setup).done();
+
+    let request = text(&gym.collect("may").done().json(), "request");
+    let second = gym.collect("june");
+    assert!(second.status != 0 && text(&second.json(), "code").contains("limit"), "{second:?}");
+
+    assert_eq!(gym.repeat_with_first_digit(&request, "till.key"), "FF01");
+    assert_ne!(gym.repeat_with_first_digit(&request, "testnet/keys/bob.key"), "FF01");
+}
