@@ -261,7 +261,8 @@ def running(
     with ExitStack() as stack:
         database = run(f"{services} postgres-start postgres {BASE_PORT + 70}").splitlines()[0]
         stack.callback(run, f"{services} postgres-stop postgres")
-        stack.callback(run, "syndic testnet down")
+        # If no network was created, the error of `down` would hide the cause.
+        stack.callback(lambda: Path("testnet/genesis.json").exists() and run("syndic testnet down"))
         run(f"syndic testnet up --nodes {nodes} {without_nodes} --private {','.join(private)} --epoch 0 --no-payment")
         public_key(KEY)
         for bank in private:

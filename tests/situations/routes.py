@@ -13,7 +13,9 @@ def read_all(http: PlainHttp, cast: Cast) -> None:
     shop, private = cast.names["shop"], cast.names["private"]
     assert isinstance(shop, Account)
     assert isinstance(private, Account)
-    sent = private.payment(9)
+    # Only a payment in a bundle has a proof.
+    private.sign(f"transfer 8 DEM --from {private} --to {cast.names['core']}")
+    sent = private.payment(8)
     for path in (
         "gateway",
         "recourse-claims",
