@@ -50,6 +50,8 @@ type Problem struct {
 	Hint   string      `json:"hint"`
 	// Field is the request field that caused the error.
 	Field string `json:"field"`
+	// Instance says more about some problems, such as what the node is not ready for.
+	Instance string `json:"instance"`
 	// Refusal is set for [ProblemRefusedDryRun].
 	Refusal *Refusal `json:"refusal"`
 

@@ -37,17 +37,30 @@ func newPayment() *Transaction {
 }
 
 // scripted starts a server that gives these answers in order, for sequences of faults that a real node cannot be made
-// to produce. The conformance scenario runs against real nodes.
+// to produce. The conformance scenario runs against real nodes. Like release 0.4.0, it neither reviews nor resolves payees.
 func scripted(t *testing.T, answers ...http.HandlerFunc) string {
 	return scriptedWith(t, problem(404, ProblemNotFound), answers...)
 }
 
 // scriptedWith is like scripted, with an answer to every request for the ledger's gateway.
 func scriptedWith(t *testing.T, gateway http.HandlerFunc, answers ...http.HandlerFunc) string {
+	return scriptedNode(t, true, gateway, answers)
+}
+
+// reviewing is like scripted, but the answers include those about reviews and payees.
+func reviewing(t *testing.T, answers ...http.HandlerFunc) *Client {
+	return clientOf(scriptedNode(t, false, problem(404, ProblemNotFound), answers))
+}
+
+func scriptedNode(t *testing.T, isOlder bool, gateway http.HandlerFunc, answers []http.HandlerFunc) string {
 	var mutex sync.Mutex
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/v1/gateway" {
 			gateway(w, r)
+			return
+		}
+		if isOlder && (r.URL.Path == reviewsPath || r.URL.Path == locationsPath) {
+			problem(404, ProblemNotFound)(w, r)
 			return
 		}
 		if r.Header.Get("Syndic-Require-Current") != "" {

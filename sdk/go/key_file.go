@@ -25,7 +25,7 @@ import (
 const maxKeyFileSize = 16 << 10
 
 var keyFilePattern = regexp.MustCompile(`^syndic key 1\r?\npublic: (\S+)\s*\n` +
-	`protection: (none|passphrase|pkcs11|command).*\nsecret: (.*\S)\s*(?:\nderivation: \S+\s*)?$`)
+	`protection: (none|passphrase|pkcs11|command).*\nsecret: (.*\S)\s*(?:\nderivation: (\S+)\s*)?$`)
 
 // ErrPassphrase is returned for an encrypted key file if the passphrase is missing or wrong.
 var ErrPassphrase = errors.New("the passphrase is missing or wrong")
@@ -76,7 +76,11 @@ func parseKey(data []byte, passphrase, directory string) (Signer, error) {
 		if directory == "" {
 			return nil, errors.New("the key has a signing command, which runs in the directory of its file: use LoadKey")
 		}
-		return newCommandSigner(public, fields[3], directory)
+		signer, err := newCommandSigner(public, fields[3], directory)
+		if err != nil || fields[4] == "" {
+			return signer, err
+		}
+		return derivingSigner{signer.(FullKeySigner), func() ([]byte, error) { return openDerivation(fields[4], passphrase) }}, nil
 	case "pkcs11":
 		return nil, errors.New("the key is in a PKCS#11 token: open it with a PKCS#11 library, and use NewSigner")
 	}
@@ -100,10 +104,35 @@ func parseKey(data []byte, passphrase, directory string) (Signer, error) {
 	if signer.PublicKey() != public.PublicKey() {
 		return nil, errors.New("the secret key does not match the public key")
 	}
+	if public.Scheme() != wire.KeySchemeEd25519 {
+		return derivingSigner{signer.(FullKeySigner), func() ([]byte, error) { return secret[32:], nil }}, nil
+	}
 	return signer, nil
 }
 
-// secretKeyOf reads an Ed25519 seed, or a scalar followed by a derivation secret, which only the CLI uses.
+// derivingSigner is a key whose file has a derivation secret: an Ed25519 seed that stands in for the key wherever a
+// signature must be the same each time.
+type derivingSigner struct {
+	FullKeySigner
+	// derivation is a closure, so that printing the signer cannot reveal the secret.
+	derivation func() ([]byte, error)
+}
+
+// openDerivation reads the `derivation` line of a key file. An encrypted secret is longer than a seed.
+func openDerivation(line, passphrase string) ([]byte, error) {
+	secret, err := hex.DecodeString(line)
+	if err == nil && len(secret) > ed25519.SeedSize {
+		if secret, err = decrypt(secret, passphrase); err != nil {
+			return nil, err
+		}
+	}
+	if err != nil || len(secret) != ed25519.SeedSize {
+		return nil, errDamagedKey
+	}
+	return secret, nil
+}
+
+// secretKeyOf reads an Ed25519 seed, or a scalar followed by a derivation secret.
 func secretKeyOf(scheme wire.KeyScheme, secret []byte) (crypto.Signer, error) {
 	switch {
 	case scheme == wire.KeySchemeEd25519 && len(secret) == ed25519.SeedSize:

@@ -1,8 +1,10 @@
 package syndic
 
 import (
+	"bytes"
 	"context"
 	"crypto"
+	"crypto/ecdsa"
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/asn1"
@@ -63,6 +65,10 @@ func NewSigner(key crypto.Signer) (Signer, error) {
 		switch public.Scheme() {
 		case wire.KeySchemeP256:
 			digest := sha256.Sum256(message)
+			if local, ok := key.(*ecdsa.PrivateKey); ok && bytes.Equal(message, secretChallenge[:]) {
+				// Without randomness, the signature is that of RFC 6979, and so gives the same secret each time.
+				return local.Sign(nil, digest[:], crypto.SHA256)
+			}
 			return key.Sign(rand.Reader, digest[:], crypto.SHA256)
 		case wire.KeySchemeSM2:
 			return key.Sign(rand.Reader, message, sm2.DefaultSM2SignerOpts)

@@ -29,8 +29,10 @@ const (
 )
 
 var (
-	// timeless matches the routes that tasks read only for the clock and for facts that do not change.
-	timeless     = regexp.MustCompile(`^/v1/(status|gateway|assets/[^/]+)$`)
+	// timeless matches the routes that tasks read only for the clock, for advice and for facts that hardly change.
+	timeless = regexp.MustCompile(`^/v1/(status|gateway|assets/[^/]+|reviews|locations/query)$`)
+	// stateless matches the routes whose status 404 says nothing about the ledger's state.
+	stateless    = regexp.MustCompile(`^/v1/(status|gateway|reviews|locations/query)$`)
 	expiredState = regexp.MustCompile(`"state":\s*"expired"`)
 )
 

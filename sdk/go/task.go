@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -32,7 +33,11 @@ type task struct {
 
 // run performs a task, and returns what its public method does.
 func (c *Client) run(ctx context.Context, t task) (TaskResult, error) {
-	result, _, err := c.attempt(ctx, t)
+	return c.runReviewed(ctx, t, reviewRefusal)
+}
+
+func (c *Client) runReviewed(ctx context.Context, t task, mode reviewMode) (TaskResult, error) {
+	result, _, err := c.attempt(ctx, t, mode)
 	if err != nil {
 		return TaskResult{}, err
 	}
@@ -40,7 +45,7 @@ func (c *Client) run(ctx context.Context, t task) (TaskResult, error) {
 }
 
 // attempt signs and submits the transaction of a task. It returns an error only if nothing can be applied.
-func (c *Client) attempt(ctx context.Context, t task) (TaskResult, Outcome, error) {
+func (c *Client) attempt(ctx context.Context, t task, mode reviewMode) (TaskResult, Outcome, error) {
 	if err := checkAuthority(t.signers, t.key); err != nil {
 		return TaskResult{}, Outcome{}, err
 	}
@@ -52,8 +57,14 @@ func (c *Client) attempt(ctx context.Context, t task) (TaskResult, Outcome, erro
 	if err != nil {
 		return TaskResult{}, Outcome{}, err
 	}
+	return c.submitReviewed(ctx, t, at, instructions, mode)
+}
+
+func (c *Client) submitTask(ctx context.Context, t task, at ledgerTime, instructions []wire.Instruction) (TaskResult, Outcome, error) {
 	draft := Draft{Instructions: instructions, ValidUntil: at.after(DefaultValidity).Time()}
-	transaction, err := c.signUntimed(ctx, draft, t.signers)
+	signing, done := whileSigning(ctx)
+	transaction, err := c.Sign(signing, draft, t.signers...)
+	done()
 	if err != nil {
 		return TaskResult{}, Outcome{}, err
 	}
@@ -110,6 +121,9 @@ func shortKey(key string) string {
 func checkAuthority(signers []Signer, key string) error {
 	if len(signers) == 0 {
 		return errors.New("the request has no Signers")
+	}
+	if i := slices.Index(signers, nil); i >= 0 {
+		return fmt.Errorf("signer %d is nil", i+1)
 	}
 	return checkName("IdempotencyKey", key, maxKeySize)
 }

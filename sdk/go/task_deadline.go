@@ -57,11 +57,12 @@ func shareOfNode(ctx context.Context, wait time.Duration, hasUntried bool) time.
 	return answerTimeout
 }
 
-// signUntimed signs the transaction of a task, and postpones the task's deadline by the time that this takes.
-func (c *Client) signUntimed(ctx context.Context, draft Draft, signers []Signer) (*Transaction, error) {
+// whileSigning returns the context for a task's signers. done postpones the task's deadline by the time that they took.
+func whileSigning(ctx context.Context) (signing context.Context, done func()) {
 	timer, before := timerOf(ctx), time.Now()
-	defer func() { timer.end = timer.end.Add(time.Since(before)) }()
-	ctx, cancel := withDefaultTimeout(ctx, DefaultTaskTimeout)
-	defer cancel()
-	return c.Sign(ctx, draft, signers...)
+	signing, cancel := withDefaultTimeout(ctx, DefaultTaskTimeout)
+	return signing, func() {
+		cancel()
+		timer.end = timer.end.Add(time.Since(before))
+	}
 }

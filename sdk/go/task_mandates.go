@@ -80,7 +80,8 @@ type CollectRequest struct {
 	Signers        []Signer
 }
 
-// Collect makes a direct debit under a mandate. The creditor signs.
+// Collect makes a direct debit under a mandate. The creditor signs. For a payer on another bank's private ledger, it
+// waits until that bank has paid or declined; repeat such a call with the same signers.
 func (c *Client) Collect(ctx context.Context, r CollectRequest) (TaskResult, error) {
 	ctx = startTask(ctx)
 	if err := cmp.Or(checkAuthority(r.Signers, r.IdempotencyKey), checkAccount("Payer", r.Payer), checkAccount("Creditor", r.Creditor)); err != nil {
@@ -94,12 +95,22 @@ func (c *Client) Collect(ctx context.Context, r CollectRequest) (TaskResult, err
 	if err != nil {
 		return TaskResult{}, err
 	}
-	build := func(ledgerTime) []wire.Instruction {
-		return onMandate(r.Payer, r.Creditor, r.Reference, wire.MandateActionCollect{
-			Payee: cmp.Or(r.Payee, r.Creditor), Asset: r.Asset, Amount: amount, Order: order,
-			EndToEndID: optional(r.EndToEndID), Remittance: optional(r.Remittance),
-		})
+	collect := wire.MandateActionCollect{
+		Payee: cmp.Or(r.Payee, r.Creditor), Asset: r.Asset, Amount: amount, Order: order,
+		EndToEndID: optional(r.EndToEndID), Remittance: optional(r.Remittance),
 	}
+	located, err := c.LocatePayees(ctx, r.Asset, []string{r.Payer.String()})
+	if err != nil {
+		return TaskResult{}, err
+	}
+	if located != nil && (located[0].Route == RouteDeposit || located[0].Route == RouteProxy) {
+		result, err := c.collectByPull(ctx, r, collect, located[0])
+		if err != nil {
+			return TaskResult{}, err
+		}
+		return result, result.RequireDone()
+	}
+	build := func(ledgerTime) []wire.Instruction { return onMandate(r.Payer, r.Creditor, r.Reference, collect) }
 	return c.run(ctx, task{signers: r.Signers, key: r.IdempotencyKey, build: build})
 }
 

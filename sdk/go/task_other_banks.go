@@ -18,7 +18,7 @@ const (
 	maxPaymentsPerQuery = 1000
 	// maxGatewayWait is the longest that one request asks the gateway to wait.
 	maxGatewayWait = 5 * time.Second
-	gatewayPause   = 200 * time.Millisecond
+	pollPause      = 200 * time.Millisecond
 	codeNoAccount  = "no_account"
 )
 
@@ -84,7 +84,7 @@ func (c *Client) ConfirmPayee(ctx context.Context, r ConfirmPayeeRequest) (Payee
 				return found.PayeeCheck, nil
 			}
 		}
-		if pauseForGateway(ctx) {
+		if pause(ctx) {
 			continue
 		}
 		if isOpen {
@@ -108,12 +108,12 @@ func post[T any](ctx context.Context, c *Client, path string, body any, check fu
 	}, check)
 }
 
-// pauseForGateway returns false if the context has ended.
-func pauseForGateway(ctx context.Context) bool {
+// pause waits before the next poll. It returns false if the context has ended.
+func pause(ctx context.Context) bool {
 	select {
 	case <-ctx.Done():
 		return false
-	case <-time.After(gatewayPause):
+	case <-time.After(pollPause):
 		return true
 	}
 }
@@ -153,9 +153,15 @@ func (c *Client) readOtherBanks(ctx context.Context) (otherBanks, error) {
 
 func (r TaskResult) lacksAccount() bool { return r.Outcome == TaskRefused && r.Code == codeNoAccount }
 
-// explain adds advice to a refusal if only a deposit could reach the payee. It returns false if the node cannot tell.
-func (c *Client) explain(ctx context.Context, result *TaskResult, payee wire.AccountID) bool {
+// explain says in a refusal why the payee cannot be reached. It returns false if the node cannot tell.
+func (c *Client) explain(ctx context.Context, routes routes, result *TaskResult, payee wire.AccountID) bool {
 	if !result.lacksAccount() {
+		return true
+	}
+	if routes.located != nil {
+		if finding := routes.located[payee].Finding; finding != nil {
+			result.Message = refusedFor(result.Code, *finding).Message
+		}
 		return true
 	}
 	type location struct {
@@ -174,16 +180,18 @@ func (r *TaskResult) setPending(reason error) {
 	r.Message = fmt.Sprintf("the payer is debited, and the payment is pending (%v): %s", reason, callAgain)
 }
 
-func (r *TaskResult) setReturned(code string) {
-	r.Outcome, r.Code, r.cause = TaskReturned, cmp.Or(code, "MS03"), ErrReturned
+func (r *TaskResult) setReturned(code string, findings []Finding) {
+	r.Outcome, r.Code, r.Findings, r.cause = TaskReturned, cmp.Or(code, "MS03"), findings, ErrReturned
 	advice := "to pay again, use a new key; in a list, keep the key and use a new line id"
-	if code == "AM05" {
+	if i := slices.IndexFunc(findings, func(finding Finding) bool { return finding.Advice != "" }); i >= 0 {
+		advice = findings[i].Advice
+	} else if code == reasonDuplicate {
 		advice = "a payment with the same details was paid before: do not pay it again"
 	}
 	r.Message = "the payment was returned with " + r.Code + ", and its amount goes back to the payer: " + advice
 }
 
-// delivery is a payment to a proxy account, with the place of its result.
+// delivery is a payment to a proxy account or a deposit, with the place of its result.
 type delivery struct {
 	payment string
 	payee   wire.AccountID
@@ -194,7 +202,7 @@ func outboundID(transaction wire.TransactionID, instruction uint8) string {
 	return fmt.Sprintf("%s:%d.0", transaction, instruction)
 }
 
-// delivered returns the result of a done task whose instruction with this index paid a proxy account.
+// delivered returns the result of a done task whose instruction with this index paid a proxy or settlement account.
 func (c *Client) delivered(ctx context.Context, result TaskResult, instruction uint8, payee wire.AccountID) (TaskResult, error) {
 	if result.Transaction == nil {
 		result.setPending(errUnidentified)
@@ -226,6 +234,7 @@ type outboundPayment struct {
 	Payee      wire.AccountID `json:"payee"`
 	State      string         `json:"state"`
 	ReasonCode string         `json:"reason_code"`
+	Findings   []Finding      `json:"findings"`
 }
 
 // awaitProgress returns the payments that are still pending once one has ended, or all of them with an error.
@@ -247,7 +256,7 @@ func (c *Client) awaitProgress(ctx context.Context, pending []delivery) ([]deliv
 		if rest := takeOutcomes(pending, found.Payments); len(rest) < len(pending) {
 			return rest, nil
 		}
-		if isFinal(err) || !pauseForGateway(ctx) {
+		if isFinal(err) || !pause(ctx) {
 			return pending, withContextError(ctx, cmp.Or(err, errUnanswered))
 		}
 	}
@@ -264,16 +273,16 @@ func takeOutcomes(pending []delivery, answers []outboundPayment) (rest []deliver
 		if found.Payee != each.payee || found.State != "settled" && found.State != "returned" {
 			rest = append(rest, each)
 		} else if found.State == "returned" {
-			each.result.setReturned(found.ReasonCode)
+			each.result.setReturned(found.ReasonCode, found.Findings)
 		}
 	}
 	return rest
 }
 
-// deliverLines completes the results of lines to proxy accounts. Lines have been paid, so it returns no error.
+// deliverLines completes the results of lines to other banks. Lines have been paid, so it returns no error.
 func (c *Client) deliverLines(ctx context.Context, r PayOutRequest, items []payoutItem) {
-	c.payNewPayees(ctx, r, slices.DeleteFunc(slices.Clone(items), func(item payoutItem) bool { return !item.result.lacksAccount() }))
-	paid := slices.DeleteFunc(slices.Clone(items), func(item payoutItem) bool { return !item.result.IsDone() })
+	c.payNewPayees(ctx, r, filter(items, func(item payoutItem) bool { return item.deposit == nil && item.result.lacksAccount() }))
+	paid := filter(items, func(item payoutItem) bool { return item.result.IsDone() })
 	var deliveries []delivery
 	var failure error
 	for batch := range slices.Chunk(paid, maxPaymentsPerQuery) {
@@ -306,7 +315,7 @@ func (c *Client) payNewPayees(ctx context.Context, r PayOutRequest, items []payo
 		}
 	}
 	if err == nil {
-		err = c.sendPayout(ctx, r, items)
+		err = c.sendPlainLines(ctx, r, items)
 	}
 	if err != nil {
 		settleAll(items, refused(codeNoAccount, fmt.Sprintf("the first payment to this payee was not made: %v", err)))

@@ -26,7 +26,7 @@ func outbound(t *testing.T, payee wire.AccountID, states ...string) http.Handler
 		}
 		payments := []outboundPayment{}
 		for i, state := range states {
-			payments = append(payments, outboundPayment{asked.Payments[i], payee, state, "AC04"})
+			payments = append(payments, outboundPayment{asked.Payments[i], payee, state, "AC04", nil})
 		}
 		answer(200, string(must(json.Marshal(map[string]any{"payments": payments}))))(w, r)
 	}

@@ -53,43 +53,54 @@ type PayRequest struct {
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
 	Signers        []Signer
+	// PayerName and PayeeName are optional, and travel only with a payment to another ledger.
+	PayerName, PayeeName string
+	// ToBank confirms that a payment to a settlement account is meant for the bank itself, and is no refund to a customer.
+	ToBank bool
 }
 
-// Pay transfers an amount. The payer signs. For a customer of another bank, it waits until the payment is settled or
-// returned.
+// Pay transfers an amount, unless the node's review stops it. The payer signs. For a customer on another ledger, it
+// waits until the payment is settled or returned; repeat such a call with the same signers.
 func (c *Client) Pay(ctx context.Context, r PayRequest) (TaskResult, error) {
 	ctx = startTask(ctx)
-	if err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Payee", r.Payee)); err != nil {
+	if err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Payee", r.Payee), checkAuthority(r.Signers, r.IdempotencyKey)); err != nil {
 		return TaskResult{}, err
 	}
 	amount, err := c.amountOf(ctx, "Amount", r.Amount, r.Asset)
 	if err != nil {
 		return TaskResult{}, err
 	}
-	build := func(ledgerTime) []wire.Instruction {
-		transfer := Transfer(r.Payer, r.Payee, r.Asset, amount)
-		transfer.Remittance, transfer.EndToEndID = optional(r.Remittance), optional(r.EndToEndID)
-		return only(transfer)
-	}
-	banks, err := c.readOtherBanks(ctx)
+	routes, err := c.readRoutes(ctx, r.Asset, r.Payee)
 	if err != nil {
 		return TaskResult{}, err
 	}
-	payment := task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payer), build, nil}
-	result, err := c.run(ctx, payment)
-	if banks.has(r.Payee) && result.lacksAccount() {
-		if _, err := c.ConfirmPayee(ctx, ConfirmPayeeRequest{Payer: r.Payer, Payee: r.Payee}); err != nil {
-			return TaskResult{}, err
-		}
-		result, err = c.run(ctx, payment)
-	} else if result.lacksAccount() && c.explain(ctx, &result, r.Payee) {
-		err = result.RequireDone()
+	transfer := Transfer(r.Payer, r.Payee, r.Asset, amount)
+	transfer.Remittance, transfer.EndToEndID = optional(r.Remittance), optional(r.EndToEndID)
+	instructions, err := c.routed(ctx, routes, transfer, partyNames{r.PayerName, r.PayeeName}, r.Signers)
+	if err != nil {
+		return TaskResult{}, err
 	}
-	if err != nil || !banks.has(r.Payee) {
-		return result, err
+	build := func(ledgerTime) []wire.Instruction { return instructions }
+	payment := task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payer), build, nil}
+	result, _, err := c.attempt(ctx, payment, reviewOfPayment(r.ToBank))
+	switch {
+	case routes.isProxy(r.Payee) && result.lacksAccount():
+		if _, err = c.ConfirmPayee(ctx, ConfirmPayeeRequest{Payer: r.Payer, Payee: r.Payee}); err == nil {
+			result, _, err = c.attempt(ctx, payment, reviewRefusal)
+		}
+	case routes.deposit(r.Payee) != nil && result.Outcome == TaskKeyConflict:
+		result.Message = otherSigner
+	default:
+		c.explain(ctx, routes, &result, r.Payee)
+	}
+	if err != nil {
+		return TaskResult{}, err
+	}
+	if !result.IsDone() || !routes.isOutbound(r.Payee) {
+		return result, result.RequireDone()
 	}
 	// The transfer follows the claim of the key.
-	return c.delivered(ctx, result, 1, r.Payee)
+	return c.delivered(ctx, result, 1, routes.credited(r.Payee))
 }
 
 const maxSplitParts = 32
@@ -112,9 +123,11 @@ type SplitRequest struct {
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
 	Signers        []Signer
+	// ToBank confirms that a payment to a settlement account is meant for the bank itself, and is no refund to a customer.
+	ToBank bool
 }
 
-// Split pays several payees, all or none. The payer signs.
+// Split pays several payees, all or none, unless the node's review stops it. The payer signs.
 func (c *Client) Split(ctx context.Context, r SplitRequest) (TaskResult, error) {
 	ctx = startTask(ctx)
 	if err := checkAccount("Payer", r.Payer); err != nil {
@@ -145,7 +158,7 @@ func (c *Client) Split(ctx context.Context, r SplitRequest) (TaskResult, error) 
 		return TaskResult{}, fmt.Errorf("%s is at another bank, which could return its part alone: use Pay or PayOut", payees[i])
 	}
 	build := func(ledgerTime) []wire.Instruction { return transfers }
-	return c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payer), build, nil})
+	return c.runReviewed(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payer), build, nil}, reviewOfPayment(r.ToBank))
 }
 
 // ReturnPaymentRequest is the argument of [Client.ReturnPayment].
@@ -166,7 +179,7 @@ type ReturnPaymentRequest struct {
 // maxReturns is how many partial returns of one payment [Client.ReturnPayment] can make.
 const maxReturns = 100
 
-// ReturnPayment gives a payment back, in full or in part. The payee signs.
+// ReturnPayment gives a payment back, in full or in part, unless the node's review stops it. The payee signs.
 func (c *Client) ReturnPayment(ctx context.Context, r ReturnPaymentRequest) (TaskResult, error) {
 	ctx = startTask(ctx)
 	if err := checkAccount("Payee", r.Payee); err != nil {
@@ -209,7 +222,8 @@ func (c *Client) ReturnPayment(ctx context.Context, r ReturnPaymentRequest) (Tas
 	left, count, _ := c.restOf(ctx, record)
 	owner, amount, sequence := wire.ActorAccount(r.Payee), cmp.Or(stated, left, record.Amount), count+1
 	for {
-		result, err := c.run(ctx, task{r.Signers, r.IdempotencyKey, owner, numbered(amount, sequence), numbered(stated, 0)})
+		next := task{r.Signers, r.IdempotencyKey, owner, numbered(amount, sequence), numbered(stated, 0)}
+		result, err := c.runReviewed(ctx, next, reviewFirst)
 		switch {
 		case result.Code == "return_repeated" && sequence < maxReturns:
 			sequence++

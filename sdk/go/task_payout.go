@@ -36,6 +36,8 @@ type PayOutRequest struct {
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
 	Signers        []Signer
+	// ToBank confirms that a payment to a settlement account is meant for the bank itself, and is no refund to a customer.
+	ToBank bool
 }
 
 // PayoutLine is one payment of a payout.
@@ -82,20 +84,56 @@ func (r PayoutResult) RequireDone() error {
 
 // payoutItem is a line together with the place of its result, whose Outcome is empty while it is unpaid.
 type payoutItem struct {
-	line   wire.PayoutLine
-	result *TaskResult
+	// line is as the ledger sees it: for a deposit, it pays the settlement account of the payee's bank.
+	line  wire.PayoutLine
+	payee wire.AccountID
+	// deposit has the instructions that pay the line, if a transfer alone does not.
+	deposit []wire.Instruction
+	result  *TaskResult
 }
 
-// PayOut pays a list, line by line. The payer signs. Calling it again pays only the lines that are still unpaid. The
-// errors are those of a [TaskResult].
+// PayOut pays a list, line by line. The payer signs. Calling it again pays only the lines that are still unpaid. A
+// line that the node's review stops is refused alone. The errors are those of a [TaskResult].
 func (c *Client) PayOut(ctx context.Context, r PayOutRequest) (PayoutResult, error) {
 	ctx = startTask(ctx)
 	timerOf(ctx).isPerStep = true
 	result := PayoutResult{Lines: make([]PayoutLineResult, len(r.Lines))}
 	items, err := c.payoutItems(ctx, r, result.Lines)
-	var banks otherBanks
+	if err != nil {
+		return PayoutResult{}, err
+	}
+	routes, err := c.prepareLines(ctx, r, items)
+	if err != nil {
+		return PayoutResult{}, err
+	}
+	unpaid := unpaidOf(items)
+	if outcomeOfLines(result.Lines) == TaskKeyConflict {
+		settleAll(unpaid, refused("not_sent", "the line was not sent, because another differs from its first payment"))
+	} else {
+		if err := c.sendPlainLines(ctx, r, filter(unpaid, func(item payoutItem) bool { return item.deposit == nil })); err != nil {
+			return PayoutResult{}, err
+		}
+		c.sendDeposits(ctx, r, filter(unpaid, func(item payoutItem) bool { return item.deposit != nil }))
+	}
+	for _, item := range items {
+		if routes.banks.OtherBanks != nil || !c.explain(ctx, routes, item.result, item.payee) {
+			break
+		}
+	}
+	c.deliverLines(ctx, r, filter(items, func(item payoutItem) bool { return routes.isOutbound(item.payee) }))
+	result.Outcome = outcomeOfLines(result.Lines)
+	return result, result.RequireDone()
+}
+
+// prepareLines seals the deposits, and gives a result to each line that must not be sent again.
+func (c *Client) prepareLines(ctx context.Context, r PayOutRequest, items []payoutItem) (routes, error) {
+	var payees []wire.AccountID
+	for _, item := range items {
+		payees = append(payees, item.payee)
+	}
+	routes, err := c.readRoutes(ctx, r.Asset, payees...)
 	if err == nil {
-		banks, err = c.readOtherBanks(ctx)
+		err = c.sealLines(ctx, routes, r.Signers, items)
 	}
 	if err == nil {
 		err = c.checkLines(ctx, items, func(item payoutItem, checked TaskResult) { *item.result = checked })
@@ -106,29 +144,34 @@ func (c *Client) PayOut(ctx context.Context, r PayOutRequest) (PayoutResult, err
 	if err == nil {
 		err = c.checkRenamed(ctx, items)
 	}
+	return routes, err
+}
+
+// sendPlainLines pays those lines that their review does not stop. It returns an error only if nothing can be applied.
+func (c *Client) sendPlainLines(ctx context.Context, r PayOutRequest, items []payoutItem) error {
+	findings, err := c.reviewLines(ctx, r, items)
 	if err != nil {
-		return PayoutResult{}, err
+		return err
 	}
-	unpaid := unpaidOf(items)
-	if outcomeOfLines(result.Lines) == TaskKeyConflict {
-		settleAll(unpaid, refused("not_sent", "the line was not sent, because another differs from its first payment"))
-	} else if len(unpaid) > 0 {
-		if err := c.sendPayout(ctx, r, unpaid); err != nil {
-			return PayoutResult{}, err
+	if passed := unpaidOf(items); len(passed) > 0 {
+		if err := c.sendPayout(ctx, r, passed); err != nil {
+			return err
 		}
 	}
-	for _, item := range items {
-		if banks.OtherBanks != nil || !c.explain(ctx, item.result, item.line.Payee) {
-			break
+	for i, item := range items {
+		if findings[i] != nil {
+			item.result.Findings = findings[i]
 		}
 	}
-	c.deliverLines(ctx, r, slices.DeleteFunc(items, func(item payoutItem) bool { return !banks.has(item.line.Payee) }))
-	result.Outcome = outcomeOfLines(result.Lines)
-	return result, result.RequireDone()
+	return nil
+}
+
+func filter(items []payoutItem, keep func(payoutItem) bool) []payoutItem {
+	return slices.DeleteFunc(slices.Clone(items), func(item payoutItem) bool { return !keep(item) })
 }
 
 func unpaidOf(items []payoutItem) []payoutItem {
-	return slices.DeleteFunc(slices.Clone(items), func(item payoutItem) bool { return item.result.Outcome != "" })
+	return filter(items, func(item payoutItem) bool { return item.result.Outcome == "" })
 }
 
 func outcomeOfLines(lines []PayoutLineResult) TaskOutcome {
@@ -168,7 +211,7 @@ func (c *Client) payoutItems(ctx context.Context, r PayOutRequest, results []Pay
 			return nil, fmt.Errorf("line %d: %w", i+1, err)
 		}
 		seen[given.ID], total, results[i].ID = true, total+amount, given.ID
-		items = append(items, payoutItem{line, &results[i].TaskResult})
+		items = append(items, payoutItem{line: line, payee: given.Payee, result: &results[i].TaskResult})
 	}
 	return items, nil
 }
@@ -252,10 +295,11 @@ func (c *Client) sendPayout(ctx context.Context, r PayOutRequest, items []payout
 	if err != nil {
 		return err
 	}
-	opening, opened, err := c.attempt(ctx, task{signers: r.Signers, key: r.IdempotencyKey, build: func(at ledgerTime) []wire.Instruction {
+	build := func(at ledgerTime) []wire.Instruction {
 		header.Root, header.From, header.Until = root, at.start, at.after(payoutValidity)
 		return only(wire.InstructionPayout{Value: wire.PayoutInstructionOpen(header)})
-	}})
+	}
+	opening, opened, err := c.attempt(ctx, task{signers: r.Signers, key: r.IdempotencyKey, build: build}, reviewRefusal)
 	if err != nil || opened.State != Applied {
 		settleAll(items, opening)
 		return err
@@ -288,7 +332,7 @@ func (c *Client) sendChunk(
 		instructions = append(instructions, wire.InstructionPayout{Value: wire.PayoutInstructionLine(item.line)})
 	}
 	build := func(ledgerTime) []wire.Instruction { return instructions }
-	result, outcome, err := c.attempt(ctx, task{signers: r.Signers, key: r.IdempotencyKey, build: build})
+	result, outcome, err := c.attempt(ctx, task{signers: r.Signers, key: r.IdempotencyKey, build: build}, reviewNever)
 	if err != nil {
 		return unknown("", err), false
 	}

@@ -19,7 +19,8 @@ const (
 	TaskAlreadyDone TaskOutcome = "already_done"
 	// TaskKeyConflict means that the idempotency key was used for another request. This one changed nothing.
 	TaskKeyConflict TaskOutcome = "key_conflict"
-	// TaskRefused means that the ledger refused the request. The key is still unused.
+	// TaskRefused means that the ledger refused the request, or that a [Finding] stopped it. The key is still unused,
+	// unless the bank of a payer on another ledger declined a collection.
 	TaskRefused TaskOutcome = "refused"
 	// TaskExpired means that this call changed nothing. Call again with the same key and arguments.
 	TaskExpired TaskOutcome = "expired"
@@ -57,6 +58,9 @@ type TaskResult struct {
 	DetailsKnown bool
 	// Differs lists the fields that differ for TaskKeyConflict, if the node can tell.
 	Differs []string
+	// Findings has what the node's review found, or what it advises after a return. A node of release 0.4.0 or older
+	// gives none.
+	Findings []Finding
 
 	cause error
 }

@@ -65,8 +65,7 @@ func (c *Client) open(ctx context.Context, n *node, r request) (*http.Response, 
 		return nil, err
 	}
 	isSuccess, reason := response.StatusCode/100 == 2, staleReason(response.Header)
-	isAbsent := r.stale != acceptStale && response.StatusCode == http.StatusNotFound &&
-		r.path != "/v1/status" && r.path != "/v1/gateway"
+	isAbsent := r.stale != acceptStale && response.StatusCode == http.StatusNotFound && !stateless.MatchString(r.path)
 	if reason != "" && (isAbsent || isSuccess && r.stale == rejectStale) {
 		response.Body.Close()
 		return nil, &Problem{

@@ -21,7 +21,7 @@ func (a taskArguments) changeForShop(
 		return client.SurrenderMandate(ctx, end)
 	case "split":
 		return client.Split(ctx, syndic.SplitRequest{
-			Payer: a.Payer, Asset: a.Asset, Parts: a.Parts,
+			Payer: a.Payer, Asset: a.Asset, Parts: a.Parts, ToBank: a.ToBank,
 			Remittance: a.Remittance, EndToEndID: a.EndToEndID, IdempotencyKey: a.Key, Signers: signers,
 		})
 	case "cancel_request":

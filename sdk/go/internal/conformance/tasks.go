@@ -30,10 +30,18 @@ type taskArguments struct {
 	EndToEndID                                                               string `json:"end_to_end_id"`
 	ReasonCode                                                               string `json:"reason_code"`
 
+	ToBank    bool   `json:"to_bank"`
+	PayerName string `json:"payer_name"`
+	PayeeName string `json:"payee_name"`
+
+	Payments  []syndic.PlannedPayment
+	Close     *wire.AccountID
+	Overrides []string
+
 	Request, Note, Period string
 	ReturnURL             string `json:"return_url"`
 	HoldFor               int64  `json:"hold_for"`
-	Payees                []wire.AccountID
+	Payees                []string
 	Parts                 []syndic.SplitPart
 
 	Lines []struct {
@@ -69,6 +77,10 @@ func (s step) task(ctx context.Context, client *syndic.Client) (observation, err
 		return s.Args.request(ctx, client, s.Task, signers)
 	case "request_outcome":
 		return s.Args.requestOutcome(ctx, client)
+	case "review":
+		return s.Args.review(ctx, client, signers)
+	case "locate_payees":
+		return s.Args.locatePayees(ctx, client)
 	case "get_mandate":
 		return s.Args.getMandate(ctx, client)
 	case "statement":
@@ -101,6 +113,7 @@ func (a taskArguments) change(
 		return client.Pay(ctx, syndic.PayRequest{
 			Payer: a.Payer, Payee: a.Payee, Asset: a.Asset, Amount: a.Amount,
 			Remittance: a.Remittance, EndToEndID: a.EndToEndID, IdempotencyKey: a.Key, Signers: signers,
+			PayerName: a.PayerName, PayeeName: a.PayeeName, ToBank: a.ToBank,
 		})
 	case "hold":
 		return client.Hold(ctx, syndic.HoldRequest{
@@ -116,8 +129,12 @@ func (a taskArguments) change(
 			Payer: a.Payer, Payee: a.Payee, Reference: a.Reference, IdempotencyKey: a.Key, Signers: signers,
 		})
 	case "grant_mandate":
+		payees, err := parseAccounts(a.Payees)
+		if err != nil {
+			return syndic.TaskResult{}, err
+		}
 		return client.GrantMandate(ctx, syndic.GrantMandateRequest{
-			Payer: a.Payer, Creditor: a.Creditor, Reference: a.Reference, Asset: a.Asset, MaxAmount: a.MaxAmount, Payees: a.Payees,
+			Payer: a.Payer, Creditor: a.Creditor, Reference: a.Reference, Asset: a.Asset, MaxAmount: a.MaxAmount, Payees: payees,
 			MaxPerMonth: a.MaxPerMonth, ValidFor: validFor, Purpose: a.Purpose, IdempotencyKey: a.Key, Signers: signers,
 		})
 	case "collect":
@@ -149,7 +166,7 @@ func (a taskArguments) change(
 }
 
 func (a taskArguments) payOut(ctx context.Context, client *syndic.Client, signers []syndic.Signer) (observation, error) {
-	request := syndic.PayOutRequest{Payer: a.Payer, Asset: a.Asset, IdempotencyKey: a.Key, Signers: signers}
+	request := syndic.PayOutRequest{Payer: a.Payer, Asset: a.Asset, IdempotencyKey: a.Key, Signers: signers, ToBank: a.ToBank}
 	for _, line := range a.Lines {
 		request.Lines = append(request.Lines, syndic.PayoutLine(line))
 	}
@@ -197,6 +214,7 @@ func (a taskArguments) follow(ctx context.Context, client *syndic.Client) (obser
 
 func describeResult(result syndic.TaskResult) observation {
 	observed := observation{"outcome": result.Outcome, "transaction": result.Transaction, "details_known": result.DetailsKnown}
+	observed["findings"] = codesOf(result.Findings)
 	if result.Code != "" {
 		observed["code"] = result.Code
 	}
