@@ -9,6 +9,7 @@ import { type Bank, startConsortium, stopConsortium } from './harness/consortium
 import { browserTest, eventually, type Holder, type Open, readQr } from './harness/index.ts';
 import { reviewHeldPayments } from './held-steps.ts';
 import { enterCode, shows } from './shop-steps.ts';
+import { followSituations, payWithoutReview, refundInFile } from './situation-steps.ts';
 import { findSale, saleNumber } from './till-steps.ts';
 import { checkFile, pressInDialog, sign, signInWithKeyFile } from './treasury-steps.ts';
 import { check, closeResult, confirm, fill, follow, inMilliseconds, press, see, visit } from './wallet-steps.ts';
@@ -290,6 +291,16 @@ browserTest('a private firm’s file carries its payees’ names, also to its ba
     /"payee_name":"Bob Brown"/,
   );
 });
+
+browserTest('the pages give the findings of the table of situations', ({ open }) => followSituations(open, banks));
+
+browserTest('a file that refunds a settlement account needs each signer’s override', ({ open }) =>
+  refundInFile(open, banks),
+);
+
+browserTest('nothing is signed without a review, or past an unseen finding', ({ open }) =>
+  payWithoutReview(open, banks),
+);
 
 browserTest('officers release and reject the payments that screening holds', ({ open }) =>
   reviewHeldPayments(open, banks.ab, banks.cd),

@@ -410,6 +410,10 @@ browserTest(
     await visit(page, `#/accounts/${account}`);
     await press(page, 'Close the account');
     await see(page, 'A pay-out is being given back to this account');
+    assert.equal(await page.getByRole('dialog').getByRole('checkbox').count(), 0);
+    await press(page, 'Send for approval');
+    await see(page, 'Nothing was signed, for the reason above');
+    await page.keyboard.press('Escape');
     const leaver = await newAccount({ funds: 300n });
     const last = reservation(leaver.account, 'last', 300n);
     await send(

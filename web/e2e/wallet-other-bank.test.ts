@@ -1,7 +1,7 @@
 // A payment to another bank is a success only once it is settled. The test gives the gateway's answers, so that it can
 // hold a payment in each state; the payment itself is made on the real ledger.
 import assert from 'node:assert/strict';
-import { api, balanceOf, browserTest, network, newAccount } from './harness/index.ts';
+import { balanceOf, browserTest, network, newAccount } from './harness/index.ts';
 import { check, closeResult, fill, press, see, visit } from './wallet-steps.ts';
 
 browserTest('a payment to another bank is pending until it is settled or returned', async ({ open }) => {
@@ -12,12 +12,9 @@ browserTest('a payment to another bank is pending until it is settled or returne
   const gateway = { bank: network.institution, other_banks: [network.otherInstitution] };
   await page.route(/\/v1\/gateway/, (route) => route.fulfill({ json: gateway }));
   await page.route(/\/v1\/banks/, (route) => route.fulfill({ json: { banks: [] } }));
-  // Below protocol 5, the wallet attaches no note, which only a real private ledger would take.
-  await page.route(/\/v1\/status/, async (route) => {
-    const status = await api.status();
-    const protocol = { ...status.protocol, in_force: 4 };
-    await route.fulfill({ json: { ...status, protocol, public_url: network.publicUrl } });
-  });
+  // Without `takes_details`, the wallet attaches no note, which only a real private ledger would take.
+  const location = { payee, account: payee, route: 'proxy', takes_details: false, takes_pulls: false };
+  await page.route(/\/v1\/locations\/query/, (route) => route.fulfill({ json: { payees: [location] } }));
   await page.route(/\/v1\/payees/, (route) => route.fulfill({ json: { payee, height: '1', result } }));
   await page.route(/\/v1\/outbound\//, (route) => route.fulfill({ json: { payee, state, reason_code: code } }));
   const review = async (amount: string) => {

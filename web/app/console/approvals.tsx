@@ -248,6 +248,7 @@ function Signing({ of, onDone }: { of: Review; onDone: () => void }) {
           confirm={open.approves ? w.approve : t.reject}
           danger={!open.approves}
           effects={open.seen.effects.map((effect) => (open.approves ? effect : { ...effect, check: undefined }))}
+          instructions={open.approves ? approvalInstructions(termsOf(open.seen.approval)) : []}
           when={open.approves ? whenOf(open.seen) : t.rejects}
           onSign={(since) => sign(open.approves, open.seen, since)}
           onClose={() => setOpen(undefined)}

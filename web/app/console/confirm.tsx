@@ -1,9 +1,12 @@
 // The confirmation before every signature: what will happen, and whether it happens now.
+import type { Instruction } from '@syndic/sdk';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { errorText, UserError } from '../shared/errors.ts';
 import { useAction, useRoute } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { useReview } from '../shared/review.ts';
+import { Findings } from '../shared/ui/findings.tsx';
 import { Checkbox, ConfirmSheet, Facts, Notice, Text, toast } from '../shared/ui/index.ts';
 import { type Effect, effectsOf, requireNoObstacle } from './effects.ts';
 import { carryOut, type Plan, requireNew } from './plans.ts';
@@ -53,10 +56,15 @@ export function EffectList({ effects }: { effects: Effect[] }) {
   );
 }
 
+/** A stopped pay-out can only end in a credit, so no officer may close its account first. */
+const BINDING_FINDINGS = ['closure_strands_pay_out'];
+
 interface SignSheetProps {
   title: string;
   confirm: string;
   effects: Effect[];
+  /** What the signature executes or approves, for the node's review. */
+  instructions: readonly Instruction[];
   /** When it takes effect. */
   when: string;
   check?: string;
@@ -67,12 +75,14 @@ interface SignSheetProps {
   onClose: () => void;
 }
 
-export function SignSheet({ effects, when, check: extra, children, onSign, ...sheet }: SignSheetProps) {
+export function SignSheet({ effects, instructions, when, check: extra, children, onSign, ...sheet }: SignSheetProps) {
   const [since] = useState(() => Date.now());
+  const review = useReview(useStaff().client, { instructions }, BINDING_FINDINGS);
   const [checked, setChecked] = useState<number[]>([]);
   const checks = effects.flatMap(({ check }) => check ?? []).concat(extra ?? []);
   const sign = useAction(async () => {
     if (checks.some((_, index) => !checked.includes(index))) throw new UserError(t.unchecked);
+    await review.check();
     await onSign(since);
   });
   const tick = (index: number, isOn: boolean): void => {
@@ -83,6 +93,7 @@ export function SignSheet({ effects, when, check: extra, children, onSign, ...sh
     <ConfirmSheet {...sheet} busy={sign.busy} error={sign.error} onConfirm={() => sign.run()}>
       {children}
       <EffectList effects={effects} />
+      <Findings review={review} />
       <Notice>{when}</Notice>
       {checks.map((check, index) => (
         <Checkbox key={index} label={check} checked={checked.includes(index)} onValue={(isOn) => tick(index, isOn)} />
@@ -137,6 +148,7 @@ export function usePlanner(onDone: () => void): Planner {
       confirm={shown.plan.approvals ? t.send : shown.wording.verb}
       danger={shown.wording.danger}
       effects={shown.effects}
+      instructions={shown.plan.instructions}
       check={shown.plan.check}
       when={shown.plan.approvals ? timing.later : timingNow(shown.effects)}
       onSign={(since) => sign(shown.plan, since)}

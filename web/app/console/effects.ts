@@ -7,7 +7,7 @@ import { accountText } from '../shared/internal-accounts.ts';
 import { unitOf } from '../shared/ledger.ts';
 import { changeText } from '../shared/sentences/changes.ts';
 import { grantedKeys, revokes } from './grants.ts';
-import { findCase, keepOutage, listCases, Outage } from './records.ts';
+import { findCase, keepOutage, Outage } from './records.ts';
 import { DAY, isFrozen, isStaffKey, keysOf, nameOfKey, shortKey, type Staff } from './session.ts';
 import { freezeReasonText, w } from './words.ts';
 
@@ -22,9 +22,7 @@ const t = defineMessages(
     identified: 'I have checked the holder’s identity, and that the new key is the holder’s.',
     newKey: 'New key',
     voided: 'Becomes void, and must be submitted again',
-    unpaid: 'Still to be paid',
     further: (payments: string) => `${payments} more payments`,
-    leftUnpaid: 'I understand that a closed account can neither make nor receive these payments.',
     needed: 'Signatures needed',
     delay: 'Time to object',
     days: (days: string) => `${days} days`,
@@ -40,7 +38,6 @@ const t = defineMessages(
     staffKey: (name: string) => `This is the staff key of ${name}. A staff key must not control a customer’s account.`,
     revoked: 'This key is already revoked or has expired, so there is nothing to approve. Reject the request.',
     keepsGrant: 'The shop’s old key would keep its right to issue vouchers. Reject this and start again.',
-    returning: 'A pay-out is being given back to this account. Finish that under Cases before closing it.',
     notOwed: 'The bank does not owe this: it does not match a pay-out that is being given back. Reject it.',
     notPaid: (amount: string) => `I have checked that nobody has paid ${amount} to the customer.`,
   },
@@ -54,9 +51,7 @@ const t = defineMessages(
     identified: '我已核实客户本人身份，且新公钥属于该客户。',
     newKey: '新公钥',
     voided: '将失效，须重新提交',
-    unpaid: '尚未支付',
     further: (payments) => `另有 ${payments} 笔付款`,
-    leftUnpaid: '我已知悉：销户后，该账户无法再支付或收取这些款项。',
     needed: '所需签名数',
     delay: '异议期',
     days: (days) => `${days} 天`,
@@ -73,7 +68,6 @@ const t = defineMessages(
     revoked: '该密钥已停用或已过期，无需批准，请予以否决。',
     keepsGrant: '店铺的旧密钥仍将保留发券权限。请否决后重新发起。',
     notOwed: '此操作与待退回的提现不符，请予以否决。',
-    returning: '有一笔提现正在退回该账户，请先在“工单”中办结，再销户。',
     notPaid: (amount) => `我已核实无人向客户支付过这笔 ${amount}。`,
   },
 );
@@ -149,23 +143,23 @@ async function holdEffect(staff: Staff, { hold, action }: Of<'Hold'>): Promise<E
 
 const OUTSTANDING_SHOWN = 10;
 
-/** The payments that a key change voids, or that a closure leaves unpaid. */
-async function outstandingFacts({ client }: Staff, account: string, fate: 'voided' | 'unpaid'): Promise<Pair[]> {
+/** The payments that a key change voids. */
+async function voidedFacts({ client }: Staff, account: string): Promise<Pair[]> {
   const all: Api['OutstandingPayment'][] = [];
   let after: string | undefined;
   do {
-    const query = { account, incoming: fate === 'unpaid', ...(after !== undefined && { after }) };
+    const query = { account, incoming: false, ...(after !== undefined && { after }) };
     const page: Api['OutstandingPage'] = await client.get('/v1/outstanding-payments', { query });
-    all.push(...page.payments.filter((each) => fate === 'unpaid' || each.is_bound_to_keys));
+    all.push(...page.payments.filter((each) => each.is_bound_to_keys));
     after = page.next;
   } while (after !== undefined);
   const shown = all.slice(0, OUTSTANDING_SHOWN).map(async (each): Promise<Pair> => {
     const amount = each.amount === undefined ? each.asset : await amountText(BigInt(each.amount), each.asset);
     const parties = [each.payer, each.payee].filter(Boolean).join(' → ');
-    return [t[fate], [amount, parties, each.run, each.end_to_end_id ?? each.reference].filter(Boolean).join(' · ')];
+    return [t.voided, [amount, parties, each.run, each.end_to_end_id ?? each.reference].filter(Boolean).join(' · ')];
   });
   const facts = await Promise.all(shown);
-  return all.length > facts.length ? [...facts, [t[fate], t.further(count(all.length - facts.length))]] : facts;
+  return all.length > facts.length ? [...facts, [t.voided, t.further(count(all.length - facts.length))]] : facts;
 }
 
 async function recoveryEffect(
@@ -180,7 +174,7 @@ async function recoveryEffect(
   const signers: Pair[] = [
     [t.signersNow, signersText(today)],
     [t.signersAfter, signersText(action.keys)],
-    ...(await outstandingFacts(staff, account, 'voided')),
+    ...(await voidedFacts(staff, account)),
   ];
   const endsGrants = (await grantedKeys(staff, account)).every((key) => all.some((each) => revokes(each, key)));
   return {
@@ -251,13 +245,6 @@ async function returnEffect(
   return { ...effect, title: w.giveBack, returns: id, check: t.notPaid(effect.amount ?? ''), obstacle };
 }
 
-/** A stopped pay-out can only end in a credit, which a closed account cannot receive. */
-async function closingObstacle(staff: Staff, account: string): Promise<string | undefined> {
-  const cases = await listCases(staff, { account, open: true }).catch(keepOutage);
-  if (cases instanceof Outage) return cases.message;
-  return cases.items.some(({ status }) => status === 'returning') ? t.returning : undefined;
-}
-
 async function voteEffect({ client }: Staff, { proposal, approves }: Of<'Vote'>): Promise<Effect | undefined> {
   const found = await client.find('/v1/proposals/{proposal}', { path: { proposal: String(proposal) } });
   if (!found) return undefined;
@@ -284,12 +271,8 @@ async function effectOf(
     }
     case 'AccountUnfreeze':
       return about(staff, w.unfreeze, instruction.account);
-    case 'AccountClose': {
-      const unpaid = await outstandingFacts(staff, instruction.account, 'unpaid');
-      const obstacle = await closingObstacle(staff, instruction.account);
-      const effect = { ...(await about(staff, w.closeAccount, instruction.account, ...unpaid)), obstacle };
-      return unpaid.length > 0 ? { ...effect, check: t.leftUnpaid } : effect;
-    }
+    case 'AccountClose':
+      return about(staff, w.closeAccount, instruction.account);
     case 'AssetMint':
       return credit(staff, instruction.to, await amountText(instruction.amount, instruction.asset), t.minted);
     case 'Transfer': {

@@ -6,7 +6,7 @@ import { loadKey, unlockKey } from '../shared/keystore.ts';
 import { type Ledger, unitOn } from '../shared/ledger.ts';
 import { SHARED } from '../shared/ledgers.ts';
 import { bankOf, isProxyAccount } from '../shared/other-banks.ts';
-import { depositAddress, isInBooks, routeFaults } from '../shared/routing.ts';
+import { depositAddress, routeFaults } from '../shared/routing.ts';
 import { deriveSecret, randomSeed, toHex } from '../shared/secrets.ts';
 import { store } from '../shared/store.ts';
 import { currentHolder, rememberLedger } from '../shared/voucher-keys.ts';
@@ -73,6 +73,10 @@ async function claimByDeposit(on: Ledger, gift: Api['Gift'], account: string): P
   const value = { type: 'Claim', gift: gift.gift, claimant: toHex(claimant), payee, lasts: LASTS, line } as const;
   return { by: pseudonym(bankOf(account), claimant), account, isSent: true, instruction: { type: 'Direct', value } };
 }
+
+/** Whether the shared ledger must pay an account by a deposit. Its node may be too old for `locatePayee`. */
+const isInBooks = async ({ client }: Ledger, account: string): Promise<boolean> =>
+  (await client.find('/v1/locations/{account}', { path: { account } }))?.is_in_books ?? false;
 
 /** `isElsewhere` says that the account is known not to be on the gift's ledger, which may have the same id. */
 export async function claimFor(on: Ledger, gift: Api['Gift'], account: string, isElsewhere: boolean): Promise<Claim> {

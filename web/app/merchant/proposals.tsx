@@ -6,7 +6,9 @@ import { termsOf } from '../shared/approvals.ts';
 import { refusalText } from '../shared/errors.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { useReview } from '../shared/review.ts';
 import { ProposedInstructions } from '../shared/sentences/proposed.tsx';
+import { Findings } from '../shared/ui/findings.tsx';
 import { Button, ConfirmSheet, ErrorNotice, Notice } from '../shared/ui/index.ts';
 import { awaits, describe, type Described } from '../treasury/describe.ts';
 import { requestWords } from '../treasury/request-words.ts';
@@ -51,23 +53,50 @@ export async function answerProposal(shop: Shop, { request }: Described, answer:
   await apply(shop, { id: `${answer}:${key}:${request.transaction}`, since: 0, route: '', instructions });
 }
 
-function Proposal({ shop, proposal, onAnswered }: { shop: Shop; proposal: Described; onAnswered: () => void }) {
-  const { request, steps } = proposal;
-  const [asked, ask] = useState<Answer>();
-  const send = useAction(async (answer: Answer) => {
+interface Props {
+  shop: Shop;
+  proposal: Described;
+  onAnswered: () => void;
+}
+
+function AnswerSheet({ shop, proposal, answer, onAnswered, onClose }: Props & { answer: Answer; onClose: () => void }) {
+  const { request, instructions } = proposal;
+  const review = useReview(shop.client, answer === 'sign' ? { instructions } : {});
+  const send = useAction(async () => {
+    await review.check();
     await answerProposal(shop, proposal, answer);
-    ask(undefined);
+    onClose();
     onAnswered();
   });
+  return (
+    <ConfirmSheet
+      title={requestWords[`${answer}Title`]}
+      confirm={requestWords[answer]}
+      danger={answer === 'reject'}
+      busy={send.busy}
+      error={send.error}
+      onConfirm={send.run}
+      onClose={onClose}
+    >
+      <ProposedInstructions request={request} client={shop.client} />
+      <Findings review={review} />
+      <p class="muted">{answer === 'sign' ? t.effect : requestWords.rejectRule}</p>
+    </ConfirmSheet>
+  );
+}
+
+function Proposal(props: Props) {
+  const { shop, proposal } = props;
+  const { request, steps } = proposal;
+  const [asked, ask] = useState<Answer>();
   const isMine = awaits(request, shop.signer.publicKey);
   // Payments, files and changes of signers need the treasury page's checks, whatever their reference says.
   const isSignedHere = steps.every(({ kind }) => kind === 'key' || kind === 'other');
-  const sentences = <ProposedInstructions request={request} client={shop.client} />;
   const isPending = request.status === 'pending';
   return (
     <section class="card stack">
       <h2>{isMine ? t.yours : isPending ? t.others : requestWords.statuses[request.status]}</h2>
-      {sentences}
+      <ProposedInstructions request={request} client={shop.client} />
       {isPending && !isMine && <p class="muted small">{t.how}</p>}
       {request.blocked && (
         <Notice tone="warning">
@@ -81,20 +110,7 @@ function Proposal({ shop, proposal, onAnswered }: { shop: Shop; proposal: Descri
           {requestWords.reject}
         </Button>
       </div>
-      {asked && (
-        <ConfirmSheet
-          title={requestWords[`${asked}Title`]}
-          confirm={requestWords[asked]}
-          danger={asked === 'reject'}
-          busy={send.busy}
-          error={send.error}
-          onConfirm={() => send.run(asked)}
-          onClose={() => ask(undefined)}
-        >
-          {sentences}
-          <p class="muted">{asked === 'sign' ? t.effect : requestWords.rejectRule}</p>
-        </ConfirmSheet>
-      )}
+      {asked && <AnswerSheet {...props} answer={asked} onClose={() => ask(undefined)} />}
     </section>
   );
 }

@@ -18,7 +18,9 @@ import { dateTime, decimalText, money } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { isProxyAccount } from '../shared/other-banks.ts';
+import { useReview } from '../shared/review.ts';
 import { checkSimilar, SimilarPaymentError } from '../shared/similar.ts';
+import { Findings } from '../shared/ui/findings.tsx';
 import { ConfirmSheet, Field, Notice, Text, toast } from '../shared/ui/index.ts';
 import { Party } from '../shared/ui/party.tsx';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
@@ -81,6 +83,8 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
   const cover = useLoad(() => loadCardCover(shop, payment), []);
   const plan = (of: CardCover, wanted: bigint) => planCards(of, wanted, unit, left, returned);
   const cards = cover.data && amount ? plan(cover.data, amount) : undefined;
+  const returning = (wanted: bigint) => refundInstruction(shop.account, { payment, sequence, amount: wanted });
+  const review = useReview(shop.client, { instructions: [returning(left)] });
   const refund = useAction(async () => {
     if (!amount) return;
     await checkCover(cover.data, () => loadCardCover(shop, payment));
@@ -96,10 +100,13 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
       id: `refund:${payment.payment}:${sequence}:${amount}${returned.map(({ gift }) => `:${gift}`).join('')}`,
       since,
       route: 'sales',
-      check: () => checkSimilar(shop.client, [pays], accepted),
+      check: async () => {
+        await review.check({ instructions: [returning(amount)] });
+        await checkSimilar(shop.client, [pays], accepted);
+      },
       instructions: [
         ...cancel.map(cancellation),
-        refundInstruction(shop.account, { payment, sequence, amount }),
+        returning(amount),
         ...claimsOf(shop.account, refundKeys(seen, cancel, 'wallet')),
       ],
     }).catch((error: unknown) => {
@@ -134,6 +141,7 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
         value={text}
         onValue={setText}
       />
+      <Findings review={review} />
       {cards?.notice && <Notice tone="warning">{cards.notice}</Notice>}
       {amount !== undefined && !cards?.obstacle && <p>{(shop.isOwner ? t.now : t.later)(money(amount, unit))}</p>}
       {stop && <SimilarQuestion stop={stop} accepted={accepted} onAccept={setAccepted} />}

@@ -3,7 +3,8 @@ import type { Api } from '@syndic/sdk';
 import { defineMessages } from './i18n.ts';
 import { type Ledger, ledger, unitOf } from './ledger.ts';
 import { type Directory, ledgerAt, loadDirectory, profileOf, SHARED } from './ledgers.ts';
-import { bankOf, isInRanges, isProxyAccount } from './other-banks.ts';
+import { bankOf, isInRanges } from './other-banks.ts';
+import { locatePayee, reachableAccount } from './payees.ts';
 import { currentShopName } from './shops.ts';
 import { UserError } from './user-error.ts';
 
@@ -13,17 +14,12 @@ export const routeFaults = defineMessages(
     notConnected: 'This account is on another ledger, which cannot be reached from here. Ask for another way to pay.',
     notUpgraded: (bank: string) => `Bank ${bank} does not support this between banks yet. Ask for another way to pay.`,
     currency: (bank: string, asset: string) => `Bank ${bank} does not take ${asset} from other banks.`,
-    onlyFunds: (account: string) =>
-      `${account} is a bank’s settlement account. The money goes to the bank, not to any of its customers. ` +
-      'To pay a customer back, refund their payment or ask for their account number.',
   },
   {
     onlyMoney: '只有货币可以转到其他银行的账本。如需转赠卡券，请发送转赠链接。',
     notConnected: '该账户在另一账本上，无法从这里向其付款。请改用其他支付方式。',
     notUpgraded: (bank) => `${bank} 银行暂不支持此项跨行业务，请改用其他支付方式。`,
     currency: (bank, asset) => `${bank} 银行不接收他行转入的 ${asset}。`,
-    onlyFunds: (account) =>
-      `${account} 是银行的结算账户，款项归该银行所有，不会转给其客户。如需退还客户，请对原付款退款或索取其账号。`,
   },
 );
 const t = routeFaults;
@@ -58,7 +54,10 @@ function requireUpgraded(directory: Directory, bank: string): void {
   if ((profileOf(directory, bank)?.line_version ?? 1) < 2) throw new UserError(t.notUpgraded(bank));
 }
 
-/** Where the shared ledger takes deposits for a bank's customers. */
+/**
+ * Where the shared ledger takes deposits for a bank's customers. This is for what `locatePayee` cannot answer: a payee
+ * whose id also exists on the shared ledger, and a claim at another ledger's node, which may be older.
+ */
 export async function depositAddress(shared: Pick<Ledger, 'client'>, bank: string, currency: string) {
   requireUpgraded(await loadDirectory(), bank);
   const address = await shared.client.find('/v1/deposit-address', { query: { bank, currency } });
@@ -66,39 +65,25 @@ export async function depositAddress(shared: Pick<Ledger, 'client'>, bank: strin
   return address;
 }
 
-/** A warning for each payee that is a settlement account. Such an account is the counterparty of its customers' payments. */
-export async function fundingWarnings(payees: readonly string[], currency: string): Promise<string[]> {
-  const [directory, warnings] = [await loadDirectory(), new Array<string>()];
-  for (const bank of new Set(directory.own === SHARED ? payees.map(bankOf) : [])) {
-    if ((profileOf(directory, bank)?.line_version ?? 1) < 2) continue;
-    const address = await ledger.find('/v1/deposit-address', { query: { bank, currency } });
-    if (address && payees.includes(address.account)) warnings.push(t.onlyFunds(address.account));
-  }
-  return warnings;
-}
-
-/** Whether the shared ledger must pay an account by a deposit. */
-export const isInBooks = async (shared: Pick<Ledger, 'client'>, account: string): Promise<boolean> =>
-  (await shared.client.find('/v1/locations/{account}', { path: { account } }))?.is_in_books ?? false;
-
-async function isElsewhere({ own }: Directory, account: string, tier: Tier | undefined): Promise<boolean> {
-  if (own === SHARED) return tier ? tier === 'private' : isInBooks({ client: ledger }, account);
-  if (await isProxyAccount(ledger, account)) return true;
-  if (tier === 'shared') throw new UserError(t.notConnected);
-  return false;
-}
-
 export async function routeTo(account: string, asset: string, options: Options = {}): Promise<Route> {
-  const [directory, bank] = [await loadDirectory(), bankOf(account)];
-  if (!(await isElsewhere(directory, account, options.tier))) return { kind: 'local' };
+  const [directory, location] = await Promise.all([loadDirectory(), locatePayee(ledger, account, asset)]);
+  const bank = bankOf(account);
+  const isShared = directory.own === SHARED;
+  const isElsewhere = isShared && options.tier ? options.tier === 'private' : location.route !== 'local';
+  if (!isElsewhere) {
+    if (!isShared && options.tier === 'shared') throw new UserError(t.notConnected);
+    return { kind: 'local' };
+  }
   if ((await unitOf(asset)).kind !== 'currency') throw new UserError(t.onlyMoney);
-  if (directory.own === SHARED) {
-    return { kind: 'deposit', tier: 'private', address: await depositAddress({ client: ledger }, bank, asset) };
+  reachableAccount(location);
+  if (isShared) {
+    const address = location.deposit ?? (await depositAddress({ client: ledger }, bank, asset));
+    return { kind: 'deposit', tier: 'private', address };
   }
   const byNumber = tierByNumber(directory, account);
   const tier = options.tier ?? byNumber;
   if (tier !== (byNumber ?? tier)) throw new UserError(t.notConnected);
-  const takesDetails = (await ledger.status()).protocol.in_force >= 5;
+  const takesDetails = location.takes_details;
   if (options.isRetail && !takesDetails) throw new UserError(t.notUpgraded(directory.own));
   if (options.isRetail || tier === 'shared') requireUpgraded(directory, directory.own);
   if (options.isRetail && tier !== 'shared') requireUpgraded(directory, bank);

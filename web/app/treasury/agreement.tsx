@@ -20,6 +20,7 @@ export function AgreementScreen({ id }: { id: string }): JSX.Element {
     ask({
       title,
       facts,
+      subject: { instructions },
       amount: step.amount,
       confirm: isProposed ? words.submit : (step.confirm ?? common.confirm),
       danger: step.isDangerous ?? false,

@@ -63,17 +63,19 @@ function stepOf(each: Instruction, owner: string): Step {
 export interface Described {
   request: Api['ApprovalRequest'];
   steps: Step[];
+  /** Empty if the page cannot decode them. */
+  instructions: Instruction[];
 }
 
 export function describe(request: Api['ApprovalRequest']): Described {
   try {
     const instructions = approvalInstructions(termsOf(request)).filter(({ type }) => type !== 'Idempotency');
     if (instructions.length > 0)
-      return { request, steps: instructions.map((each) => stepOf(each, request.terms.owner)) };
+      return { request, instructions, steps: instructions.map((each) => stepOf(each, request.terms.owner)) };
   } catch {
     // An instruction of a newer protocol must not hide the other requests.
   }
-  return { request, steps: [{ kind: 'other' }] };
+  return { request, instructions: [], steps: [{ kind: 'other' }] };
 }
 
 /** The ids of the files that the steps release. */

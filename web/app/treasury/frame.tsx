@@ -7,6 +7,8 @@ import { useAction, useLoad, useRoute } from '../shared/hooks.ts';
 import type { Identity } from '../shared/keystore.ts';
 import { ledgerAs } from '../shared/ledger.ts';
 import { acknowledge, unfinished } from '../shared/once.ts';
+import { useReview } from '../shared/review.ts';
+import { Findings } from '../shared/ui/findings.tsx';
 import { Checkbox, ConfirmSheet, ErrorNotice, Loading, Notice, Page, TabBar, Text, toast } from '../shared/ui/index.ts';
 import { AgreementScreen } from './agreement.tsx';
 import { Files, FileScreen } from './files.tsx';
@@ -14,7 +16,7 @@ import { Inbox } from './inbox.tsx';
 import { Pay } from './pay.tsx';
 import { Recovery } from './recovery.tsx';
 import { RequestScreen } from './request.tsx';
-import { loadSession, type Question, SCOPE, TreasuryContext } from './session.ts';
+import { loadSession, type Question, SCOPE, TreasuryContext, useTreasury } from './session.ts';
 import { Waiting } from './sign-in.tsx';
 import { Signers } from './signers.tsx';
 import { StatementScreen } from './statement.tsx';
@@ -44,11 +46,13 @@ function decoded(part: string): string {
 }
 
 function Confirmation({ question, onClose }: { question: Question; onClose: (isDone: boolean) => void }): JSX.Element {
-  const { run, consent, details, ...shown } = question;
+  const { run, consent, details, subject = {}, ...shown } = question;
+  const review = useReview(useTreasury().client, subject);
   const [since] = useState(() => Date.now());
   const [hasConsent, setHasConsent] = useState(false);
   const confirm = useAction(async () => {
     if (consent && !hasConsent) throw new UserError(words.tickFirst);
+    await review.check();
     await run(since);
     onClose(true);
   });
@@ -60,6 +64,7 @@ function Confirmation({ question, onClose }: { question: Question; onClose: (isD
       onConfirm={confirm.run}
       onClose={() => onClose(false)}
     >
+      <Findings review={review} />
       {details}
       {consent && <Checkbox label={consent} checked={hasConsent} onValue={setHasConsent} />}
     </ConfirmSheet>

@@ -6,6 +6,7 @@ import { UserError } from '../shared/errors.ts';
 import { money, parseAmount } from '../shared/format.ts';
 import { useAction } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { locatePayees } from '../shared/payees.ts';
 import { asStop, checkSimilar, UncheckedError } from '../shared/similar.ts';
 import { Button, Empty, ErrorNotice, Field, Form, Notice, Select, Text } from '../shared/ui/index.ts';
 import { optionOf } from '../wallet/assets.ts';
@@ -76,10 +77,12 @@ async function askToSubmit(treasury: Treasury, draft: Draft, decimals: number): 
   const payment = { from, to, asset: draft.asset, amount, endToEndId };
   const found = await checkSimilar(client, [payment]).catch(asStop);
   const similar = found instanceof Error ? found : undefined;
-  const notices = await noticesFor(treasury, [{ payee: to, asset: draft.asset }]);
-  const [disputed] = await openPayees(treasury, [{ payee: to, payeeName: '' }]);
+  const payees = await locatePayees(client, [{ payee: to, payeeName: '', asset: draft.asset }]);
+  const notices = await noticesFor(payees);
+  const [disputed] = await openPayees(treasury, payees);
   if (disputed) throw new UserError(fileWords.disputed(to));
   const labels = await loadLabels([draft.asset], [to]);
+  const instructions = [transfer({ ...payment, remittance: message || undefined })];
   treasury.ask({
     title: words.submit,
     confirm: words.submit,
@@ -99,9 +102,9 @@ async function askToSubmit(treasury: Treasury, draft: Draft, decimals: number): 
         {similar && <Notice tone="danger">{similar.message}</Notice>}
       </>
     ),
+    subject: { instructions },
     consent: similar && (similar instanceof UncheckedError ? words.insist : t.additional),
     run: async (since) => {
-      const instructions = [transfer({ ...payment, remittance: message || undefined })];
       const check = () => checkSimilar(client, [payment], similar?.finding);
       treasury.go(requestRoute(await propose(treasury, 'pay', { since, instructions, check })), { replace: true });
     },

@@ -4,11 +4,12 @@ import { useState } from 'preact/hooks';
 import { UserError } from '../shared/errors.ts';
 import { count, dateTime } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
+import { locatePayees } from '../shared/payees.ts';
 import { Button, Checkbox, ErrorNotice, type Fact, Facts, Loaded } from '../shared/ui/index.ts';
 import { Notice, Select, Text, toast } from '../shared/ui/index.ts';
 import { fileWords as t } from './file-words.ts';
 import { type Answers, type Plan, planOf, stateOf } from './file/answers.ts';
-import { totalsOf } from './file/orders.ts';
+import { plannedOf, totalsOf } from './file/orders.ts';
 import { detailsOf, noticesFor } from './file/other-ledgers.ts';
 import { basisOf, type Review, review, type Subject } from './file/review.ts';
 import { byDate, openPayees, recordDecisions, storeOrders } from './file/storing.ts';
@@ -96,8 +97,9 @@ function factsOf({ subject, rows, replaced, labels }: Reviewed, { orders, decisi
 async function askToSubmit(treasury: Treasury, reviewed: Reviewed, plan: Plan, reload: () => void): Promise<void> {
   const { subject, replaced, labels } = reviewed;
   const { orders, decisions } = plan;
-  const notices = [...(await noticesFor(treasury, orders)), ...(await detailsOf(treasury, orders)).notices];
-  const disputed = await openPayees(treasury, orders);
+  const located = await locatePayees(treasury.client, orders);
+  const notices = [...(await noticesFor(located)), ...(await detailsOf(treasury, located)).notices];
+  const disputed = await openPayees(treasury, located);
   const names = disputed.map(({ payee, payeeName }) => `${payee} ${payeeName}`).join('; ');
   const pays = orders.length > 0;
   treasury.ask({
@@ -121,6 +123,7 @@ async function askToSubmit(treasury: Treasury, reviewed: Reviewed, plan: Plan, r
         )}
       </>
     ),
+    subject: { payments: orders.map((order) => plannedOf(treasury.account, { ...order, run: subject.run })) },
     consent: names ? t.payDisputed : undefined,
     run: async (since) => {
       // A colleague, another tab or `syndic pay-file` may have submitted the same rows since the check.

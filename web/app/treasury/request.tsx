@@ -150,8 +150,7 @@ function Request({ described, labels, files }: RequestProps): JSX.Element {
   const isPending = request.status === 'pending';
   const lines = useLoad(() => loadLines(treasury, described), [request.transaction, isPending]);
   const sign = useAction(async (fileLines: Payment[]) => {
-    const single = steps.flatMap((step) => (step.kind === 'payment' ? step.payment : []));
-    ask(await signingQuestion(treasury, described, labels, [...single, ...fileLines]));
+    ask(await signingQuestion(treasury, described, labels, fileLines));
   });
   const { data: fileLines } = lines;
   const isDone = request.status === 'executed' && releasedBy(steps).length === 0;

@@ -7,6 +7,7 @@ import { errorCode } from '../shared/errors.ts';
 import { isCurrency, type Unit } from '../shared/format.ts';
 import { ledgerNow, withUnits } from '../shared/ledger.ts';
 import { submitNow } from '../shared/once.ts';
+import type { ReviewSubject } from '../shared/review.ts';
 import { store } from '../shared/store.ts';
 import type { Fact } from '../shared/ui/index.ts';
 import { loadRecoveryTerms, type OpenRecovery, openRecovery } from '../shared/ui/recovery-notice.tsx';
@@ -39,6 +40,8 @@ export interface Question {
   amount?: ComponentChildren;
   facts?: Fact[];
   details?: ComponentChildren;
+  /** What the node reviews before `run`. */
+  subject?: ReviewSubject;
   /** A statement that the user must tick first. */
   consent?: string | undefined;
   danger?: boolean;

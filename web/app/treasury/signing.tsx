@@ -6,7 +6,7 @@ import { ProposedInstructions } from '../shared/sentences/proposed.tsx';
 import { asStop, type Check, type CheckOptions, checkPayments, otherOf } from '../shared/similar.ts';
 import { type Fact, Notice, Text, toast } from '../shared/ui/index.ts';
 import { consequenceOf, type Described, hasSentence, kindOf, paysAtOnce, spentBy, titleOf } from './describe.ts';
-import { intendedOf, type Payment, totalsOf } from './file/orders.ts';
+import { intendedOf, type Payment, plannedOf, totalsOf } from './file/orders.ts';
 import { cancellation, loadFile } from './file/storing.ts';
 import type { Labels } from './labels.ts';
 import { requestWords as t } from './request-words.ts';
@@ -57,14 +57,15 @@ export async function findRepeats(session: Session, all: readonly Payment[], opt
 const summaryOf = ({ steps }: Described, labels: Labels): Fact[] =>
   steps.map((step, place) => [t.kinds[kindOf([step])], <Text key={place}>{titleOf(step, labels)}</Text>]);
 
-/** `payments` are those of the request, including the lines of its files. */
+/** `lines` are those of the request's files. */
 export async function signingQuestion(
   session: Session,
   described: Described,
   labels: Labels,
-  payments: readonly Payment[],
+  lines: readonly Payment[],
 ): Promise<Question> {
   const { request, steps } = described;
+  const payments = [...steps.flatMap((step) => (step.kind === 'payment' ? step.payment : [])), ...lines];
   const { reference } = request.terms;
   const [isLast, spent] = [isLastSigner(session, request), spentBy(steps)];
   const repeats = await findRepeats(session, payments, {
@@ -97,6 +98,7 @@ export async function signingQuestion(
         {repeats.notice}
       </>
     ),
+    subject: { instructions: described.instructions, payments: lines.map((line) => plannedOf(session.account, line)) },
     consent: repeats.consent,
     run: async (since) => {
       const instructions = [approve(termsOf(request), session.signer.publicKey)];

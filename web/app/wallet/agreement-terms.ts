@@ -8,8 +8,6 @@ import {
   type Client,
 } from '@syndic/sdk';
 import { UserError } from '../shared/errors.ts';
-import { ledger } from '../shared/ledger.ts';
-import { bankOf } from '../shared/other-banks.ts';
 import { shopNames } from '../shared/shops.ts';
 import { agreementWords as t } from './agreement-words.ts';
 import { type Asset, loadAsset } from './assets.ts';
@@ -20,8 +18,6 @@ export interface AgreementView {
   assets: Map<string, Asset>;
   /** The public names of the shops that it names. */
   shops: Map<string, string>;
-  /** The settlement accounts in its `paid` conditions, if a payment of their banks' customers would meet those. */
-  settlementAccounts: string[];
   /** The reader's account. */
   own: Api['Account'];
   /** Reads it again. */
@@ -56,20 +52,6 @@ function conditionOf(json: Api['AgreementCondition']): AgreementCondition {
   }
 }
 
-/** From this protocol version on, a payment that a bank carries for a customer meets no condition. */
-const CUSTOMERS_APART_SINCE = 6;
-
-async function settlementAccountsIn(client: Client, awaited: readonly AgreementPayment[]): Promise<string[]> {
-  if (awaited.length === 0 || (await client.status()).protocol.in_force >= CUSTOMERS_APART_SINCE) return [];
-  const found = awaited.flatMap(({ from, to, asset }) =>
-    [from, to].map(async (account) => {
-      const address = await ledger.find('/v1/deposit-address', { query: { bank: bankOf(account), currency: asset } });
-      return address?.account === account ? [account] : [];
-    }),
-  );
-  return [...new Set((await Promise.all(found)).flat())];
-}
-
 export async function loadAgreement(client: Client, account: string, id: string): Promise<AgreementView> {
   const [agreement] = (await client.get('/v1/agreements', { query: { id, account } })).agreements;
   if (!agreement) throw new UserError(t.notFound);
@@ -88,14 +70,13 @@ export async function loadAgreement(client: Client, account: string, id: string)
     .flatMap((each) => (each.type === 'Paid' ? each.payment : []));
   const payments = [...awaited, ...clauses.flatMap((clause) => [...clause.then, ...clause.otherwise])];
   const assets = await Promise.all([...new Set(payments.map(({ asset }) => asset))].map((asset) => loadAsset(asset)));
-  const [shops, own, settlementAccounts] = await Promise.all([
+  const [shops, own] = await Promise.all([
     shopNames([...parties, ...payments.map(({ to }) => to)]),
     client.get('/v1/accounts/{account}', { path: { account } }),
-    settlementAccountsIn(client, awaited),
   ]);
   const reload = () => loadAgreement(client, account, id);
   const byCode = new Map(assets.map((asset) => [asset.asset, asset]));
-  return { agreement, terms, assets: byCode, shops, settlementAccounts, own, reload };
+  return { agreement, terms, assets: byCode, shops, own, reload };
 }
 
 /**

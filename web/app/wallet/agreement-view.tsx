@@ -128,11 +128,6 @@ function signingStep(view: AgreementView, key: string): AgreementStep {
         <Notice tone={turn === 'not-last' ? 'info' : 'warning'}>
           <Text>{text}</Text>
         </Notice>
-        {view.settlementAccounts.map((account) => (
-          <Notice key={account} tone="warning">
-            {t.settlementAccount(account)}
-          </Notice>
-        ))}
         {step.details}
       </>
     ),

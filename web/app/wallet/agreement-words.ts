@@ -68,8 +68,6 @@ export const agreementWords = defineMessages(
     reservesSum: (sum: string) => `reserves ${sum} of yours`,
     activates: 'puts the agreement into force',
     ifAttested: (payments: string) => `If the attestation was published already, it also pays ${payments}.`,
-    settlementAccount: (account: string) =>
-      `These terms wait for a payment to or from ${account}, a bank’s settlement account. On this network, a payment of one of that bank’s customers counts too, even if it is returned. Ask for terms with another account.`,
     signRule: 'Further payments follow the clauses without asking you again.',
     changed: 'Nothing was signed, because the agreement changed in the meantime. Check it again.',
     decline: 'Decline',
@@ -140,8 +138,6 @@ export const agreementWords = defineMessages(
     reservesSum: (sum) => `冻结你的 ${sum}`,
     activates: '协议生效',
     ifAttested: (payments) => `如果相关证明已经发布，还会立即执行：${payments}。`,
-    settlementAccount: (account) =>
-      `该条款等待的付款涉及银行的清算账户 ${account}。在本网络上，该行客户的收付款也会被计入，即使随后被退回。请改用其他账户。`,
     signRule: '之后按条款自动付款，不再另行确认。',
     changed: '未签署：协议的状态刚刚发生了变化，请重新核对。',
     decline: '拒签',

@@ -54,7 +54,8 @@ export function AgreementScreen({ id }: { id: string }): JSX.Element {
       await check?.();
       return instructions;
     };
-    review({ ...shown, receipt: { result, amount, next: `agreement/${id}` }, instructions: checked });
+    const receipt = { result, amount, next: `agreement/${id}` };
+    review({ ...shown, receipt, instructions: checked, subject: { instructions } });
   };
   return (
     <Screen title={t.title} parent="agreements">

@@ -1,5 +1,5 @@
 // The way of every transaction: confirmation, one submission, and a result that stays until the user has seen it.
-import type { Instruction } from '@syndic/sdk';
+import type { Client, Instruction } from '@syndic/sdk';
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { errorText } from '../shared/errors.ts';
@@ -7,8 +7,10 @@ import { dateTime } from '../shared/format.ts';
 import { currentRoute, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { acknowledge, type Outcome, submitOnce, unfinished } from '../shared/once.ts';
+import { ReviewError, type ReviewSubject, useReview } from '../shared/review.ts';
 import { checkSimilar, type Outgoing, SimilarPaymentError } from '../shared/similar.ts';
 import { BackToShop } from '../shared/ui/checkout.tsx';
+import { Findings } from '../shared/ui/findings.tsx';
 import { ConfirmSheet, Notice, ResultScreen, Text, toast } from '../shared/ui/index.ts';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import type { Sum } from './assets.ts';
@@ -100,11 +102,21 @@ export interface Intent {
   spends?: Sum[];
   /** The payment that it makes, for the duplicate check before it is signed. */
   pays?: Outgoing;
+  /** What the node reviews before it is signed. The default is `instructions`, if that is a list. */
+  subject?: ReviewSubject;
+}
+
+/** What the user has answered in the confirmation. */
+interface Answers {
+  /** The finding of a similar payment that the user chose to pay despite. */
+  accepted?: string | undefined;
+  /** Throws unless the node's review lets the user go on. */
+  checkReview?: () => Promise<void>;
 }
 
 type Stage =
   | { name: 'idle' }
-  | { name: 'review'; intent: Intent; stop?: SimilarPaymentError }
+  | { name: 'review'; intent: Intent; stop?: SimilarPaymentError | ReviewError }
   | { name: 'pending'; receipt: Receipt | undefined }
   | { name: 'ended'; outcome: Outcome }
   | { name: 'unsent'; error: unknown };
@@ -115,9 +127,11 @@ export interface Flow {
   isEarlier: boolean;
   /** Counts successful transactions; screens start afresh after each. */
   round: number;
+  /** Signs its reads with the wallet's key. */
+  client: Client;
+  subjectFor: (intent: Intent) => ReviewSubject;
   review: (intent: Intent) => void;
-  /** `accepted` is the finding of a similar payment that the user chose to pay despite. */
-  perform: (intent: Intent, accepted?: string) => void;
+  perform: (intent: Intent, answers?: Answers) => void;
   dismiss: () => void;
   /** A warning about an older payment with the intent's reference. */
   warningFor: (intent: Intent) => Promise<string | undefined>;
@@ -184,10 +198,11 @@ export function useFlow({ account, identity, client, on }: Session, route: strin
     if (chain) resume().catch(report);
   }, [chain]);
 
-  function perform(intent: Intent, accepted?: string): void {
+  function perform(intent: Intent, { accepted, checkReview }: Answers = {}): void {
     const { id, receipt, instructions, pays } = intent;
     if (!isBusy.current) origin.current = currentRoute();
     const build = async () => {
+      await checkReview?.();
       if (pays) await checkSimilar(client, [pays], accepted);
       return {
         instructions: Array.isArray(instructions) ? instructions : await instructions(),
@@ -197,7 +212,7 @@ export function useFlow({ account, identity, client, on }: Session, route: strin
     const request = { scope: SCOPE, id: `${account}:${id}`, since: openedAt.current, note: receipt, on, build };
     follow(receipt, () => submitOnce(request), true).catch(async (error: unknown) => {
       await undoBid(receipt);
-      const isStopped = error instanceof SimilarPaymentError;
+      const isStopped = error instanceof SimilarPaymentError || error instanceof ReviewError;
       setStage(isStopped ? { name: 'review', intent, stop: error } : { name: 'unsent', error });
     });
   }
@@ -213,7 +228,13 @@ export function useFlow({ account, identity, client, on }: Session, route: strin
 
   const warningFor = ({ pays }: Intent) => checkSimilar(client, pays ? [pays] : []);
 
-  return { stage, isEarlier: isEarlier(), round, review, perform, dismiss, warningFor };
+  function subjectFor({ subject, instructions }: Intent): ReviewSubject {
+    // Another ledger's node may be too old for reviews, and the wallet only uses vouchers there.
+    if (on.id !== '') return {};
+    return subject ?? { instructions: Array.isArray(instructions) ? instructions : [] };
+  }
+
+  return { stage, isEarlier: isEarlier(), round, client, subjectFor, review, perform, dismiss, warningFor };
 }
 
 /** Whether a result covers the screen. The screen stays mounted, so a refused form keeps its input. */
@@ -233,7 +254,7 @@ export function FlowView({ flow, uncovers }: ViewProps): JSX.Element | null {
     case 'idle':
       return null;
     case 'review':
-      return <Review flow={flow} uncovers={uncovers} intent={stage.intent} stop={stage.stop} />;
+      return <Review key={stage.intent.id} flow={flow} uncovers={uncovers} intent={stage.intent} stop={stage.stop} />;
     case 'pending':
       return (
         <ResultScreen tone="pending" title={t.pending} amount={amountOf(stage.receipt)}>
@@ -251,25 +272,29 @@ export function FlowView({ flow, uncovers }: ViewProps): JSX.Element | null {
 
 interface ReviewProps extends ViewProps {
   intent: Intent;
-  stop: SimilarPaymentError | undefined;
+  stop: SimilarPaymentError | ReviewError | undefined;
 }
 
 function Review({ flow, uncovers, intent, stop }: ReviewProps): JSX.Element {
   const [accepted, setAccepted] = useState<string>();
+  const review = useReview(flow.client, flow.subjectFor(intent));
+  const similar = stop instanceof SimilarPaymentError ? stop : undefined;
   // What stops a payment is reported when it is confirmed, because a retry needs no check.
-  const warning = useLoad(async () => (stop ? undefined : flow.warningFor(intent)), [intent]).data;
+  const warning = useLoad(async () => (similar ? undefined : flow.warningFor(intent)), [intent]).data;
   return (
     <ConfirmSheet
       title={intent.title ?? common.confirm}
       amount={amountOf(intent.receipt)}
       facts={intent.facts}
       confirm={intent.confirm ?? common.confirm}
-      danger={intent.isDangerous}
+      danger={intent.isDangerous || review.findings?.some(({ severity }) => severity !== 'note')}
+      error={similar ? undefined : stop}
       onConfirm={() => {
-        flow.perform(intent, accepted);
+        flow.perform(intent, { accepted, checkReview: review.check });
       }}
       onClose={flow.dismiss}
     >
+      <Findings review={review} />
       {intent.details}
       {uncovers(intent.spends ?? []) && <Notice tone="danger">{t.uncovers}</Notice>}
       {warning && (
@@ -277,7 +302,7 @@ function Review({ flow, uncovers, intent, stop }: ReviewProps): JSX.Element {
           <Text>{warning}</Text>
         </Notice>
       )}
-      {stop && <SimilarQuestion stop={stop} accepted={accepted} onAccept={setAccepted} />}
+      {similar && <SimilarQuestion stop={similar} accepted={accepted} onAccept={setAccepted} />}
     </ConfirmSheet>
   );
 }

@@ -72,7 +72,9 @@ export function toOtherBank(wallet: Wallet, route: RemoteRoute, payment: Payment
     </>
   );
   const receipt = { ...intent.receipt, isOutbound: true, isDeposit: route.kind === 'deposit' };
-  return { ...intent, ...remotePayment(wallet, route, payment), details, receipt };
+  // Building the instructions opens a proxy account or stores a deposit's texts, so the review takes the payment instead.
+  const subject = { payments: [{ payer: wallet.account, payee: payment.to, asset: payment.sum.of.asset }] };
+  return { ...intent, ...remotePayment(wallet, route, payment), details, receipt, subject };
 }
 
 export function NameNotice({ name, match }: { name: string; match: NameCheck['match'] }): JSX.Element {

@@ -1,5 +1,5 @@
 // Paying an account.
-import { type Client, transfer } from '@syndic/sdk';
+import { transfer } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { UserError } from '../shared/errors.ts';
@@ -7,7 +7,8 @@ import { time } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
-import { fundingWarnings, type Route, routeTo, shopNameBy } from '../shared/routing.ts';
+import { locatePayee, reachableAccount } from '../shared/payees.ts';
+import { type Route, routeTo, shopNameBy } from '../shared/routing.ts';
 import { Button, Empty, ErrorNotice, Field, Form, Notice, Text } from '../shared/ui/index.ts';
 import { type Sum, sumText } from './assets.ts';
 import { MINUTE, useWallet, type Wallet } from './context.ts';
@@ -42,7 +43,6 @@ export const payText = defineMessages(
     holderHint: 'This account is at another bank, which checks the name before you pay. Leave it empty to skip that.',
     confirmAnyway: 'Pay anyway',
     payeeHint: 'An account number or an IBAN.',
-    unknownIban: 'This IBAN does not name one account of this network. Check it, or ask for the account number.',
   },
   {
     title: '转账',
@@ -57,7 +57,6 @@ export const payText = defineMessages(
     holderHint: '这是他行账户，付款前由对方银行核对户名。留空则不核对。',
     confirmAnyway: '仍要支付',
     payeeHint: '可填写账号或 IBAN。',
-    unknownIban: '无法通过该 IBAN 确定本网络中的账户，请核对或改用账号。',
   },
 );
 const t = payText;
@@ -89,13 +88,12 @@ function SimilarPayment({ to, sum }: { to: string; sum: Sum }): JSX.Element | nu
 /** `toName` is the name in the payee's code. */
 export async function paymentIntent(wallet: Wallet, route: Route, payment: Payment, toName?: string): Promise<Intent> {
   const { to, sum, name = '', note, reference } = payment;
-  const [toShop, check, [funding]] = await Promise.all([
+  const [toShop, check] = await Promise.all([
     shopNameBy(route, to),
     route.kind === 'local' ? undefined : checkName(wallet, route, payment),
-    fundingWarnings([to], sum.of.asset),
   ]);
   if (check?.reason && UNPAYABLE.includes(check.reason)) throw new UserError(reasons[check.reason]);
-  const isDangerous = funding !== undefined || check?.match === 'close-match' || check?.match === 'no-match';
+  const isDangerous = check?.match === 'close-match' || check?.match === 'no-match';
   const pays = { from: wallet.account, to, asset: sum.of.asset, amount: sum.amount, endToEndId: reference };
   const intent: Intent = {
     id: `pay:${to}:${pays.asset}:${sum.amount}:${JSON.stringify([reference ?? '', note ?? ''])}`,
@@ -106,7 +104,6 @@ export async function paymentIntent(wallet: Wallet, route: Route, payment: Payme
     details: (
       <>
         {check && <NameNotice name={name} match={check.match} />}
-        {funding && <Notice tone="danger">{funding}</Notice>}
         <SimilarPayment to={to} sum={sum} />
         {!check && <p class="muted small">{t.final}</p>}
       </>
@@ -119,13 +116,6 @@ export async function paymentIntent(wallet: Wallet, route: Route, payment: Payme
   return route.kind === 'local' ? intent : toOtherBank(wallet, route, { ...payment, name: name || toShop }, intent);
 }
 
-async function accountOfIban(client: Client, iban: string): Promise<string> {
-  const { owners } = await client.get('/v1/aliases/query', { query: { aliases: iban } });
-  const [account, second] = owners[0] ?? [];
-  if (!account?.includes('-') || second) throw new UserError(t.unknownIban);
-  return account;
-}
-
 export function Pay({ asset, to }: { asset?: string; to?: string }): JSX.Element {
   const wallet = useWallet();
   const { account, client, review } = wallet;
@@ -133,7 +123,7 @@ export function Pay({ asset, to }: { asset?: string; to?: string }): JSX.Element
   const [payee, amount, note, holder] = [useInput(to), useInput(), useInput(), useInput()];
   const [asksName, setAsksName] = useState(false);
   const prepare = useAction(async (typed: string, sum: Sum, text: string) => {
-    const recipient = IBAN.test(typed) ? await accountOfIban(client, typed) : typed;
+    const recipient = IBAN.test(typed) ? reachableAccount(await locatePayee(client, typed, sum.of.asset)) : typed;
     const route = await routeTo(recipient, sum.of.asset);
     const payment = { to: recipient, sum, name: holder.text.trim() || undefined, note: text || undefined };
     setAsksName(route.kind !== 'local');

@@ -5,6 +5,7 @@ import { type Load, useObservable } from '../hooks.ts';
 import { common, defineMessages } from '../i18n.ts';
 import { isConnected, isStale } from '../ledger.ts';
 import { Observable } from '../observable.ts';
+import { FindingError } from '../user-error.ts';
 import { Button } from './button.tsx';
 import type { Tone } from './content.tsx';
 import { Icon } from './icon.tsx';
@@ -34,7 +35,7 @@ export function ErrorNotice({ error, onRetry }: { error: unknown; onRetry?: () =
   if (!error) return null;
   return (
     <Notice tone="danger">
-      <p>{errorText(error)}</p>
+      <p data-finding={error instanceof FindingError ? error.code : undefined}>{errorText(error)}</p>
       {onRetry && (
         <Button kind="secondary" small onClick={() => onRetry()}>
           {common.retry}

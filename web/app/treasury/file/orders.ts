@@ -108,6 +108,10 @@ export function intendedOf(payer: string, payment: Payment): Api['IntendedPaymen
   return { payer, payee, asset, amount: String(amount), run, order: id, end_to_end_id: endToEndId, remittance, due };
 }
 
+export function plannedOf(payer: string, { payee, asset, run, id }: Payment): Api['PlannedPayment'] {
+  return { payer, payee, asset, run, order: id };
+}
+
 /** The sum of each asset, in the ledger's order of assets. */
 export function totalsOf(all: readonly { asset: string; amount: bigint }[]): [string, bigint][] {
   const totals = new Map<string, bigint>();

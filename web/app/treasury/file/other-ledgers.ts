@@ -3,10 +3,11 @@ import type { Instruction } from '@syndic/sdk';
 import { RefusalError, UserError } from '../../shared/errors.ts';
 import { defineMessages } from '../../shared/i18n.ts';
 import { ledger } from '../../shared/ledger.ts';
-import { loadDirectory, profileOf, SHARED } from '../../shared/ledgers.ts';
-import { bankOf, isInRanges, proxiesAmong } from '../../shared/other-banks.ts';
+import { loadDirectory, profileOf } from '../../shared/ledgers.ts';
+import { bankOf } from '../../shared/other-banks.ts';
+import { type Located, locatePayees, reachableAccount } from '../../shared/payees.ts';
 import { openNotes } from '../../shared/payment-details.ts';
-import { fundingWarnings, isInBooks, tierByNumber } from '../../shared/routing.ts';
+import { tierByNumber } from '../../shared/routing.ts';
 import type { Session } from '../session.ts';
 import type { Order } from './orders.ts';
 import { faults } from './words.ts';
@@ -30,7 +31,8 @@ const t = defineMessages(
       `${account} 不在共享账本上。向其付款时收款方会被加密，审批人无法在此核对。请使用“syndic transfer”或“syndic pay-file”付款。`,
     isPublic: '向共享账本上的账户付款时，金额对本网络的所有银行可见。',
     noDetails: '在您的银行升级账本之前，他行不会收到文件中的地址和结构化数据。',
-    partial: (row) => `因一方银行尚未升级网关，第 ${row} 行（其后各行也可能如此）付款时不含用途代码、当事方标识和相关汇款信息。`,
+    partial: (row) =>
+      `因一方银行尚未升级网关，第 ${row} 行（其后各行也可能如此）付款时不含用途代码、当事方标识和相关汇款信息。`,
     notWhole: (row, cause) => `第 ${row} 行无法完整送达收款银行（${cause}）。请更正文件后重新上传。`,
     tooLong: 'CH15：户名或付款明细过长',
   },
@@ -42,40 +44,32 @@ const PAGE_BYTES = 7 * NOTE_BYTES;
 const sizeOf = (details: object): number => new TextEncoder().encode(JSON.stringify(details)).length;
 
 /** What a confirmation must say about payees. Throws if one cannot be paid from this page. */
-export async function noticesFor(
-  session: Session,
-  orders: readonly Pick<Order, 'payee' | 'asset'>[],
-): Promise<string[]> {
-  const payees = orders.map(({ payee }) => payee);
-  const directory = await loadDirectory();
-  for (const payee of new Set(directory.own === SHARED ? payees : [])) {
-    const { books = 'none', private_numbers: ranges = [] } = profileOf(directory, bankOf(payee)) ?? {};
-    const mayBePrivate = books !== 'none' && (ranges.length === 0 || isInRanges(ranges, payee));
-    if (mayBePrivate && (await isInBooks(session, payee))) throw new UserError(t.sealed(payee));
+export async function noticesFor(orders: readonly Located<Pick<Order, 'payee'>>[]): Promise<string[]> {
+  for (const { location } of orders) {
+    const account = reachableAccount(location);
+    if (location.route === 'deposit') throw new UserError(t.sealed(account));
   }
-  const proxies = [...(await proxiesAmong(session.client, payees))];
-  const isPublic = proxies.some((payee) => tierByNumber(directory, payee) !== 'private');
-  const assets = [...new Set(orders.map(({ asset }) => asset))];
-  const funding = new Set((await Promise.all(assets.map((asset) => fundingWarnings(payees, asset)))).flat());
-  return [...funding, ...(isPublic ? [t.isPublic] : [])];
+  const directory = await loadDirectory();
+  const proxies = orders.filter(({ location }) => location.route === 'proxy');
+  return proxies.some(({ payee }) => tierByNumber(directory, payee) !== 'private') ? [t.isPublic] : [];
 }
 
 /** The details of each order, and what a confirmation must say about them. Throws if some cannot be carried. */
 export async function detailsOf(
-  { client, account }: Session,
-  orders: readonly Order[],
+  { account }: Session,
+  orders: readonly Located<Order>[],
 ): Promise<{ lines: object[]; notices: string[] }> {
-  const proxies = await proxiesAmong(client, orders.map(({ payee }) => payee));
-  if (proxies.size === 0) return { lines: [], notices: [] };
-  if ((await client.status()).protocol.in_force < 5) return { lines: [], notices: [t.noDetails] };
+  const proxies = orders.filter(({ location }) => location.route === 'proxy');
+  if (proxies.length === 0) return { lines: [], notices: [] };
+  if (proxies.some(({ location }) => !location.takes_details)) return { lines: [], notices: [t.noDetails] };
   const directory = await loadDirectory();
   const readsV2 = (party: string): boolean => {
     const profile = profileOf(directory, bankOf(party));
     return profile?.books === 'none' || (profile?.line_version ?? 1) >= 2;
   };
   const notices: string[] = [];
-  const lines = orders.map(({ line, payee, payeeName, carried }) => {
-    if (!proxies.has(payee)) return {};
+  const lines = orders.map(({ line, payee, payeeName, carried, location }) => {
+    if (location.route !== 'proxy') return {};
     const { details, isPartial, fault } = carried?.[readsV2(account) && readsV2(payee) ? 1 : 0] ?? {};
     const all = { ...details, ...(payeeName ? { payee_name: payeeName.replace(/\p{Cc}+/gu, ' ') } : {}) };
     const isLong = Array.from(payeeName).length > 140 || sizeOf(all) > NOTE_BYTES;
@@ -102,8 +96,8 @@ function* pagesOf(lines: object[]): Generator<[number, object[]]> {
 
 /** Puts the details for other ledgers on this private ledger, and returns the notes that the file must carry. */
 export async function publishDetails(session: Session, orders: readonly Order[]): Promise<Instruction[]> {
-  const { account, signer } = session;
-  const { lines } = await detailsOf(session, orders);
+  const { account, client, signer } = session;
+  const { lines } = await detailsOf(session, await locatePayees(client, orders));
   if (lines.every((details) => Object.keys(details).length === 0)) return [];
   const index: [number, string][] = [];
   for (const [first, page] of pagesOf(lines)) {

@@ -13,7 +13,8 @@ import {
 import { fingerprint, LIFETIME } from '../../shared/approvals.ts';
 import { RefusalError, UserError } from '../../shared/errors.ts';
 import { ledger, ledgerNow } from '../../shared/ledger.ts';
-import { openProxy, proxiesAmong } from '../../shared/other-banks.ts';
+import { openProxy } from '../../shared/other-banks.ts';
+import type { Located } from '../../shared/payees.ts';
 import { describe, releasedBy } from '../describe.ts';
 import { apply, collect, DAY, type Session, submitRequest } from '../session.ts';
 import { CHUNK_LINES, headerOf, lineOf, payoutTree, slices } from '../wire.ts';
@@ -108,10 +109,11 @@ async function withdraw(session: Session, file: Api['StoredFile'], since: number
 type Payee = Pick<Order, 'payee' | 'payeeName'>;
 
 /** On a private ledger, opens the accounts of payees at other banks. Returns those whose bank disputes the name. */
-export async function openPayees({ client, account: payer }: Session, all: readonly Payee[]): Promise<Payee[]> {
-  const accounts = all.map(({ payee }) => payee);
-  const proxies = await proxiesAmong(client, accounts);
-  const outbound = all.filter(({ payee }) => proxies.has(payee));
+export async function openPayees(
+  { client, account: payer }: Session,
+  all: readonly Located<Payee>[],
+): Promise<Payee[]> {
+  const outbound = all.filter(({ location }) => location.route === 'proxy');
   const disputed: Payee[] = [];
   for (const some of slices(
     [...new Map(outbound.map((each) => [`${each.payee} ${each.payeeName}`, each])).values()],
