@@ -9,6 +9,7 @@ import type { Instruction } from './generated/types.js';
 import { idempotencyKey } from './instructions.js';
 import { checkOptions } from './misplaced.js';
 import { otherCount, otherSubject } from './responses.js';
+import { type ExceptionsRequest, type ReviewRequest, isLocationOf, locatePayees, review } from './reviews.js';
 import { type Reader, bodyDigest } from './signed-read.js';
 import type { Signer } from './signer.js';
 import { isTimeless } from './staleness.js';
@@ -104,7 +105,7 @@ export class Client {
     });
   }
 
-  /** Sends a request that has a body and is safe to repeat. Bank records, reviews and locations are signed like reads. */
+  /** Sends a request with a body that is safe to repeat. Bank records, reviews and locations are signed like reads. */
   post<Path extends PostPath>(path: Path, body: PostBody<Path>, signal?: AbortSignal): Promise<PostResult<Path>> {
     return this.postJson(path, { signal }, body as Values);
   }
@@ -142,6 +143,28 @@ export class Client {
     }
     await this.get('/v1/assets/{asset}', { path: { asset } });
     return { available: 0n, held: 0n };
+  }
+
+  /** The node's findings about a transaction, or about payments, before they are signed. An older node gives none. */
+  review(request: ReviewRequest, signal?: AbortSignal): Promise<Api['Review'] | undefined> {
+    return review(this, request, signal);
+  }
+
+  /** Where each account id, IBAN or other alias is kept, and how to pay it. Undefined if the node is older. */
+  async locatePayees(
+    asset: string,
+    payees: readonly string[],
+    signal?: AbortSignal,
+  ): Promise<Api['PayeeLocation'][] | undefined> {
+    const locations = await locatePayees(this, asset, payees, signal);
+    if (!locations || payees.every((payee, index) => isLocationOf(payee, locations[index]))) return locations;
+    throw new ConnectionError(this.transport.node, 'the locations are not those of the requested payees');
+  }
+
+  /** What about an account's or an institution's payments needs a person. An older node answers 404. */
+  exceptions(request: ExceptionsRequest, signal?: AbortSignal): Promise<Api['ExceptionList']> {
+    const { timeZone, ...rest } = request;
+    return this.get('/v1/exceptions', { query: { ...rest, time_zone: timeZone }, signal });
   }
 
   /** Builds and signs a transaction without submitting it, so that the caller can store it first. */

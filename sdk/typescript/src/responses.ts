@@ -18,6 +18,7 @@ const SUBJECTS: Partial<Record<string, readonly string[]>> = {
 
 /** The list in a query's body, and the list in its response that has one result for each entry. */
 const LISTS: Partial<Record<string, readonly [string, string]>> = {
+  '/v1/locations/query': ['payees', 'payees'],
   '/v1/payment-checks': ['payments', 'checks'],
   '/v1/payment-checks/keys': ['keys', 'checks'],
   '/v1/transactions/query': ['ids', 'transactions'],

@@ -72,7 +72,7 @@ export class TaskClient extends Client {
     return mandates.grantMandate(this.ledger(), request);
   }
 
-  /** Collects a direct debit once. The creditor signs. */
+  /** Collects a direct debit once. The creditor signs. For a payer on another ledger, it waits for the answer. */
   collect(request: requests.CollectRequest): Promise<TaskResult> {
     return mandates.collect(this.ledger(), request);
   }

@@ -56,6 +56,8 @@ const INFO_LIFETIME = 10_000;
 const INFO_AGE_MAX = 60_000;
 /** How often a read tries each node, unless the node asks for a later retry. */
 const ROUNDS = 4;
+/** A 404 of these routes says what kind of node this is, so it does not matter whether the node is current. */
+const STATELESS_404 = /^\/v1\/(status|gateway|reviews|locations\/query)(\?|$)/;
 /** Errors of Node.js that occur before a connection exists. */
 const NEVER_SENT = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT)$|CERT|^UNABLE_TO_VERIFY/;
 
@@ -283,7 +285,7 @@ export class Transport {
 
   private async check(node: string, call: Call, response: Response, signal: AbortSignal): Promise<void> {
     const reason = staleReason(response.headers);
-    const isAbsent = response.status === 404 && !['/v1/status', '/v1/gateway'].includes(call.route);
+    const isAbsent = response.status === 404 && !STATELESS_404.test(call.route);
     if (reason !== undefined && (isAbsent ? call.stale : response.ok && call.stale === 'reject')) {
       await response.body?.cancel().catch(() => undefined);
       throw new StaleError(node, reason, response.ok);

@@ -98,13 +98,30 @@ function describeAction({ kind, payer, payee, reference, request }: sdk.Api['Acc
   return { kind, payer, payee, reference, request };
 }
 
-function describeResult({ outcome, transaction, code, detailsKnown }: sdk.TaskResult): object {
-  return { outcome, transaction, code, details_known: detailsKnown };
+const codesOf = (findings: readonly sdk.Finding[]): string[] => findings.map(({ code }) => code);
+
+function describeResult({ outcome, transaction, code, detailsKnown, findings }: sdk.TaskResult): object {
+  return { outcome, transaction, code, details_known: detailsKnown, findings: codesOf(findings) };
+}
+
+async function review(
+  client: sdk.Client,
+  { close, ...request }: sdk.ReviewRequest & { close?: string },
+): Promise<object> {
+  const instructions: sdk.Instruction[] = close ? [{ type: 'AccountClose', account: close }] : [];
+  const { findings = [] } = (await client.review({ ...request, instructions })) ?? {};
+  return { findings: codesOf(findings), stops: findings.some(({ severity }) => severity === 'stop') };
 }
 
 async function runTask(step: TaskStep): Promise<object> {
   const client = connect(step.client);
   const request = argumentsOf(step.args);
+  if (step.task === 'review') return review(client, request);
+  if (step.task === 'locate_payees') {
+    const { asset, payees } = request as { asset: string; payees: string[] };
+    const locations = (await client.locatePayees(asset, payees)) ?? [];
+    return { routes: locations.map(({ route }) => route), accounts: locations.map(({ account }) => account ?? null) };
+  }
   if (step.task === 'statement') {
     const { opening, closing, entries } = await client.statement(request as sdk.StatementRequest);
     return { opening, closing, entries: entries.map(describeEntry) };

@@ -16,11 +16,26 @@ export interface Request {
 export const problem = (status: number, code: string, refusal?: object): Response =>
   Response.json({ status, code, detail: code, refusal }, { status });
 
-/** It knows its status, its gateway if any, and the asset DEM, and asks `answer` for everything else. */
+/** The answers of a node that applies the banking rules, by path. */
+export type Rules = Partial<Record<string, (request: Request) => object>>;
+
+/** What a node of release 0.4.0 answers. */
+const WITHOUT_RULES: Rules = {
+  '/v1/reviews': () => problem(404, 'not-found'),
+  '/v1/locations/query': () => problem(405, 'malformed'),
+};
+
+export const encodedInstructions = (transaction: sdk.Transaction | undefined): string[] =>
+  transaction?.instructions.map((each) => sdk.toHex(sdk.encode(sdk.codecs.Instruction, each))) ?? [];
+
+export const bodyOf = ({ body }: Request): unknown => JSON.parse(body as string);
+
+/** It knows its status, its gateway if any, the asset DEM and `rules`, and asks `answer` for everything else. */
 export function scriptedClient(
   answer: (request: Request) => object,
   nodes = ['http://node.test'],
   gateway?: object,
+  rules = WITHOUT_RULES,
 ): { client: sdk.TaskClient; submitted: sdk.Transaction[] } {
   const submitted: sdk.Transaction[] = [];
   const times = { node_time: String(NODE_TIME), block_time: String(NODE_TIME - 500) };
@@ -35,8 +50,8 @@ export function scriptedClient(
     }
     const transaction = body instanceof Uint8Array ? sdk.decodeTransaction({ hex: sdk.toHex(body) }) : undefined;
     if (transaction) submitted.push(transaction);
-    const found =
-      known[url.pathname] ?? answer({ url, transaction, id: transaction && sdk.transactionId(transaction), body });
+    const request = { url, transaction, id: transaction && sdk.transactionId(transaction), body };
+    const found = rules[url.pathname]?.(request) ?? known[url.pathname] ?? answer(request);
     return Promise.resolve(found instanceof Response ? found : Response.json(found));
   };
   return { client: new sdk.TaskClient({ nodes, fetch }), submitted };

@@ -40,7 +40,7 @@ const options = {
 };
 await build({ ...options, entryPoints: ['src/index.ts'] });
 await build({ ...options, entryPoints: ['src/node.ts', 'src/testing.ts'], plugins: [sharedClasses] });
-for (const name of ['curves', 'hashes']) {
+for (const name of ['ciphers', 'curves', 'hashes']) {
   writeFileSync(
     join(commonJs, `LICENSE-noble-${name}`),
     readFileSync(join(sdk, 'node_modules/@noble', name, 'LICENSE')),

@@ -12067,6 +12067,8 @@ export interface components {
         };
         /** @description What to review. Nothing is signed, queued or stored. */
         ReviewRequest: {
+            /** @description Instead of `instructions`: the binary encoding of each, in hexadecimal. */
+            encoded_instructions?: string[];
             /** @description The instructions of one transaction, up to 64. */
             instructions?: components["schemas"]["InstructionFields"][];
             /** @description What the user has confirmed: `to_bank` or `allow_unpaid`. A finding with one of these as its `override` does not stop. */

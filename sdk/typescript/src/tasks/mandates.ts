@@ -8,6 +8,7 @@ import type { MandateLimit } from '../generated/types.js';
 import { grantMandate as grant, mandateInstruction } from '../instructions.js';
 import { collectionOrder } from './earlier.js';
 import { referencesOf } from './payments.js';
+import { pull } from './pull.js';
 import type * as requests from './requests.js';
 import type { TaskResult } from './result.js';
 import { type Ledger, Task, decimalsOf } from './task.js';
@@ -55,8 +56,12 @@ export async function collect(ledger: Ledger, request: requests.CollectRequest):
   const { payer, creditor, reference, asset, payee = creditor } = request;
   const amount = await task.units('amount', request.amount, asset);
   const order = await collectionOrder(task, creditor, request.idempotencyKey);
-  const action = { type: 'Collect', payee, asset, amount, order, ...referencesOf(request) } as const;
-  return (await task.submit(() => [mandateInstruction({ payer, creditor, reference }, action)]))[0];
+  const mandate = { payer, creditor, reference };
+  const terms = { payee, asset, amount, order, ...referencesOf(request) };
+  parseAccount(payer);
+  const [location] = (await ledger.client.locatePayees(asset, [payer], request.signal)) ?? [];
+  if (location?.route === 'deposit' || location?.route === 'proxy') return pull(task, mandate, terms, location);
+  return (await task.submit(() => [mandateInstruction(mandate, { type: 'Collect', ...terms })]))[0];
 }
 
 export async function revokeMandate(ledger: Ledger, request: requests.EndMandateRequest): Promise<TaskResult> {

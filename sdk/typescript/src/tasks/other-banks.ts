@@ -1,4 +1,4 @@
-/** Payments from a private ledger to customers of other banks. Such a payment is done only once it is settled. */
+/** Payments to accounts on another ledger. Such a payment is done only once it is settled. */
 
 import { parseAccount } from '../account-id.js';
 import type { Api } from '../api.js';
@@ -10,7 +10,7 @@ import { isTransient } from '../transport.js';
 import { transactionOf } from './earlier.js';
 import { slices } from './payout-tree.js';
 import type { ConfirmPayeeRequest } from './requests.js';
-import { TaskResult } from './result.js';
+import { type ResultDetails, TaskResult } from './result.js';
 import type { Ledger, Task } from './task.js';
 import { checkFields, optional, timeoutOf } from './values.js';
 
@@ -48,7 +48,10 @@ export async function proxiesOf(client: Client, payees: readonly string[], signa
   return new Set(payees.filter((payee) => gateway && isProxy(gateway, payee)));
 }
 
-/** Adds advice to a refusal if only a deposit could reach the payee. Returns undefined if the node cannot tell. */
+/**
+ * For a node that cannot locate payees: adds advice to a refusal if only a deposit could reach the payee. Returns
+ * undefined if the node cannot tell.
+ */
 export async function explained(
   client: Client,
   result: TaskResult,
@@ -118,9 +121,9 @@ async function statesOf(task: Task, payments: string[], deadline: number): Promi
   return found;
 }
 
-function changed(result: TaskResult, outcome: 'pending' | 'returned', reason: string, code?: string): TaskResult {
-  const { transaction, height, detailsKnown } = result;
-  return new TaskResult(outcome, { transaction, height, detailsKnown, reason, code });
+function changed(result: TaskResult, outcome: 'pending' | 'returned', details: ResultDetails): TaskResult {
+  const { transaction, height, detailsKnown, findings } = result;
+  return new TaskResult(outcome, { transaction, height, detailsKnown, findings, ...details });
 }
 
 /** Notes the returns, and gives the payments that are neither settled nor returned. */
@@ -131,7 +134,8 @@ function takeOutcomes(pending: readonly Delivery[], answers: readonly Api['Outbo
     if (answer?.payee !== delivery.payee) return true;
     if (answer.state !== 'returned') return answer.state !== 'settled';
     const code = answer.reason_code ?? 'MS03';
-    delivery.result = changed(delivery.result, 'returned', `the payment was returned with ${code}`, code);
+    const reason = `the payment was returned with ${code}`;
+    delivery.result = changed(delivery.result, 'returned', { reason, code, findings: answer.findings });
     return false;
   });
 }
@@ -142,7 +146,7 @@ function takeOutcomes(pending: readonly Delivery[], answers: readonly Api['Outbo
  */
 export async function awaitDeliveries(task: Task, deliveries: readonly Delivery[]): Promise<void> {
   const leave = (pending: readonly Delivery[], reason: string): void => {
-    for (const each of pending) each.result = changed(each.result, 'pending', reason);
+    for (const each of pending) each.result = changed(each.result, 'pending', { reason });
   };
   const named = deliveries.filter(({ payment }) => payment !== undefined);
   const unnamed = deliveries.filter(({ payment }) => payment === undefined);
@@ -171,7 +175,7 @@ export async function awaitDeliveries(task: Task, deliveries: readonly Delivery[
 export const outboundId = (transaction: string | undefined, instruction: number | undefined): string | undefined =>
   transaction === undefined || instruction === undefined ? undefined : `${transaction}:${instruction}.0`;
 
-/** The result of a task whose instruction with this index paid a proxy account. */
+/** The result of a task whose instruction with this index paid `payee`: a proxy or settlement account. */
 export async function delivered(
   task: Task,
   result: TaskResult,

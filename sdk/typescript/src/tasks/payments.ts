@@ -5,13 +5,18 @@ import { invalid } from '../codec.js';
 import type { HoldAction, Instruction } from '../generated/types.js';
 import { singleKey } from '../identifiers.js';
 import { transfer } from '../instructions.js';
+import type { Names, Payment } from '../interbank/deposits.js';
+import { openNotes } from '../interbank/open-notes.js';
 import { delivered, explained, lacksAccount, openPayee, proxiesOf } from './other-banks.js';
 import type * as requests from './requests.js';
-import { TaskResult } from './result.js';
+import { TaskResult, withDetails } from './result.js';
+import { OTHER_SIGNER, type Routes, routesOf } from './routes.js';
 import { type Ledger, Task } from './task.js';
 import { checkFields, millisecondsOf, optional } from './values.js';
 
 const PARTS_MAX = 32;
+/** What an ISO 20022 message can hold. */
+const NAME = /^[^\p{Cc}\p{Cs}\ufffe\uffff]{0,140}$/u;
 
 export const referencesOf = (fields: requests.PaymentReferences): requests.PaymentReferences => ({
   remittance: optional(fields.remittance),
@@ -29,24 +34,52 @@ export async function openAccount(ledger: Ledger, request: requests.OpenAccountR
   });
 }
 
+function nameOf(place: string, name: string | undefined): string | undefined {
+  if (name === undefined || (typeof name === 'string' && NAME.test(name))) return optional(name);
+  return invalid(`${place}: expected a string of at most 140 characters without control characters`);
+}
+
+/** The note that carries the names to the gateway. */
+async function notesOf(task: Task, payment: Payment, names: Names, routes: Routes): Promise<Instruction[]> {
+  const notes = openNotes(payment.from, payment.to, { payer_name: names.payerName, payee_name: names.payeeName });
+  if (notes.length === 0) return notes;
+  const takesDetails = routes.locations?.[0]?.takes_details ?? (await task.status()).protocol.in_force >= 5;
+  return takesDetails
+    ? notes
+    : invalid(`a payment to ${payment.to} can carry names only once this ledger has protocol 5`);
+}
+
 export async function pay(ledger: Ledger, request: requests.PayRequest): Promise<TaskResult> {
-  const task = new Task(ledger, 'pay', request, 'payer payee asset amount remittance? endToEndId?');
-  const { payer, payee, asset } = request;
+  const fields = 'payer payee asset amount remittance? endToEndId? payeeName? payerName? toBank?';
+  const task = new Task(ledger, 'pay', request, fields);
+  const { payer, payee, asset, signal } = request;
   const amount = await task.units('amount', request.amount, asset);
-  const instruction = transfer({ from: payer, to: payee, asset, amount, ...referencesOf(request) });
-  const proxies = await proxiesOf(ledger.client, [payee], request.signal);
-  let result = await task.claim(payer, instruction);
-  if (proxies.size === 0) return (await explained(ledger.client, result, payee, request.signal)) ?? result;
-  if (lacksAccount(result)) {
+  const payment = { from: payer, to: payee, asset, amount, ...referencesOf(request) };
+  const routes = await routesOf(task, asset, [payee]);
+  const depositor = routes.depositors.get(payee);
+  if (!depositor && !routes.proxies.has(payee)) {
+    const result = await task.claimReviewed(payer, transfer(payment));
+    return routes.locations ? result : ((await explained(ledger.client, result, payee, signal)) ?? result);
+  }
+  const names = {
+    payerName: nameOf('payerName', request.payerName),
+    payeeName: nameOf('payeeName', request.payeeName),
+  };
+  const instructions = depositor
+    ? depositor.deposit(payment, names)
+    : [transfer(payment), ...(await notesOf(task, payment, names, routes))];
+  let result = await task.claimReviewed(payer, ...instructions);
+  if (depositor && result.outcome === 'key_conflict') return withDetails(result, { message: OTHER_SIGNER });
+  if (!depositor && lacksAccount(result)) {
     await openPayee(task, payer, payee);
-    result = await task.claim(payer, instruction);
+    result = await task.claim(payer, ...instructions);
   }
   // The transfer follows the claim of the key.
-  return delivered(task, result, 1, payee);
+  return delivered(task, result, 1, depositor?.account ?? payee);
 }
 
 export async function split(ledger: Ledger, request: requests.SplitRequest): Promise<TaskResult> {
-  const task = new Task(ledger, 'split', request, 'payer asset parts remittance? endToEndId?');
+  const task = new Task(ledger, 'split', request, 'payer asset parts remittance? endToEndId? toBank?');
   const { payer, asset, parts } = request;
   const count = Array.isArray(request.parts) ? parts.length : 0;
   if (count < 1 || count > PARTS_MAX) invalid(`parts: expected a list of 1 to ${PARTS_MAX} parts`);
@@ -59,7 +92,7 @@ export async function split(ledger: Ledger, request: requests.SplitRequest): Pro
   }
   const [proxy] = await proxiesOf(ledger.client, [...transfers.keys()], request.signal);
   if (proxy) invalid(`parts: ${proxy} is at another bank, which could return its part alone: use pay or payOut`);
-  return task.claim(payer, ...transfers.values());
+  return task.claimReviewed(payer, ...transfers.values());
 }
 
 const onHold = ({ payer, payee, reference }: requests.ReleaseRequest, action: HoldAction): Instruction => ({

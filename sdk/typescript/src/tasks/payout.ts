@@ -6,26 +6,22 @@
 import type { Api } from '../api.js';
 import { randomBytes } from '../bytes.js';
 import { encode, invalid } from '../codec.js';
-import { InputError, ProblemError, messageOf } from '../errors.js';
+import { ConnectionError, InputError, ProblemError, messageOf } from '../errors.js';
 import * as codecs from '../generated/codecs.js';
 import type { Instruction, PayoutInstruction, PayoutLine } from '../generated/types.js';
+import type { Depositor } from '../interbank/deposits.js';
+import type { Finding } from '../reviews.js';
 import { throwIfAborted } from '../timing.js';
 import { paymentId } from '../well-known.js';
 import { identityOf, renamed, skipUnavailable } from './earlier.js';
-import {
-  PAYMENTS_MAX,
-  awaitDeliveries,
-  explained,
-  lacksAccount,
-  openPayee,
-  outboundId,
-  proxiesOf,
-} from './other-banks.js';
+import { PAYMENTS_MAX, awaitDeliveries, explained, lacksAccount, openPayee, outboundId } from './other-banks.js';
 import { referencesOf } from './payments.js';
 import { CHUNK_LINES, payoutTree, slices } from './payout-tree.js';
 import type { PayOutRequest } from './requests.js';
-import { PayoutResult, TaskResult } from './result.js';
-import { type Ledger, Task, decimalsOf, shortKey } from './task.js';
+import { PayoutResult, TaskResult, withDetails } from './result.js';
+import { findingsOf, stoppedBy } from './review.js';
+import { routesOf } from './routes.js';
+import { type Clock, type Ledger, Task, decimalsOf, shortKey } from './task.js';
 import { checkFields, checkName, unitsOf } from './values.js';
 
 const LINES_MAX = 10_000;
@@ -38,7 +34,11 @@ const LINE_CONFLICT =
 
 /** A line without a result is unpaid. */
 interface Line {
+  /** The payment as this ledger sees it: a deposit pays a settlement account. */
   wire: PayoutLine;
+  /** For a payee in a bank's own books: seals the transaction that pays it. */
+  deposit?: () => Instruction[];
+  findings?: Finding[];
   result?: TaskResult | undefined;
 }
 
@@ -64,6 +64,12 @@ function linesOf({ payer, asset, lines, idempotencyKey }: PayOutRequest, decimal
       throw error instanceof InputError ? new InputError(error.code, `lines[${index}]: ${error.message}`) : error;
     }
   });
+}
+
+function sendByDeposit(line: Line, depositor: Depositor): void {
+  const { payer, payee, ...rest } = line.wire;
+  line.deposit = () => depositor.deposit({ from: payer, to: payee, ...rest });
+  line.wire = { ...line.wire, payee: depositor.account, remittance: depositor.tag(payer, payee, rest.remittance) };
 }
 
 function resultOfCheck({ status, transaction, differs }: Api['KeyCheck']): TaskResult | undefined {
@@ -185,18 +191,21 @@ async function send(task: Task, request: PayOutRequest, lines: readonly Line[]):
     count: lines.length,
     totals: [[asset, total]],
   } as const;
-  const [opening, opened] = await task.submit(({ now, start }) => [
+  const open = ({ now, start }: Clock): Instruction[] => [
     payoutInstruction({ type: 'Open', ...header, from: start, until: now + OPEN_FOR, mode: 'LineByLine' }),
-  ]);
+  ];
+  // The lines have been reviewed.
+  const [opening, opened] = await task.submit(open, { review: 'never' });
   if (!opened) return opening;
   const payout = { payer, opened: paymentId(opened.id, 0) };
   try {
     for (const path of paths) {
       const chunk = lines.slice(path.position * CHUNK_LINES, (path.position + 1) * CHUNK_LINES);
-      const [result, status] = await task.submit(() => [
+      const instructions = [
         payoutInstruction({ type: 'Chunk', payout, path, step: 'Pay' }),
         ...chunk.map(({ wire }) => payoutInstruction({ type: 'Line', ...wire })),
-      ]);
+      ];
+      const [result, status] = await task.submit(() => instructions, { review: 'never' });
       if (!status) return result;
       chunk.forEach((line, index) => (line.result = resultOfLine(status, index + 1)));
     }
@@ -217,7 +226,46 @@ async function pay(task: Task, request: PayOutRequest, lines: readonly Line[]): 
   );
   for (const line of lines) {
     line.result ??= new TaskResult(stop?.outcome ?? 'unknown', { code: stop?.code, message: stop?.message });
+    if (line.findings) line.result = withDetails(line.result, { findings: line.findings });
   }
+}
+
+/** Gives these unpaid lines their findings, and a result to each that is stopped. */
+async function review(task: Task, lines: readonly Line[]): Promise<void> {
+  if (lines.length === 0) return;
+  const payments = lines.map(({ wire: { payer, payee, asset } }) => ({ payer, payee, asset }));
+  for (const { payment, ...finding } of await findingsOf(task, { payments })) {
+    const line = lines[payment ?? -1];
+    if (!line) throw new ConnectionError(task.ledger.transport.node, 'a finding is about no line');
+    (line.findings ??= []).push(finding);
+  }
+  for (const line of lines) line.result = stoppedBy(line.findings ?? []);
+}
+
+/** Pays the deposits among some lines, one by one. It stops at an unknown outcome, and throws only if it is aborted. */
+async function payDeposits(task: Task, lines: readonly Line[]): Promise<void> {
+  let isStopped = false;
+  for (const line of lines) {
+    if (!line.deposit) continue;
+    if (isStopped) {
+      line.result = new TaskResult('unknown', { reason: "not sent after an earlier line's unknown outcome" });
+      continue;
+    }
+    try {
+      [line.result] = await task.submit(line.deposit);
+    } catch (error) {
+      throwIfAborted(task.signal);
+      line.result = new TaskResult('unknown', { reason: messageOf(error) });
+    }
+    isStopped = line.result.outcome === 'unknown';
+  }
+}
+
+async function payUnpaid(task: Task, request: PayOutRequest, lines: readonly Line[]): Promise<void> {
+  const plain = lines.filter((line) => isUnpaid(line) && !line.deposit);
+  await review(task, plain);
+  if (plain.some(isUnpaid)) await pay(task, request, plain.filter(isUnpaid));
+  await payDeposits(task, lines.filter(isUnpaid));
 }
 
 /** Opens the proxy accounts for whose lack these lines were refused, and pays the lines. */
@@ -234,7 +282,7 @@ async function payNewPayees(task: Task, request: PayOutRequest, lines: readonly 
   }
 }
 
-/** Waits for those of some lines to proxy accounts that were paid. A line whose payment is not found is pending. */
+/** Waits for those of some lines to other ledgers that were paid. A line whose payment is not found is pending. */
 async function deliver(task: Task, lines: readonly Line[]): Promise<void> {
   const paid = lines.flatMap((line) => (line.result?.isDone ? [{ line, result: line.result }] : []));
   const payments = new Map<string, string | undefined>();
@@ -256,28 +304,31 @@ async function deliver(task: Task, lines: readonly Line[]): Promise<void> {
 }
 
 export async function payOut(ledger: Ledger, request: PayOutRequest): Promise<PayoutResult> {
-  const task = new Task(ledger, 'payOut', request, 'payer asset lines');
+  const task = new Task(ledger, 'payOut', request, 'payer asset lines toBank?');
   ledger.deadline.isPerStep = true;
   const { signal } = request;
   const count = Array.isArray(request.lines) ? request.lines.length : 0;
   if (count < 1 || count > LINES_MAX) invalid(`lines: expected a list of 1 to ${LINES_MAX} lines`);
   const lines = linesOf(request, await decimalsOf(ledger, request.asset, signal));
   const payees = lines.map(({ wire }) => wire.payee);
-  const proxies = await proxiesOf(ledger.client, payees, signal);
+  const { proxies, depositors, locations } = await routesOf(task, request.asset, payees);
+  for (const line of lines) {
+    const depositor = depositors.get(line.wire.payee);
+    if (depositor) sendByDeposit(line, depositor);
+  }
   await check(ledger, lines, signal, () => true).catch((error: unknown) => {
     // Nodes of release 0.2.0 lack this route. The ledger still refuses each line that is paid.
     if (!(error instanceof ProblemError && error.status === 404)) throw error;
   });
   await checkDecisions(task, lines).catch(skipUnavailable);
   await checkRenamed(task, lines);
-  const unpaid = lines.filter(isUnpaid);
   const hasConflict = lines.some(({ result }) => result?.outcome === 'key_conflict');
-  if (unpaid.length > 0 && !hasConflict) await pay(task, request, unpaid);
-  const outbound = lines.filter(({ wire }) => proxies.has(wire.payee));
-  const toNewPayees = outbound.filter(({ result }) => lacksAccount(result));
+  if (!hasConflict) await payUnpaid(task, request, lines);
+  const outbound = lines.filter(({ wire, deposit }) => deposit !== undefined || proxies.has(wire.payee));
+  const toNewPayees = outbound.filter(({ result, deposit }) => !deposit && lacksAccount(result));
   await payNewPayees(task, request, toNewPayees);
   await deliver(task, outbound);
-  for (const line of proxies.size === 0 ? lines : []) {
+  for (const line of !locations && proxies.size === 0 ? lines : []) {
     const result = line.result && (await explained(ledger.client, line.result, line.wire.payee, signal));
     if (!result) break;
     line.result = result;

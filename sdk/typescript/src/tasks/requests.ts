@@ -27,17 +27,25 @@ export interface PaymentReferences {
   endToEndId?: string | undefined;
 }
 
+export interface SettlementOverride {
+  /** Confirms that a payment to a settlement account is meant for the bank itself, and is no refund to its customer. */
+  toBank?: boolean | undefined;
+}
+
 export interface OpenAccountRequest extends TaskOptions {
   account: string;
   publicKey: string;
   label?: string | undefined;
 }
 
-export interface PayRequest extends TaskOptions, PaymentReferences {
+export interface PayRequest extends TaskOptions, PaymentReferences, SettlementOverride {
   payer: string;
   payee: string;
   asset: string;
   amount: string;
+  /** Up to 140 characters. The names are sent only to a payee on another ledger. */
+  payeeName?: string | undefined;
+  payerName?: string | undefined;
 }
 
 export interface SplitShare {
@@ -45,7 +53,7 @@ export interface SplitShare {
   amount: string;
 }
 
-export interface SplitRequest extends TaskOptions, PaymentReferences {
+export interface SplitRequest extends TaskOptions, PaymentReferences, SettlementOverride {
   payer: string;
   asset: string;
   /** 1 to 32 parts, each to another payee. */
@@ -192,7 +200,7 @@ export interface PayOutLine extends PaymentReferences {
   amount: string;
 }
 
-export interface PayOutRequest extends TaskOptions {
+export interface PayOutRequest extends TaskOptions, SettlementOverride {
   payer: string;
   asset: string;
   /** 1 to 10,000 lines. */

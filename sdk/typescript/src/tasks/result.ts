@@ -1,8 +1,9 @@
 /** The results of the tasks that change the ledger. */
 
+import type { Finding } from '../reviews.js';
 import { type SubmitOutcome, earlierPayment } from '../submission.js';
 
-/** Only a payment from a private ledger to another bank can be `pending` or `returned`. */
+/** Only a payment to or from an account on another ledger can be `pending` or `returned`. */
 export type TaskOutcome =
   'done' | 'already_done' | 'key_conflict' | 'refused' | 'expired' | 'unknown' | 'pending' | 'returned';
 
@@ -16,12 +17,17 @@ const MESSAGES: Record<TaskOutcome, string> = {
   expired: `the transaction expired and changed nothing: ${AGAIN}`,
   unknown: `the outcome is unknown: ${AGAIN}`,
   pending: `the payer is debited, and the payment is pending: ${AGAIN}`,
-  returned:
-    'its amount goes back to the payer: to pay again, use a new key; in a list, keep the key and use a new line id',
+  returned: 'its amount goes back to the payer',
 };
 
-const PAID_BEFORE =
-  'its amount goes back to the payer: a payment with the same details was paid before: do not pay it again';
+/** The node gives this advice. One of release 0.4.0 or earlier does not. */
+function adviceAfterReturn({ findings, code }: TaskResult): string {
+  const ofOlderNode =
+    code === 'AM05'
+      ? 'a payment with the same details was paid before: do not pay it again'
+      : 'to pay again, use a new key; in a list, keep the key and use a new line id';
+  return findings.find(({ advice }) => advice)?.advice ?? ofOlderNode;
+}
 
 export interface ResultDetails {
   transaction?: string | undefined;
@@ -33,6 +39,7 @@ export interface ResultDetails {
   message?: string | undefined;
   detailsKnown?: boolean | undefined;
   differs?: readonly string[] | undefined;
+  findings?: readonly Finding[] | undefined;
 }
 
 export class TaskResult {
@@ -50,6 +57,8 @@ export class TaskResult {
   readonly detailsKnown: boolean;
   /** The details in which the earlier payment differs, if the node names them. */
   readonly differs: readonly string[];
+  /** What the node's review found, or what it advises after a return. A node of release 0.4.0 or earlier gives none. */
+  readonly findings: readonly Finding[];
 
   constructor(outcome: TaskOutcome, details: ResultDetails = {}) {
     this.outcome = outcome;
@@ -59,9 +68,10 @@ export class TaskResult {
     this.code = details.code;
     this.detailsKnown = details.detailsKnown ?? true;
     this.differs = details.differs ?? [];
+    this.findings = details.findings ?? [];
     const differing = this.differs.length > 0 && `the earlier payment differs in ${this.differs.join(', ')}`;
     const caveat = !this.detailsKnown && 'this node cannot compare its details: check your statement';
-    const advice = outcome === 'returned' && this.code === 'AM05' ? PAID_BEFORE : MESSAGES[outcome];
+    const advice = MESSAGES[outcome] + (outcome === 'returned' ? `: ${adviceAfterReturn(this)}` : '');
     this.message = details.message ?? [details.reason, differing, advice, caveat].filter(Boolean).join('; ');
   }
 
@@ -70,6 +80,12 @@ export class TaskResult {
     if (!this.isDone) throw new TaskError(this, this.message);
     return this;
   }
+}
+
+/** A copy of a result with other details. */
+export function withDetails(result: TaskResult, details: ResultDetails): TaskResult {
+  const { outcome, transaction, height, code, message, detailsKnown, differs, findings } = result;
+  return new TaskResult(outcome, { transaction, height, code, message, detailsKnown, differs, findings, ...details });
 }
 
 export type PayoutLineResult = TaskResult & { readonly id: string };

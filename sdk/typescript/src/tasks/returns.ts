@@ -8,7 +8,7 @@ import { delivered, proxiesOf } from './other-banks.js';
 import { pages } from './pages.js';
 import type { ReturnPaymentRequest } from './requests.js';
 import type { TaskResult } from './result.js';
-import { type Ledger, Task } from './task.js';
+import { type Build, type Ledger, Task } from './task.js';
 
 /** How many partial returns of one payment the task can follow. */
 const SEQUENCE_MAX = 100;
@@ -68,7 +68,7 @@ export async function returnPayment(ledger: Ledger, request: ReturnPaymentReques
   const fits = endToEndId && new TextEncoder().encode(endToEndId).length <= END_TO_END_ID_BYTES_MAX;
   let units = stated ?? (left > 0n ? left : original.amount);
   for (let attempt = count + 1; ;) {
-    const result = await task.claimWithFingerprint(payee, ({ protocol }, isFingerprint) => {
+    const build: Build = ({ protocol }, isFingerprint) => {
       const [amount, sequence] = isFingerprint ? [stated ?? 0n, 0] : [units, attempt];
       const action: PaymentReturnAction =
         record.is_repeat && protocol >= 4
@@ -77,7 +77,8 @@ export async function returnPayment(ledger: Ledger, request: ReturnPaymentReques
       // Fingerprints are stored, and have never had the end-to-end id.
       const named = fits && !isFingerprint ? { ...original, endToEndId } : original;
       return [{ type: 'PaymentReturn', original: named, action, code, reason }];
-    });
+    };
+    const result = await task.claimWithFingerprint(payee, build, 'before');
     if (result.code === 'return_repeated' && attempt < SEQUENCE_MAX) {
       attempt++;
       continue;

@@ -16,10 +16,11 @@ import { idempotencyKey } from '../instructions.js';
 import type { Signer } from '../signer.js';
 import { Submission } from '../submission.js';
 import { Watchdog, throwIfAborted } from '../timing.js';
-import { signTransaction } from '../transaction.js';
+import { type TransactionDraft, signTransaction } from '../transaction.js';
 import type { Call, Transport } from '../transport.js';
-import type { TaskOptions } from './requests.js';
-import { TaskResult, resultOf } from './result.js';
+import type { SettlementOverride, TaskOptions } from './requests.js';
+import { TaskResult, resultOf, withDetails } from './result.js';
+import { findingsOf, stoppedBy } from './review.js';
 import { checkFields, checkName, timeoutOf, unitsOf } from './values.js';
 
 export const NAME_CONTEXT = 'syndic 2026 name v1';
@@ -51,6 +52,19 @@ export interface Clock {
 /** `isFingerprint` asks for the form that is equal in every call of one request. Its `now` and `start` are 0. */
 export type Build = (clock: Clock, isFingerprint: boolean) => Instruction[];
 
+export interface Sending {
+  /** Whether instruction 1 claims the request's fingerprint. */
+  hasFingerprint?: boolean;
+  /**
+   * A transaction that could pay the wrong party is reviewed `before` it is signed. By default, a review only explains
+   * a refusal.
+   */
+  review?: 'before' | 'after-refusal' | 'never' | undefined;
+}
+
+/** The status is there if this transaction was applied. */
+type Sent = [TaskResult, Api['TransactionStatus']?];
+
 export async function decimalsOf({ client, transport }: Ledger, asset: string, signal?: AbortSignal): Promise<number> {
   const decimals =
     transport.decimals.get(asset) ?? (await client.get('/v1/assets/{asset}', { path: { asset }, signal })).decimals;
@@ -69,10 +83,12 @@ export class Task {
   readonly signers: Signer[];
   readonly ledger: Ledger;
   readonly signal: AbortSignal | undefined;
+  /** What the caller has confirmed to the node's review. */
+  readonly overrides: string[];
   private readonly key: string;
 
   /** `names` are the task's own fields, as for `checkFields`. */
-  constructor(ledger: Ledger, name: string, request: TaskOptions, names: string) {
+  constructor(ledger: Ledger, name: string, request: TaskOptions & SettlementOverride, names: string) {
     checkFields(name, request, `${names} signers idempotencyKey timeout? signal?`);
     checkName('idempotencyKey', request.idempotencyKey, 64);
     this.ledger = ledger;
@@ -81,6 +97,8 @@ export class Task {
     if (this.signers.length === 0 || !this.signers.every((each: Partial<Signer> | null) => each?.sign)) {
       invalid('signers: expected a signer or a list of signers');
     }
+    if (typeof (request.toBank ?? false) !== 'boolean') invalid('toBank: expected true or false');
+    this.overrides = request.toBank ? ['to_bank'] : [];
     ledger.deadline.start(timeoutOf(request));
     this.signal = request.signal;
   }
@@ -94,28 +112,44 @@ export class Task {
     return (await this.submit(() => [idempotencyKey({ by, key: this.key }), ...instructions]))[0];
   }
 
+  /** Like `claim`, unless the node's review stops it. */
+  async claimReviewed(by: string, ...instructions: Instruction[]): Promise<TaskResult> {
+    return (await this.submit(() => [idempotencyKey({ by, key: this.key }), ...instructions], { review: 'before' }))[0];
+  }
+
   /** For instructions that contain the time. A second key, the request's fingerprint, identifies a repeat. */
-  async claimWithFingerprint(by: string, build: Build): Promise<TaskResult> {
+  async claimWithFingerprint(by: string, build: Build, review?: Sending['review']): Promise<TaskResult> {
     const claim = idempotencyKey({ by, key: this.key });
     const withClaims = (clock: Clock): Instruction[] => {
       const timeless = [claim, ...build({ ...clock, now: 0n, start: 0n }, true)];
       const key = digestOf(NAME_CONTEXT, tuple(text(4), list(64, codecs.Instruction)), ['task', timeless]);
       return [claim, idempotencyKey({ by, key }), ...build(clock, false)];
     };
-    return (await this.submit(withClaims, true))[0];
+    return (await this.submit(withClaims, { hasFingerprint: true, review }))[0];
   }
 
-  /** Returns the status too if this transaction was applied. */
-  async submit(
-    build: (clock: Clock) => Instruction[],
-    hasFingerprint = false,
-  ): Promise<[TaskResult, Api['TransactionStatus']?]> {
-    const { transport, deadline } = this.ledger;
+  async submit(build: (clock: Clock) => Instruction[], sending: Sending = {}): Promise<Sent> {
+    const { hasFingerprint = false, review = 'after-refusal' } = sending;
     const status = await this.status();
     const start = BigInt(status.block_time);
     const now = BigInt(Math.max(Number(status.node_time), Number(start)));
     const instructions = build({ now, start, protocol: status.protocol.in_force });
     const draft = { chain: status.chain, validUntil: now + VALID_FOR, instructions };
+    if (review === 'before') {
+      const findings = await findingsOf(this, { instructions });
+      const stopped = stoppedBy(findings);
+      if (stopped) return [stopped];
+      const [result, ...applied] = await this.send(draft, hasFingerprint);
+      return [withDetails(result, { findings }), ...applied];
+    }
+    const sent = await this.send(draft, hasFingerprint);
+    if (review === 'never' || sent[0].outcome !== 'refused') return sent;
+    const findings = await findingsOf(this, { instructions }).catch(() => []);
+    return [withDetails(sent[0], { findings })];
+  }
+
+  private async send(draft: TransactionDraft, hasFingerprint: boolean): Promise<Sent> {
+    const { transport, deadline } = this.ledger;
     const signed = await deadline.excluding(() => signTransaction(draft, this.signers));
     const patience = deadline.left();
     const watchdog = new Watchdog(this.signal);
@@ -138,7 +172,7 @@ export class Task {
     }
   }
 
-  private status(): Promise<Api['Status']> {
+  status(): Promise<Api['Status']> {
     const { transport, chain, deadline } = this.ledger;
     const cutoff = deadline.cutoff();
     const read = async (node: string, stale: Call['stale']): Promise<Api['Status']> => {
