@@ -2,7 +2,7 @@
 
 import json
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from datetime import datetime, timedelta, timezone
 from itertools import islice
 from pathlib import Path
@@ -127,7 +127,8 @@ def task_arguments(step: Json) -> Json:
 
 
 def describe_result(result: syndic.TaskResult) -> Json:
-    return {name: getattr(result, name) for name in ("outcome", "transaction", "code", "details_known")}
+    fields = {name: getattr(result, name) for name in ("outcome", "transaction", "code", "details_known")}
+    return fields | {"findings": [each.code for each in result.findings]}
 
 
 def describe_entries(entries: tuple[syndic.Entry, ...]) -> list[Json]:
@@ -147,10 +148,32 @@ def follow_account(client: Client, count: int, **arguments: Any) -> Json:
     return {"events": listed}
 
 
+def review(
+    client: Client, payments: Iterable[Json] = (), close: str | None = None, overrides: Iterable[str] = (), **given: Any
+) -> Json:
+    closure = [wire.InstructionAccountClose(account=AccountId.parse(close))] if close else []
+    planned = [syndic.PlannedPayment(**each) for each in payments]
+    if (found := client.review(closure, payments=planned, overrides=overrides, **given)) is None:
+        return {"error": "the node has no reviews"}
+    return {"findings": [each.code for each in found.findings], "stops": found.stops}
+
+
+def locate_payees(client: Client, asset: str, payees: list[str], **_: Any) -> Json:
+    if (found := client.locate_payees(asset, payees)) is None:
+        return {"error": "the node does not locate payees"}
+    return {"routes": [each.route for each in found], "accounts": [each.account for each in found]}
+
+
+#: The tasks whose arguments or observations are not those of the client's method.
+ADAPTED_TASKS: dict[str, Callable[..., Json]] = {
+    adapter.__name__: adapter for adapter in (follow_account, review, locate_payees)
+}
+
+
 def task(client: Client, step: Json) -> Json:
     try:
-        if step["task"] == "follow_account":
-            return follow_account(client, **task_arguments(step))
+        if adapter := ADAPTED_TASKS.get(step["task"]):
+            return adapter(client, **task_arguments(step))
         result = getattr(client, step["task"])(**task_arguments(step))
     except (TypeError, ValueError) as error:
         return {"error": str(error)}
@@ -159,6 +182,8 @@ def task(client: Client, step: Json) -> Json:
         return balances | {"entries": describe_entries(result.entries)}
     if isinstance(result, syndic.PayoutResult):
         return {"outcome": result.outcome, "lines": [{"id": each.id} | describe_result(each) for each in result.lines]}
+    if isinstance(result, syndic.TaskResult):
+        return vars(result) | describe_result(result)
     return {"status": None} if result is None else dict(vars(result))
 
 

@@ -2,6 +2,7 @@
 
 import json
 from http.server import BaseHTTPRequestHandler, HTTPServer
+from typing import Any
 
 CHAIN = "11" * 32
 Response = tuple[int, object]
@@ -14,6 +15,10 @@ def problem(status: int, code: str, **refusal: object) -> Response:
     return status, {"status": status, "code": code, "detail": "no"} | details
 
 
+def _next(responses: list[Response]) -> Response:
+    return responses.pop(0) if responses[1:] else responses[0]
+
+
 class ScriptedNode(HTTPServer):
     """Gives its responses in order, and repeats the last. Text is an event stream; a function gets the body."""
 
@@ -23,6 +28,11 @@ class ScriptedNode(HTTPServer):
         self.responses: list[Response] = []
         #: The answer to `/v1/gateway`, which is not among the responses or the requests.
         self.gateway = problem(404, "not-found")
+        #: The answers to reviews and to queries for payees, likewise. By default they are those of release 0.4.0.
+        self.reviews = [problem(404, "not-found")]
+        self.locations = problem(405, "malformed")
+        #: The body of each request for a review.
+        self.reviewed: list[Any] = []
         #: Headers that mark its answers as stale.
         self.marks: dict[str, str] = {}
         self.requests: list[Handler] = []
@@ -35,11 +45,16 @@ class Handler(BaseHTTPRequestHandler):
         self.body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         if self.path == "/v1/gateway":
             status, content = self.server.gateway
+        elif self.path == "/v1/locations/query":
+            status, content = self.server.locations
+        elif self.path == "/v1/reviews":
+            self.server.reviewed.append(json.loads(self.body))
+            status, content = _next(self.server.reviews)
         elif "Syndic-Require-Current" in self.headers:
             status, content = 200, {}
         else:
             self.server.requests.append(self)
-            status, content = self.server.responses.pop(0) if self.server.responses[1:] else self.server.responses[0]
+            status, content = _next(self.server.responses)
         if callable(content):
             content = content(self.body)
         self.send_response_only(status)

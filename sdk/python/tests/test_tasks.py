@@ -79,7 +79,7 @@ def test_each_ending_has_one_outcome(
 
 
 def test_an_exception_after_sending_is_an_unknown_outcome(node: ScriptedNode) -> None:
-    tokens = ["a", "b", "c", "d"]
+    tokens = ["a", "b", "c", "d", "e", "f"]
     node.responses = [ASSET, STATUS, (200, "<html>")]
     with Client(node.url, token=lambda _: tokens.pop()) as client:
         assert client.pay(**PAYMENT).outcome == "unknown"

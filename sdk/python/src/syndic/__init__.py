@@ -33,6 +33,15 @@ from syndic.models import (
     TransactionEvent,
 )
 from syndic.outcomes import Applied, Expired, Outcome, Refused, Unknown
+from syndic.reviews import (
+    DepositAddress,
+    ExceptionList,
+    Finding,
+    PayeeLocation,
+    PaymentException,
+    PlannedPayment,
+    Review,
+)
 from syndic.schemes import FullKey, signature_from_der
 from syndic.tasks import (
     AccountEvent,
@@ -68,11 +77,14 @@ __all__ = [
     "Client",
     "CursorUnavailableError",
     "DecodeError",
+    "DepositAddress",
     "EncodeError",
     "Entry",
     "Event",
     "EventStream",
+    "ExceptionList",
     "Expired",
+    "Finding",
     "FullKey",
     "IncompleteHistoryError",
     "Key",
@@ -82,9 +94,12 @@ __all__ = [
     "NodeError",
     "Outcome",
     "PayeeCheck",
+    "PayeeLocation",
     "Payment",
+    "PaymentException",
     "PayoutLine",
     "PayoutResult",
+    "PlannedPayment",
     "Posting",
     "Problem",
     "ProofError",
@@ -93,6 +108,7 @@ __all__ = [
     "Refused",
     "RequestOutcome",
     "RequestResult",
+    "Review",
     "Signer",
     "SigningError",
     "SplitPart",

@@ -29,7 +29,9 @@ RETRY_AFTER_MAX = 5.0
 #: Problem codes that say nothing about the request itself.
 TRANSIENT_CODES = frozenset({"try-later", "not-ready", "failed"})
 #: The POST routes that only read, and must see the client's own transactions.
-READING_POSTS = ("/v1/payment-checks/", "/v1/orders/query", "/v1/outbound/query")
+READING_POSTS = ("/v1/payment-checks/", "/v1/orders/query", "/v1/outbound/query", "/v1/reviews", "/v1/locations/query")
+#: The routes whose 404 says what the node offers, and not what its ledger has. It counts even from a stale node.
+OFFERED_ROUTES = ("/v1/status", "/v1/gateway", "/v1/reviews", "/v1/locations/query")
 
 _lock = threading.Lock()
 
@@ -157,7 +159,7 @@ class Transport:
             if (encoding := response.headers.get("Content-Encoding", "identity")) != "identity":
                 await self.io.release(response)
                 raise ValueError(f"it has the encoding {encoding!r}, which the client did not accept")
-            is_absent = response.status_code == httpx.codes.NOT_FOUND and path not in ("/v1/status", "/v1/gateway")
+            is_absent = response.status_code == httpx.codes.NOT_FOUND and path not in OFFERED_ROUTES
             lacks_answer = is_absent or response.status_code == httpx.codes.SERVICE_UNAVAILABLE
             reason = stale_reason(response.headers)
             if stale and reason is not None and (lacks_answer or (response.is_success and stale == "reject")):

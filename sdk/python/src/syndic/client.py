@@ -127,6 +127,9 @@ class Client:
     balance = _blocking(Tasks.balance)
     balances = _iterating(Tasks.balances)
     bookings = _iterating(Tasks.bookings)
+    review = _blocking(Tasks.review)
+    locate_payees = _blocking(Tasks.locate_payees)
+    exceptions = _blocking(Tasks.exceptions)
 
     open_account = _blocking(Tasks.open_account)
     pay = _blocking(Tasks.pay)

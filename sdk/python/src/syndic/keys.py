@@ -3,6 +3,7 @@
 import os
 import unicodedata
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import NoReturn, Protocol
 
@@ -58,6 +59,9 @@ def _open_secret(scheme: str, secret: bytes) -> tuple[FullKey, Callable[[bytes],
 class Key:
     """A private key, in memory or behind the signing command of a key file."""
 
+    #: Gives the derivation secret of its file, if that has one.
+    _derivation_secret: Callable[[], bytes] | None = None
+
     def __init__(self, seed: bytes, *, scheme: str = "ed25519") -> None:
         """`seed` is the 32-byte private key of RFC 8032, or for `p256` and `sm2` the big-endian scalar."""
         self._full_key, self._sign = _open_secret(scheme, seed)
@@ -81,6 +85,8 @@ class Key:
         if protection.startswith("command"):
             key = cls.__new__(cls)
             key._full_key, key._sign = public, SigningCommand(Path(path), public, fields.get("secret", ""))
+            if "derivation" in fields:
+                key._derivation_secret = partial(_open_derivation_secret, path, fields["derivation"], passphrase)
             return key
         if not protection.startswith(("none", "passphrase")):
             raise KeyFileError(f"{path} has the protection {protection!r}: implement a Signer for this key")
@@ -88,8 +94,10 @@ class Key:
             secret = bytes.fromhex(fields["secret"])
             if protection.startswith("passphrase"):
                 secret = _decrypt(path, secret, passphrase)
-            # A P-256 or SM2 scalar is followed by a secret from which only the command line derives others.
+            # A P-256 or SM2 scalar is followed by the derivation secret.
             key = cls(secret if public.scheme == "ed25519" else secret[:-32], scheme=public.scheme)
+            if public.scheme != "ed25519":
+                key._derivation_secret = lambda: secret[-32:]
         except (ValueError, KeyError):
             raise KeyFileError(f"the secret in {path} is damaged") from None
         if key.full_key != public:
@@ -118,6 +126,19 @@ class Key:
 
     def __deepcopy__(self, memo: object) -> "Key":
         return self
+
+
+def _open_derivation_secret(path: str | os.PathLike[str], text: str, passphrase: str | None) -> bytes:
+    try:
+        secret = bytes.fromhex(text)
+    except ValueError:
+        secret = b""
+    # An encrypted one is longer.
+    if len(secret) > 32:
+        secret = _decrypt(path, secret, passphrase)
+    if len(secret) != 32:
+        raise KeyFileError(f"the derivation secret in {path} is damaged")
+    return secret
 
 
 def _decrypt(path: str | os.PathLike[str], secret: bytes, passphrase: str | None) -> bytes:

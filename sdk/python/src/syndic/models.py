@@ -32,6 +32,8 @@ class Problem:
     detail: str
     hint: str | None = None
     field: str | None = None
+    #: What it is about, such as `search-index` for a node that is still building that.
+    instance: str | None = None
     refusal: Refusal | None = None
 
 

@@ -10,6 +10,7 @@ from typing import Literal
 from syndic._identifiers import AccountId
 from syndic.errors import SyndicError
 from syndic.models import AccountAction
+from syndic.reviews import Finding
 
 
 class TaskOutcome(str, enum.Enum):
@@ -61,6 +62,8 @@ class TaskResult:
     details_known: bool = True
     #: For `key_conflict`, the fields that differ, if the node knows them.
     differs: tuple[str, ...] = ()
+    #: What the node's review found, or what it advises after a return. A node of release 0.4.0 or older gives none.
+    findings: tuple[Finding, ...] = ()
 
     @property
     def is_done(self) -> bool:

@@ -1,18 +1,23 @@
 """One call of a task: claims its idempotency key, submits, and interprets the outcome."""
 
+import time
 from collections.abc import Callable, Coroutine, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
-from functools import wraps
+from functools import partial, wraps
 from typing import Any, ParamSpec, TypeVar
 
 from syndic import _deadline, instructions, wire
+from syndic._banking import Banking
 from syndic._identifiers import AccountId
-from syndic._session import Moment, Session
+from syndic._session import Moment
 from syndic._submission import Pending, Submission
 from syndic._tasks import values
-from syndic.keys import Signer
+from syndic._tasks.sealing import Sealer, payer_secret
+from syndic.errors import ApiError
 from syndic.outcomes import Applied, Expired, Outcome, Refused, Unknown
+from syndic.reviews import Finding, PlannedPayment
 from syndic.tasks import TaskOutcome, TaskResult
 from syndic.transactions import DEFAULT_VALIDITY_MS
 
@@ -21,6 +26,8 @@ P = ParamSpec("P")
 Build = Callable[[Moment], Sequence[wire.Instruction]]
 
 TIMEOUT = timedelta(seconds=30)
+#: How long to wait before asking again for a review that needs the search index, in seconds.
+INDEX_PAUSE = 0.1
 CALL_AGAIN = "call again with the same idempotency key and arguments"
 
 
@@ -36,13 +43,18 @@ def timed(task: Callable[P, Coroutine[Any, Any, T]]) -> Callable[P, Coroutine[An
     return run
 
 
-class TaskGroup(Session):
+class TaskGroup(Banking):
     async def _units(self, name: str, amount: values.Amount, asset: str) -> int:
         return values.units(name, amount, await self._decimals_of(asset))
 
 
 class Call:
-    def __init__(self, session: Session, signers: Signer | Sequence[Signer], key: str, timeout: timedelta) -> None:
+    def __init__(
+        self, session: Banking, signers: values.Signers, key: str, timeout: timedelta, *, to_bank: bool = False
+    ) -> None:
+        if not isinstance(to_bank, bool):
+            raise TypeError(f"to_bank must be a bool, not {type(to_bank).__name__}")
+        self._overrides = ["to_bank"] if to_bank else []
         self.session = session
         self.signers = values.signer_list(signers)
         self.key = values.identifier("idempotency_key", key, values.KEY_BYTES_MAX)
@@ -53,12 +65,38 @@ class Call:
         """The seconds that the next step may take."""
         return min(self._timeout, _deadline.left())
 
+    async def sealer(self) -> Sealer:
+        chain = bytes.fromhex(await self.session.chain())
+        with _deadline.stopped():
+            return Sealer(chain, await self.session._transport.io.offload(partial(payer_secret, self.signers)))
+
+    async def findings(
+        self, fixed: Sequence[wire.Instruction] = (), payments: Sequence[PlannedPayment] = ()
+    ) -> tuple[Finding, ...]:
+        """The findings of a review; none from an older node. It waits while the node builds its search index."""
+        deadline = time.monotonic() + self.timeout
+        while True:
+            try:
+                review = await self.session.review(
+                    fixed, payments=payments, signers=self.signers, overrides=self._overrides
+                )
+            except ApiError as error:
+                is_indexing = (error.code, error.problem.instance) == ("not-ready", "search-index")
+                if not is_indexing or time.monotonic() + INDEX_PAUSE >= deadline:
+                    raise
+                await self.session._transport.io.sleep(INDEX_PAUSE)
+            else:
+                return review.findings if review else ()
+
     async def submit(self, build: Build) -> Outcome:
         """Raises only if nothing was sent that can be applied."""
+        moment = await self.session._moment()
+        return await self._submit(moment, build(moment))
+
+    async def _submit(self, moment: Moment, built: Sequence[wire.Instruction]) -> Outcome:
         session = self.session
-        moment = await session._moment()
         with _deadline.stopped():
-            signed = await session.sign(build(moment), self.signers, valid_until=moment.now + DEFAULT_VALIDITY_MS)
+            signed = await session.sign(built, self.signers, valid_until=moment.now + DEFAULT_VALIDITY_MS)
         pending = Pending(signed)
         try:
             await Submission(session._transport, [pending], self.timeout).run(as_batch=False)
@@ -70,11 +108,36 @@ class Call:
         session._note(pending.outcome)
         return pending.outcome
 
-    async def perform(self, by: AccountId | str, *fixed: wire.Instruction) -> TaskResult:
-        """For instructions that are the same in every call, so that the ledger recognises a repeat."""
-        return result_of(await self.submit(lambda _: [instructions.idempotency_key(by, self.key), *fixed]))
+    async def execute(self, build: Build, *, review_first: bool = False, has_fingerprint: bool = False) -> TaskResult:
+        """Sends one transaction, and gives its result with its findings.
 
-    async def perform_varying(self, by: AccountId | str, build: Build, request: Build | None = None) -> TaskResult:
+        With `review_first`, for a transaction that could pay the wrong party, a finding can stop it before it is
+        signed. Any other is reviewed only to explain a refusal.
+        """
+        moment = await self.session._moment()
+        built = build(moment)
+        findings = await self.findings(built) if review_first else ()
+        if stopped := stopped_by(findings):
+            return stopped
+        outcome = await self._submit(moment, built)
+        refusal = outcome.refusal if isinstance(outcome, Refused) else None
+        if has_fingerprint and refusal and (refusal.code, refusal.instruction) == ("idempotency_key_conflict", 1):
+            result = already_done(refusal.payment_transaction)
+        else:
+            result = result_of(outcome)
+        if result.outcome is TaskOutcome.REFUSED and not review_first:
+            with suppress(Exception):
+                findings = await self.findings(built)
+        return replace(result, findings=findings)
+
+    async def perform(self, by: AccountId | str, *fixed: wire.Instruction, review_first: bool = False) -> TaskResult:
+        """For instructions that are the same in every call, so that the ledger recognises a repeat."""
+        claim = instructions.idempotency_key(by, self.key)
+        return await self.execute(lambda _: [claim, *fixed], review_first=review_first)
+
+    async def perform_varying(
+        self, by: AccountId | str, build: Build, request: Build | None = None, *, review_first: bool = False
+    ) -> TaskResult:
         """For instructions that differ between calls. A second claim stands for the request, without its times.
 
         The ledger reports the last used key, so a conflict of the second claim means that this request was applied.
@@ -85,11 +148,16 @@ class Call:
             timeless = (request or build)(replace(moment, now=0, start=0))
             return [claim, instructions.idempotency_key(by, values.fingerprint([claim, *timeless])), *build(moment)]
 
-        outcome = await self.submit(claimed)
-        refusal = outcome.refusal if isinstance(outcome, Refused) else None
-        if refusal and (refusal.code, refusal.instruction) == ("idempotency_key_conflict", 1):
-            return already_done(refusal.payment_transaction)
-        return result_of(outcome)
+        return await self.execute(claimed, review_first=review_first, has_fingerprint=True)
+
+
+def stopped_by(findings: tuple[Finding, ...]) -> TaskResult | None:
+    """The result of a task that is not sent, if one of these findings stops it."""
+    if (stop := next((each for each in findings if each.stops), None)) is None:
+        return None
+    confirm = stop.override and f"or, if it is intended, set `{stop.override}`"
+    reason = "; ".join(filter(None, [stop.message, stop.advice, confirm]))
+    return replace(refused(stop.refusal or stop.code, reason), findings=findings)
 
 
 def result_of(outcome: Outcome) -> TaskResult:

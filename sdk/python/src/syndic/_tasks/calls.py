@@ -8,7 +8,7 @@ from typing import Any
 from syndic import _deadline, codec, wire
 from syndic._identifiers import AccountId, PublicKey
 from syndic._session import Moment
-from syndic._tasks import earlier, other_banks, returns, values
+from syndic._tasks import earlier, other_banks, returns, single_payment, values
 from syndic._tasks.call import TIMEOUT, Call, timed
 from syndic._tasks.checkout import CheckoutTasks
 from syndic._tasks.mandates import MandateTasks
@@ -71,25 +71,26 @@ class Tasks(CheckoutTasks, MandateTasks):
         idempotency_key: str,
         remittance: str | None = None,
         end_to_end_id: str | None = None,
+        payee_name: str | None = None,
+        payer_name: str | None = None,
+        to_bank: bool = False,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
         """Pays an amount such as `"12.50"`, once for each idempotency key of the payer.
 
-        For a customer of another bank, it waits until the payment is settled or returned.
+        For a customer on another ledger, it waits until the payment is settled or returned. Only such a payment carries
+        the names. `to_bank` confirms that a payment to a settlement account is meant for the bank itself.
         """
-        call = Call(self, signers, idempotency_key, timeout)
-        units = await self._units("amount", amount, asset)
-        payment = transfer(
-            payer, payee, asset, units, remittance=remittance or None, end_to_end_id=end_to_end_id or None
+        call = Call(self, signers, idempotency_key, timeout, to_bank=to_bank)
+        payment = wire.Transfer(
+            from_=AccountId.parse(payer),
+            to=AccountId.parse(payee),
+            asset=asset,
+            amount=wire.TransferAmountExact(await self._units("amount", amount, asset)),
+            end_to_end_id=end_to_end_id or None,
+            remittance=remittance or None,
         )
-        debtor, creditor = AccountId.parse(payer), AccountId.parse(payee)
-        if not await other_banks.proxies(self, [creditor]):
-            return (await other_banks.explained(self, [(creditor, await call.perform(payer, payment))]))[0]
-        if other_banks.lacks_account(result := await call.perform(payer, payment)):
-            await other_banks.confirm_payee(self, debtor, creditor, None, call.timeout)
-            result = await call.perform(payer, payment)
-        # The transfer follows the claim of the key.
-        return await other_banks.delivered(call, result, 1, creditor)
+        return await single_payment.pay(call, payment, payer_name=payer_name or "", payee_name=payee_name or "")
 
     @timed
     async def split(
@@ -102,10 +103,11 @@ class Tasks(CheckoutTasks, MandateTasks):
         idempotency_key: str,
         remittance: str | None = None,
         end_to_end_id: str | None = None,
+        to_bank: bool = False,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
         """Pays up to 32 payees, all or none. Each part is a payment of its own, which its payee can return."""
-        call = Call(self, signers, idempotency_key, timeout)
+        call = Call(self, signers, idempotency_key, timeout, to_bank=to_bank)
         debtor = AccountId.parse(payer)
         transfers: dict[AccountId, wire.Instruction] = {}
         for index, part in enumerate(parts):
@@ -121,7 +123,7 @@ class Tasks(CheckoutTasks, MandateTasks):
             raise ValueError(f"parts: expected 1 to {PARTS_MAX}, got {len(transfers)}")
         if await other_banks.proxies(self, transfers):
             raise ValueError("parts: a payee is at another bank, which may return its part: use pay_out")
-        return await call.perform(debtor, *transfers.values())
+        return await call.perform(debtor, *transfers.values(), review_first=True)
 
     @timed
     async def confirm_payee(
@@ -145,10 +147,11 @@ class Tasks(CheckoutTasks, MandateTasks):
         lines: Iterable[PayoutLine],
         signers: Signers,
         idempotency_key: str,
+        to_bank: bool = False,
         timeout: timedelta = TIMEOUT,
     ) -> PayoutResult:
         """Pays up to 10,000 lines, each once. Calling again pays the lines that are still unpaid."""
-        call = Call(self, signers, idempotency_key, timeout)
+        call = Call(self, signers, idempotency_key, timeout, to_bank=to_bank)
         with _deadline.within(call.timeout, each_step=True):
             return await Payout(call, AccountId.parse(payer), asset, await self._decimals_of(asset), lines).run()
 

@@ -8,8 +8,8 @@ from typing import Any
 from syndic import _json, wire
 from syndic._identifiers import AccountId
 from syndic._session import Moment
-from syndic._tasks import earlier, values
-from syndic._tasks.call import TIMEOUT, Call, TaskGroup, result_of, timed
+from syndic._tasks import earlier, pulls, values
+from syndic._tasks.call import TIMEOUT, Call, TaskGroup, timed
 from syndic._tasks.values import Account, Amount, Signers
 from syndic._transport import require_subject
 from syndic.amounts import from_minor_units
@@ -100,7 +100,10 @@ class MandateTasks(TaskGroup):
         payee: Account | None = None,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
-        """Collects a direct debit for the creditor, or for the sub-merchant `payee`. The creditor signs."""
+        """Collects a direct debit for the creditor, or for the sub-merchant `payee`. The creditor signs.
+
+        For a payer on another bank's private ledger, it waits until that bank has paid or declined.
+        """
         call = Call(self, signers, idempotency_key, timeout)
         debit = wire.MandateCollect(
             payee=AccountId.parse(creditor if payee is None else payee),
@@ -110,8 +113,12 @@ class MandateTasks(TaskGroup):
             end_to_end_id=end_to_end_id or None,
             remittance=remittance or None,
         )
+        name = wire.MandateId(payer=AccountId.parse(payer), creditor=AccountId.parse(creditor), reference=reference)
+        locations = await self.locate_payees(asset, [name.payer])
+        if locations and locations[0].route in ("deposit", "proxy"):
+            return await pulls.collect(call, locations[0], name, debit)
         collection = _mandate(payer, creditor, reference, wire.MandateActionCollect(debit))
-        return result_of(await call.submit(lambda _: [collection]))
+        return await call.execute(lambda _: [collection])
 
     @timed
     async def revoke_mandate(

@@ -1,18 +1,20 @@
-"""Payments from a private ledger to customers of other banks. Such a payment is done only once it is settled."""
+"""Payments to customers on other ledgers, by proxy account or deposit. One is done only once it is settled."""
 
 import time
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Literal
 
 from syndic import _json, wire
+from syndic._banking import Banking
 from syndic._identifiers import AccountId
 from syndic._session import Session
 from syndic._tasks.call import CALL_AGAIN, Call
 from syndic._transport import TRANSIENT_CODES, require_subject
 from syndic.errors import ApiError, NodeError
+from syndic.reviews import DepositAddress, Finding
 from syndic.tasks import PayeeCheck, TaskOutcome, TaskResult
 
 PAYMENTS_PER_REQUEST = 1000
@@ -24,6 +26,23 @@ IN_BOOKS = (
     "is not on the shared ledger, and this SDK cannot pay into its bank's own books: "
     "check the number, and use `syndic transfer` or `syndic pay-file`; nothing was changed"
 )
+#: The ledger compares a deposit's payee by a hash that depends on the signer.
+OTHER_SIGNER = (
+    "the idempotency key was used for another request, or for this one with other signers: "
+    "repeat the first call with its signers; a new key would make a second payment"
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Routes:
+    """How payees are paid. Any other gets a plain transfer, which the ledger refuses if it has no such account."""
+
+    proxies: set[AccountId]
+    deposits: dict[AccountId, DepositAddress] = field(default_factory=dict)
+    #: The payees whose payments can carry names.
+    with_details: set[AccountId] = field(default_factory=set)
+    #: A node of release 0.4.0 or older names only the proxies.
+    is_from_older_node: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -46,6 +65,7 @@ class _Outbound:
     payee: AccountId
     state: Literal["queued", "sent", "settled", "returned"]
     reason_code: str = "MS03"
+    findings: tuple[Finding, ...] = ()
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -72,12 +92,32 @@ def _pending(result: TaskResult, reason: object) -> TaskResult:
     return replace(result, outcome=TaskOutcome.PENDING, message=message)
 
 
-def _returned(result: TaskResult, code: str) -> TaskResult:
+def sealed_result(result: TaskResult) -> TaskResult:
+    """The result of a transaction that was sealed with its signers' secret."""
+    return replace(result, message=OTHER_SIGNER) if result.outcome is TaskOutcome.KEY_CONFLICT else result
+
+
+def _returned(result: TaskResult, answer: _Outbound) -> TaskResult:
+    code = answer.reason_code
+    # An older node gives no advice.
     advice = "to pay again, use a new key; in a list, keep the key and use a new line id"
     if code == "AM05":
         advice = "a payment with the same details was paid before: do not pay it again"
+    advice = next((each.advice for each in answer.findings if each.advice), advice)
     message = f"the payment was returned with {code}, and its amount goes back to the payer: {advice}"
-    return replace(result, outcome=TaskOutcome.RETURNED, code=code, message=message)
+    return replace(result, outcome=TaskOutcome.RETURNED, code=code, message=message, findings=answer.findings)
+
+
+async def routes(session: Banking, asset: str, payees: Iterable[AccountId]) -> Routes:
+    accounts = list(dict.fromkeys(payees))
+    if (locations := await session.locate_payees(asset, accounts)) is None:
+        return Routes(proxies=await proxies(session, accounts), is_from_older_node=True)
+    located = dict(zip(accounts, locations, strict=True))
+    return Routes(
+        proxies={payee for payee, location in located.items() if location.route == "proxy"},
+        deposits={payee: location.deposit for payee, location in located.items() if location.deposit},
+        with_details={payee for payee, location in located.items() if location.takes_details},
+    )
 
 
 async def proxies(session: Session, payees: Iterable[AccountId]) -> set[AccountId]:
@@ -92,7 +132,7 @@ async def proxies(session: Session, payees: Iterable[AccountId]) -> set[AccountI
 
 
 async def explained(session: Session, results: Sequence[tuple[AccountId, TaskResult]]) -> list[TaskResult]:
-    """The payees' results, with advice where only a deposit could reach the payee. A failed lookup changes nothing."""
+    """An older node's results, with advice where only a deposit reaches the payee. A failed lookup changes nothing."""
     found = [result for _, result in results]
     with suppress(Exception):
         for place, (payee, result) in enumerate(results):
@@ -149,9 +189,7 @@ async def _await_outcomes(call: Call, payments: dict[str, tuple[AccountId, TaskR
                     is_own = answer.payment in pending and pending[answer.payment][0] == answer.payee
                     if is_own and answer.state in ("settled", "returned"):
                         _, result = pending.pop(answer.payment)
-                        ended[answer.payment] = (
-                            result if answer.state == "settled" else _returned(result, answer.reason_code)
-                        )
+                        ended[answer.payment] = result if answer.state == "settled" else _returned(result, answer)
                 if len(ended) > count:
                     deadline = time.monotonic() + call.timeout
                 elif time.monotonic() >= deadline:
@@ -165,7 +203,7 @@ async def _await_outcomes(call: Call, payments: dict[str, tuple[AccountId, TaskR
 
 
 async def delivered(call: Call, result: TaskResult, instruction: int, payee: AccountId) -> TaskResult:
-    """The result of a task whose instruction with this index paid a proxy account."""
+    """The result of a task whose instruction with this index paid a proxy account, or a settlement account."""
     if not result.is_done:
         return result
     if result.transaction is None:
@@ -197,7 +235,7 @@ async def _payments_of(session: Session, lines: Sequence[wire.PayoutLine]) -> di
 async def delivered_lines(
     call: Call, lines: Sequence[wire.PayoutLine], results: dict[str, TaskResult]
 ) -> dict[str, TaskResult]:
-    """The results of those of some lines to proxy accounts that were paid, by their ids."""
+    """The results of those of some lines to other ledgers that were paid, by their ids."""
     payments: dict[str, str] = {}
     reason = UNIDENTIFIED
     paid = [line for line in lines if results[line.order.id].is_done]

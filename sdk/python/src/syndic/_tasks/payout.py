@@ -13,10 +13,12 @@ from syndic._crypto import digest
 from syndic._identifiers import AccountId
 from syndic._session import Moment
 from syndic._tasks import earlier, other_banks, values
-from syndic._tasks.call import CALL_AGAIN, Call, already_done, key_conflict, refused, result_of
+from syndic._tasks.call import CALL_AGAIN, Call, already_done, key_conflict, refused, result_of, stopped_by
+from syndic._tasks.sealing import Names
 from syndic.amounts import AMOUNT_MAX
 from syndic.errors import ApiError
 from syndic.outcomes import Applied
+from syndic.reviews import DepositAddress, Finding, PlannedPayment
 from syndic.tasks import LineResult, PayoutLine, PayoutResult, TaskOutcome, TaskResult
 
 LINES_MAX = 10_000
@@ -111,6 +113,22 @@ def _intended(line: wire.PayoutLine) -> dict[str, object]:
     return {**vars(line), "run": line.order.run, "order": line.order.id}
 
 
+def _transfer(line: wire.PayoutLine) -> wire.Transfer:
+    return wire.Transfer(
+        from_=line.payer,
+        to=line.payee,
+        asset=line.asset,
+        amount=wire.TransferAmountExact(line.amount),
+        order=line.order,
+        end_to_end_id=line.end_to_end_id,
+        remittance=line.remittance,
+    )
+
+
+def _stopped(reason: object) -> TaskResult:
+    return TaskResult(outcome=TaskOutcome.UNKNOWN, message=f"the payout stopped ({reason}): {CALL_AGAIN}")
+
+
 def _decided(check: dict[str, Any]) -> TaskResult | None:
     """A resemblance gives no result, because a task has no person to ask."""
     first = check.get("payment", {}).get("payment", "").partition(":")[0] or None
@@ -160,6 +178,8 @@ class Payout:
         self._run = values.short_key(call.key)
         self._lines: dict[str, wire.PayoutLine] = {}
         self._results: dict[str, TaskResult] = {}
+        #: The instructions of the lines that are paid by deposits.
+        self._deposits: dict[str, list[wire.Instruction]] = {}
         for index, line in enumerate(islice(lines, LINES_MAX + 1)):
             try:
                 self._add(line, decimals)
@@ -185,29 +205,82 @@ class Payout:
         wire.PAYOUT_LINE.encode(self._lines[line.id])
 
     async def run(self) -> PayoutResult:
-        payees = (line.payee for line in self._lines.values())
-        proxies = await other_banks.proxies(self._call.session, payees)
+        session = self._call.session
+        routes = await other_banks.routes(session, self._asset, (line.payee for line in self._lines.values()))
+        await self._seal(routes.deposits)
         self._results = await self._check(list(self._lines.values()))
         with earlier.if_offered():
             taken = [name for name, result in self._results.items() if result.outcome is TaskOutcome.KEY_CONFLICT]
             await self._check_decisions(self._unpaid() + [self._lines[name] for name in taken])
-        for name, twin in (await earlier.renamed(self._call.session, self._unpaid(), self._lines)).items():
+        for name, twin in (await earlier.renamed(session, self._unpaid(), self._lines)).items():
             conflict = key_conflict(twin["payment"].partition(":")[0], "order_repeated", ("id",))
             self._results[name] = replace(conflict, message=f"line {twin['id']} {_RENAMED}")
+        proxied = [line for line in self._lines.values() if line.payee in routes.proxies]
         if any(result.outcome is TaskOutcome.KEY_CONFLICT for result in self._results.values()):
-            self._end(refused("not_sent", "nothing was sent, because another line was paid with other details"))
-        elif unpaid := self._unpaid():
-            await self._pay(unpaid)
-        if outbound := [line for line in self._lines.values() if line.payee in proxies]:
-            await self._pay_new_payees(outbound)
-            self._results |= await other_banks.delivered_lines(self._call, outbound, self._results)
+            not_sent = refused("not_sent", "nothing was sent, because another line was paid with other details")
+            self._end(self._unpaid(), not_sent)
         else:
+            await self._pay_unpaid(proxied)
+        if outbound := proxied + [self._lines[name] for name in self._deposits]:
+            self._results |= await other_banks.delivered_lines(self._call, outbound, self._results)
+        elif routes.is_from_older_node:
             results = [(line.payee, self._results[name]) for name, line in self._lines.items()]
-            self._results |= zip(self._lines, await other_banks.explained(self._call.session, results), strict=True)
+            self._results |= zip(self._lines, await other_banks.explained(session, results), strict=True)
         return PayoutResult(lines=tuple(LineResult(id=name, **vars(self._results[name])) for name in self._lines))
 
     def _unpaid(self) -> list[wire.PayoutLine]:
         return [line for name, line in self._lines.items() if name not in self._results]
+
+    def _unpaid_plain(self) -> list[wire.PayoutLine]:
+        return [line for line in self._unpaid() if line.order.id not in self._deposits]
+
+    async def _seal(self, addresses: dict[AccountId, DepositAddress]) -> None:
+        """Seals the lines that need deposits, and replaces each with the payment that this ledger sees."""
+        if not addresses:
+            return
+        sealer = await self._call.sealer()
+        for name, line in self._lines.items():
+            if address := addresses.get(line.payee):
+                self._deposits[name] = sealer.deposit(_transfer(line), address, Names())
+                text = sealer.public_text(line.payer, line.payee, line.remittance)
+                self._lines[name] = replace(line, payee=address.account, remittance=text)
+
+    async def _pay_unpaid(self, proxied: Sequence[wire.PayoutLine]) -> None:
+        findings = await self._review(self._unpaid_plain())
+        for name, own in findings.items():
+            if stopped := stopped_by(own):
+                self._results[name] = stopped
+        if plain := self._unpaid_plain():
+            await self._pay(plain)
+            await self._pay_new_payees(proxied)
+        for name, own in findings.items():
+            self._results[name] = replace(self._results[name], findings=own)
+        await self._pay_deposits()
+
+    async def _review(self, lines: Sequence[wire.PayoutLine]) -> dict[str, tuple[Finding, ...]]:
+        """The findings about some lines, by their ids."""
+        found: dict[str, tuple[Finding, ...]] = {}
+        planned = [PlannedPayment(payer=line.payer, payee=line.payee, asset=line.asset) for line in lines]
+        for finding in await self._call.findings(payments=planned) if planned else ():
+            # A finding about no line in particular, such as a check that was not made, concerns them all.
+            for line in lines if finding.payment is None else [lines[finding.payment]]:
+                found[line.order.id] = (*found.get(line.order.id, ()), replace(finding, payment=None))
+        return found
+
+    async def _pay_deposits(self) -> None:
+        """Sends each unpaid deposit as a transaction of its own. It stops at an unknown outcome."""
+        for line in self._unpaid():
+            self._results[line.order.id] = result = await self._deposit(self._deposits[line.order.id])
+            if result.outcome is TaskOutcome.UNKNOWN:
+                self._end(self._unpaid(), _stopped("the outcome of an earlier line is not known"))
+                return
+
+    async def _deposit(self, sealed: Sequence[wire.Instruction]) -> TaskResult:
+        try:
+            return await self._call.execute(lambda _: sealed)
+        except Exception as error:
+            # Other lines may have been paid.
+            return _stopped(error)
 
     async def _check_decisions(self, lines: Sequence[wire.PayoutLine]) -> None:
         """Gives a result to each line that a person has cancelled, or has recorded to be another payment."""
@@ -232,11 +305,12 @@ class Payout:
             await self._pay(lines)
         except Exception as error:
             # Other lines may have been paid.
-            self._end(refused("no_account", f"the first payment to this payee was not made ({error})"))
+            self._end(lines, refused("no_account", f"the first payment to this payee was not made ({error})"))
 
-    def _end(self, result: TaskResult) -> None:
-        """Gives the result to every line that has none."""
-        self._results = dict.fromkeys(self._lines, result) | self._results
+    def _end(self, lines: Iterable[wire.PayoutLine], result: TaskResult) -> None:
+        """Gives the result to each of these lines that has none."""
+        for line in lines:
+            self._results.setdefault(line.order.id, result)
 
     async def _check(self, lines: Sequence[wire.PayoutLine]) -> dict[str, TaskResult]:
         """The results of the lines whose order keys are used."""
@@ -279,7 +353,7 @@ class Payout:
 
         opened = await self._call.submit(opening)
         if not isinstance(opened, Applied):
-            self._end(result_of(opened))
+            self._end(lines, result_of(opened))
             return
         first = wire.PaymentId(transaction=bytes.fromhex(opened.transaction), instruction=0)
         payout = wire.PayoutId(payer=self._payer, opened=first)
@@ -292,7 +366,7 @@ class Payout:
                     break
         except Exception as error:
             # An exception would tell the caller that nothing was paid.
-            self._end(TaskResult(outcome=TaskOutcome.UNKNOWN, message=f"the payout stopped ({error}): {CALL_AGAIN}"))
+            self._end(lines, _stopped(error))
         await self._compare_repeats([line for line in lines if not self._results[line.order.id].details_known])
 
     async def _pay_chunk(self, chunk: wire.PayoutChunk, lines: Sequence[wire.PayoutLine]) -> bool:
@@ -301,7 +375,7 @@ class Payout:
         parts += [wire.PayoutInstructionLine(line) for line in lines]
         outcome = await self._call.submit(lambda _: [wire.InstructionPayout(part) for part in parts])
         if not isinstance(outcome, Applied):
-            self._end(result_of(outcome))
+            self._end(self._unpaid_plain(), result_of(outcome))
             return False
         self._results.update(zip((line.order.id for line in lines), _line_results(outcome, len(lines)), strict=True))
         return True

@@ -110,7 +110,8 @@ async def return_payment(
         rest, count = await _rest(call.session, payee, record)
     units, sequence = stated or rest or record.amount, count + 1
     while True:
-        result = await call.perform_varying(payee, partial(build, units, sequence), request=partial(build, stated, 0))
+        attempt, request = partial(build, units, sequence), partial(build, stated, 0)
+        result = await call.perform_varying(payee, attempt, request, review_first=True)
         if result.code == "return_repeated" and sequence < SEQUENCE_MAX:
             sequence += 1
         elif result.code == "return_exceeds_payment" and not stated:
