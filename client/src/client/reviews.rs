@@ -58,9 +58,13 @@ impl Client {
         let mut locations = Vec::new();
         for some in payees.chunks(LOCATIONS_QUERY_MAX) {
             let request = PayeeLocationsRequest::new(AssetText(asset), some.to_vec());
-            let Some(answer) = if_served(self.query::<PayeeLocations>(LOCATIONS_QUERY, &request).await)? else {
+            let answer = self.query::<PayeeLocations>(LOCATIONS_QUERY, &request).await;
+            // With access control, an older node refuses the method of its route `/v1/locations/{account}`.
+            let is_forbidden = answer.as_ref().is_err_and(|error| error.problem().is_some_and(|own| own.status == 403));
+            if is_forbidden && matches!(self.review(&ReviewRequest::default()).await, Ok(None)) {
                 return Ok(None);
-            };
+            }
+            let Some(answer) = if_served(answer)? else { return Ok(None) };
             locations.extend(answer.payees);
         }
         if locations.len() != payees.len()
