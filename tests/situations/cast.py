@@ -57,11 +57,13 @@ def key_grant(api: Api, owner: object, key_file: str, days: int) -> Json:
 
 def on_shared_ledger(shared: Network, private_ledger: Api, client: str) -> Cast:
     """AB has a private ledger, EF has a core banking system, and CD keeps its customers on the shared ledger."""
-    shop, firm, redeemer = (Account.unused(SHARED, "CD") for _ in range(3))
+    shop, firm, redeemer, kiosk = (Account.unused(SHARED, "CD") for _ in range(4))
     private = Account.unused(PRIVATE, "AB")
     issuer = shared.operator_key("AB")
-    shared.apply([*opening(shop), *opening(firm), *opening(redeemer, 0)], [Path(shop.operator), issuer])
-    shared.apply([mandate_grant(firm, shop), key_grant(shared, shop, f"{client}.key", 10)], [Path(KEY)])
+    openings = [*opening(shop), *opening(firm), *opening(redeemer, 0), *opening(kiosk, 0)]
+    shared.apply(openings, [Path(shop.operator), issuer])
+    keys = [key_grant(shared, owner, f"{client}.key", 10) for owner in (shop, kiosk)]
+    shared.apply([mandate_grant(firm, shop), *keys], [Path(KEY)])
 
     voucher = f"V{redeemer.number}"
     terms = f"--name Coffee --worth '5 DEM' --for 1d --redeemers {redeemer} --fund {firm}"
@@ -81,6 +83,8 @@ def on_shared_ledger(shared: Network, private_ledger: Api, client: str) -> Cast:
         "firm": firm,
         "firm_token": shared.administer("token", "create", client, "--role=submitter", f"--scope={firm}"),
         "redeemer": str(redeemer),
+        # It has a restricted key, and no money.
+        "kiosk": str(kiosk),
         # It has granted the shop the mandate GYM too.
         "private": private,
         "private_name": private.name,

@@ -193,6 +193,15 @@ pub(crate) fn closure_ends_mandate(
         .value("creditor", creditor)
 }
 
+pub(crate) fn closure_ends_keys(account: AccountId, count: usize) -> Draft {
+    let message = format!(
+        "{count} restricted key(s) of {account}, such as those of tills or cards, stop working once it is closed"
+    );
+    closure("closure_ends_keys", Warning, account, message)
+        .value("count", count)
+        .advice("if they are still in use, grant them for the account that replaces this one")
+}
+
 pub(crate) fn closure_strands_vouchers(account: AccountId, units: u64, asset: &str, decimals: &Decimals) -> Draft {
     let message = format!("vouchers of {} cannot be redeemed once {account} is closed", decimals.text(units, asset));
     closure("closure_strands_vouchers", Stop, account, message)

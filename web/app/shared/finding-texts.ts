@@ -121,6 +121,10 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
     closure_ends_mandate: (value) => [
       `Once ${value('account')} is closed, ${value('creditor')} can no longer collect from ${value('payer')} under the mandate \u2068${value('reference')}\u2069.`,
     ],
+    closure_ends_keys: (value) => [
+      `Once ${value('account')} is closed, its restricted keys stop working, such as those of tills or cards: ${value('count')}`,
+      'If they are still in use, grant them for the account that replaces this one.',
+    ],
     closure_strands_vouchers: (value) => [
       `Once ${value('account')} is closed, these vouchers can no longer be redeemed: ${value('amount')}`,
       'Wait until they are redeemed or have expired.',
@@ -189,6 +193,10 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
     closure_has_payment: (value) => [`尚未支付：${outstanding(value)}`],
     closure_ends_mandate: (value) => [
       `${value('account')} 销户后，${value('creditor')} 将无法再凭代扣授权 \u2068${value('reference')}\u2069 向 ${value('payer')} 扣款。`,
+    ],
+    closure_ends_keys: (value) => [
+      `${value('account')} 销户后，其受限密钥（如收银台或卡片的密钥）将失效：${value('count')} 个`,
+      '如仍需使用，请为新账户重新授权。',
     ],
     closure_strands_vouchers: (value) => [
       `${value('account')} 销户后，以下卡券将无法核销：${value('amount')}`,

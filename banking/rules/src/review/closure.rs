@@ -10,6 +10,7 @@ use syndic_api_schema::account::AccountsRequest;
 use syndic_api_schema::bank_records::CasesQuery;
 use syndic_api_schema::booking::BookingsQuery;
 use syndic_api_schema::families::mandate::{MandateStatus, MandatesQuery};
+use syndic_api_schema::families::restricted_key::RestrictedKeysQuery;
 use syndic_api_schema::outstanding::{OutstandingPayment, OutstandingQuery};
 use syndic_api_schema::payment_status::PaymentStatus;
 use syndic_api_schema::review::ALLOW_UNPAID;
@@ -92,6 +93,7 @@ impl Closure<'_> {
         add("pending payments to other banks", Warning, self.pending_payments().await)?;
         add("outstanding payments", Stop, self.outstanding_payments().await)?;
         add("mandates", Stop, self.mandates().await)?;
+        add("restricted keys", Warning, self.restricted_keys().await)?;
         add("vouchers", Stop, self.vouchers().await)?;
         add("obligations", Stop, self.obligations().await)?;
         // Only the node of the account's own bank has its cases, and only for a credential that may read them.
@@ -163,6 +165,15 @@ impl Closure<'_> {
             }
         }
         Ok(drafts)
+    }
+
+    async fn restricted_keys(&self) -> Result<Vec<Draft>> {
+        let source = self.source;
+        let query = RestrictedKeysQuery { owner: Actor::Account(self.account).into(), after: None };
+        let keys = all_pages!(source.restricted_keys(query).keys)?;
+        let now = source.head().await?.time;
+        let valid = keys.iter().filter(|key| now < key.terms.until.0).count();
+        Ok(Vec::from_iter((valid > 0).then(|| findings::closure_ends_keys(self.account, valid))))
     }
 
     /// The unexpired vouchers in other hands that the account funds, or that only it redeems.
