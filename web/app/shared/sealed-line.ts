@@ -1,5 +1,5 @@
-// The SDK's sealing. The pages load this file on demand, which keeps the ciphers out of their first download. That works
-// only as long as the SDK's index does not export them.
+// The SDK's sealing. The pages load this file on demand, which keeps the ciphers out of their first download.
+// That works only as long as the SDK's index does not export them.
 import type { DirectSealedLine } from '@syndic/sdk';
 import type { InterbankLine } from '../../../sdk/typescript/src/interbank/line.ts';
 import { sealLine as seal } from '../../../sdk/typescript/src/interbank/sealing.ts';
