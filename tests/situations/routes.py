@@ -31,6 +31,6 @@ def read_all(http: PlainHttp, cast: Cast) -> None:
     # A returned deposit has the most fields.
     transfer = f"transfer 1 DEM --from {shop} --to {cast.names['nobody']} --key {KEY} --timeout {PATIENCE_SECONDS}"
     answer, _ = json.JSONDecoder().raw_decode(shop.ask(f"{transfer} --json", status=1))
-    deposit = answer["outbound"][0]["payment"]
+    deposit = answer["outbound"][0]["payment"].partition(".")[0]
     for path in ("deposits?bank=AB", f"deposits/{deposit}", f"outbound/{deposit}", f"direct/{answer['transaction']}"):
         http.request(f"{shop.node}/v1/{path}")

@@ -58,7 +58,10 @@ class Trial:
         failures += self._check_gains(before, 0 if failures else SETTLING_SECONDS)
         http = self.clients["http"]
         if self.client == "http" and isinstance(http, PlainHttp):
-            routes.read_all(http, self.casts["shared"])
+            try:
+                routes.read_all(http, self.casts["shared"])
+            except (ScenarioError, StepError) as error:
+                failures.append(str(error))
         return failures
 
     def _compare(self, row: Row, performer: str, answers: dict[str, Json]) -> list[str]:
