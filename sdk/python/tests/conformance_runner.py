@@ -149,11 +149,11 @@ def follow_account(client: Client, count: int, **arguments: Any) -> Json:
 
 
 def review(
-    client: Client, payments: Iterable[Json] = (), close: str | None = None, overrides: Iterable[str] = (), **given: Any
+    client: Client, payments: Iterable[Json] = (), close: str | None = None, overrides: Iterable[str] = (), **_: Any
 ) -> Json:
     closure = [wire.InstructionAccountClose(account=AccountId.parse(close))] if close else []
     planned = [syndic.PlannedPayment(**each) for each in payments]
-    if (found := client.review(closure, payments=planned, overrides=overrides, **given)) is None:
+    if (found := client.review(closure, payments=planned, overrides=overrides)) is None:
         return {"error": "the node has no reviews"}
     return {"findings": [each.code for each in found.findings], "stops": found.stops}
 
