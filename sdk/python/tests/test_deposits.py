@@ -13,7 +13,7 @@ import pytest
 from scripted import Response, ScriptedNode, problem
 from support import DATA
 from test_other_banks import OPENED, outbound
-from test_reviews import submitted
+from test_reviews import finding, review, submitted
 from test_tasks import ASSET, STATUS_FIELDS, executed, refusal
 
 import syndic
@@ -156,6 +156,40 @@ def test_no_deposit_follows_an_unknown_outcome(node: ScriptedNode, client: Clien
     assert len({syndic.transaction_id(each) for each in submitted(node)}) == 1
 
 
+def checks(*statuses: str) -> Response:
+    return 200, {"checks": [{"status": each} for each in statuses]}
+
+
+def test_a_conflict_of_a_deposited_line_names_the_signers(
+    node: ScriptedNode, client: Client, shop: dict[str, Any]
+) -> None:
+    lines = [PayoutLine(id="a", payee=CUSTOMER, amount="1"), PayoutLine(id="b", payee="CD23-2002", amount="1")]
+    node.responses = [ASSET, STATUS, checks("new"), MISSING, STATUS, refusal("order_repeated", differs=["remittance"])]
+    (refused,) = client.pay_out(lines=lines[:1], **shop).lines
+    node.locations = located(LOCATION, plain("CD23-2002", "local"))
+    node.responses = [checks("different", "different"), MISSING]
+    checked, local = client.pay_out(lines=lines, **shop).lines
+    assert {refused.outcome, checked.outcome, local.outcome} == {"key_conflict"}
+    assert ["by other signers" in each.message for each in (refused, checked, local)] == [True, True, False]
+
+
+def test_a_renamed_deposit_may_be_for_another_customer(
+    node: ScriptedNode, client: Client, shop: dict[str, Any]
+) -> None:
+    paid = {"run": "k", "asset": "DEM", "amount": "100", "end_to_end_id": "E"}
+    orders = [
+        paid | {"id": "1", "counterparty": SETTLEMENT, "payment": f"{'a' * 64}:0"},
+        paid | {"id": "2", "counterparty": "CD23-2002", "payment": f"{'b' * 64}:0"},
+    ]
+    node.locations = located(LOCATION, plain("CD23-2002", "local"))
+    run = (200, {"orders": orders, "accounts_with_old_keys": []})
+    node.responses = [ASSET, STATUS, checks("new", "new"), MISSING, run, (200, {"payments": []})]
+    lines = [PayoutLine(id=payee, payee=payee, amount="1", end_to_end_id="E") for payee in (CUSTOMER, "CD23-2002")]
+    deposit, local = client.pay_out(lines=lines, **shop).lines
+    assert deposit.message.startswith("line 1 paid this amount and end-to-end id under this key to a customer of the")
+    assert local.message.startswith("line 2 paid this payee")
+
+
 @pytest.fixture
 def debit(shop: dict[str, Any]) -> dict[str, Any]:
     return shop | {"payer": CUSTOMER, "creditor": SHOP, "reference": "M-1", "amount": "3", "idempotency_key": "bill-7"}
@@ -173,12 +207,13 @@ REPEATED = problem(
 TIED = [ASSET, MISSING, STATUS, STATUS, executed()]
 ATTEMPT = [STATUS, STATUS, REPEATED, request("open")]
 CANCELLED = [STATUS, executed(), request("over")]
+PAID_BEFORE = [*ATTEMPT[:-1], request("paid")]
 
 
 def test_a_pull_has_the_bytes_of_the_command(node: ScriptedNode, client: Client, debit: dict[str, Any]) -> None:
     node.responses = [*TIED, *ATTEMPT, STATUS, executed(), (200, {}), request("open"), (200, {}), request("paid")]
-    result = client.collect(**debit)
-    assert (result.outcome, result.transaction) == ("done", RECORDED["request_id"])
+    node.responses.append(MISSING)
+    assert client.collect(**debit).outcome == "done"
     assert sent(node)[1:] == [RECORDED["request"], RECORDED["pull"]]
 
 
@@ -188,7 +223,7 @@ def test_a_pull_has_the_bytes_of_the_command(node: ScriptedNode, client: Client,
         ([executed(), (200, {"reason_code": "AM04"}), *CANCELLED], "refused", "AM04"),
         ([executed(), (200, {"reason_code": "AM05"}), *CANCELLED], "key_conflict", "AM05"),
         ([executed(), (200, {"reason_code": "AB05"}), *CANCELLED], "refused", "AB05"),
-        ([REPEATED, (200, {"reason_code": "AB05"}), *CANCELLED, *ATTEMPT[:-1], request("paid")], "already_done", None),
+        ([REPEATED, (200, {"reason_code": "AB05"}), *CANCELLED, *PAID_BEFORE, MISSING], "already_done", None),
         ([executed(), (200, {}), request("over")], "refused", "TM01"),
         ([executed(), problem(403, "not-allowed")], "pending", None),
         ([problem(422, "refused-dry-run", reason="account_frozen")], "refused", "account_frozen"),
@@ -206,7 +241,7 @@ def test_each_ending_of_a_pull_has_one_outcome(
 def test_a_pull_through_a_proxy_is_not_sealed(node: ScriptedNode, client: Client, debit: dict[str, Any]) -> None:
     node.locations = located(plain("CD23-2002", "proxy"))
     node.responses = [ASSET, MISSING, STATUS, executed(), *ATTEMPT, OPENED, STATUS, executed(), (200, {})]
-    node.responses.append(request("paid"))
+    node.responses += [request("paid"), MISSING]
     debit["payer"] = "CD23-2002"
     assert client.collect(**debit).outcome == "done"
     assert isinstance(submitted(node)[-1].instructions[1], wire.InstructionNotice)
@@ -221,3 +256,64 @@ def test_a_pull_needs_a_private_payer_and_pays_the_creditor(
     node.locations = located(LOCATION | {"takes_pulls": False})
     with pytest.raises(ValueError, match="no private ledger"):
         client.collect(**debit)
+
+
+def checkout(**fields: object) -> Response:
+    terms = {"kind": "payment", "to": SHOP, "asset": "DEM", "decimals": 2, "until": "1"}
+    return 200, {"request": f"{RECORDED['request_id']}:1", "status": "done"} | terms | fields
+
+
+@pytest.mark.parametrize(
+    ("answers", "outcome", "message"),
+    [
+        ([*ATTEMPT, STATUS, executed(), (200, {}), request("paid")], "done", f"collected as payment {'a' * 64}:2"),
+        (PAID_BEFORE, "already_done", "an earlier call with this key did it; nothing more is needed"),
+    ],
+)
+@pytest.mark.parametrize("unnamed", [None, checkout(), problem(403, "not-allowed")])
+def test_a_pull_names_the_transaction_that_paid(
+    node: ScriptedNode,
+    client: Client,
+    debit: dict[str, Any],
+    answers: list[Response],
+    outcome: str,
+    message: str,
+    unnamed: Response | None,
+) -> None:
+    node.responses = [*TIED, *answers, unnamed or checkout(payment=f"{'a' * 64}:2")]
+    result = client.collect(**debit)
+    if unnamed:
+        message = f"collected as request {RECORDED['request_id']}:1; the node does not name its payment"
+    assert (result.outcome, result.transaction, result.message) == (outcome, None if unnamed else "a" * 64, message)
+    assert node.requests[-1].path.startswith(f"/v1/checkouts/{RECORDED['request_id']}:1")
+
+
+def test_a_conflict_of_a_sealed_pull_allows_a_new_key_after_a_decline(
+    node: ScriptedNode, client: Client, debit: dict[str, Any]
+) -> None:
+    node.responses = [*TIED[:-1], REPEATED]
+    result = client.collect(**debit)
+    assert result.outcome == "key_conflict"
+    assert result.message.endswith("use a new key only if that collection was declined")
+    node.locations, node.responses = located(plain(CUSTOMER, "proxy")), [MISSING, STATUS, REPEATED]
+    result = client.collect(**debit)
+    assert (result.outcome, "signers" in result.message) == ("key_conflict", False)
+
+
+def test_a_mandate_at_the_payers_bank_is_not_said_to_be_missing(node: ScriptedNode, client: Client) -> None:
+    name = {"payer": CUSTOMER, "creditor": SHOP, "reference": "M-1"}
+    node.responses, node.reviews = [(200, {"mandates": []})], [review(finding("note"), finding("stop", advice="ask"))]
+    with pytest.raises(ValueError, match=r"^payer: look; ask$"):
+        client.get_mandate(**name)
+    mandate = wire.MandateId(
+        payer=syndic.AccountId.parse(CUSTOMER), creditor=syndic.AccountId.parse(SHOP), reference="M-1"
+    )
+    surrender = wire.MandateInstructionMandate(mandate_id=mandate, action=wire.MandateActionSurrender())
+    encoded = wire.INSTRUCTION.encode(wire.InstructionMandate(surrender)).hex()
+    assert (node.reviewed[0]["encoded_instructions"], node.reviewed[0]["signers"]) == ([encoded], [])
+    for answer in (review(finding("warning")), MISSING, problem(401, "not-allowed"), problem(403, "not-allowed")):
+        node.reviews = [answer]
+        assert client.get_mandate(**name) is None
+    node.reviews = [problem(400, "malformed")]
+    with pytest.raises(syndic.ApiError):
+        client.get_mandate(**name)

@@ -7,7 +7,7 @@ from typing import Any
 
 from syndic import _json, wire
 from syndic._identifiers import AccountId
-from syndic._session import Moment
+from syndic._session import Moment, Session
 from syndic._tasks import values
 from syndic._tasks.call import CALL_AGAIN, TIMEOUT, Call, TaskGroup, timed
 from syndic._tasks.values import Account, Amount, Signers
@@ -42,6 +42,17 @@ def _request_id(request: str) -> wire.PaymentId:
     if not (found := re.fullmatch("([0-9a-f]{64}):([0-9]{1,2})", request)):
         raise ValueError(f"request must be TRANSACTION:INDEX, as request_payment gives it, not {request!r}")
     return wire.PaymentId(transaction=bytes.fromhex(found[1]), instruction=int(found[2]))
+
+
+async def read_checkout(session: Session, name: str) -> _Checkout:
+    """By the id of the request, or of its transaction."""
+
+    def convert(document: Any) -> _Checkout:
+        found = _json.parse(_Checkout, document)
+        require_subject("request", found.request if ":" in name else found.request.partition(":")[0], name)
+        return found
+
+    return await session._transport.read(f"/v1/checkouts/{name}", {}, convert)
 
 
 class CheckoutTasks(TaskGroup):
@@ -127,7 +138,7 @@ class CheckoutTasks(TaskGroup):
     async def request_outcome(self, *, request: str) -> RequestOutcome:
         """What became of a request. Fulfil an order only if the status is `done`."""
         _request_id(request)
-        found = await self._checkout(request)
+        found = await read_checkout(self, request)
         return RequestOutcome(
             request=found.request,
             status=found.status,
@@ -140,16 +151,6 @@ class CheckoutTasks(TaskGroup):
             payer=found.payer,
             payment=found.payment,
         )
-
-    async def _checkout(self, name: str) -> _Checkout:
-        """By the id of the request, or of its transaction."""
-
-        def convert(document: Any) -> _Checkout:
-            found = _json.parse(_Checkout, document)
-            require_subject("request", found.request if ":" in name else found.request.partition(":")[0], name)
-            return found
-
-        return await self._transport.read(f"/v1/checkouts/{name}", {}, convert)
 
     async def _terms(
         self, payee: Account, reference: str, asset: str, amount: Amount, note: str | None
@@ -187,7 +188,7 @@ class CheckoutTasks(TaskGroup):
         if not result.is_done:
             return result
         try:
-            found = await self._checkout(str(result.transaction))
+            found = await read_checkout(self, str(result.transaction))
         except Exception as error:
             # An exception would tell the caller that nothing was sent.
             is_missing = isinstance(error, ApiError) and error.code == "not-found"

@@ -155,7 +155,10 @@ class MandateTasks(TaskGroup):
         )
 
     async def get_mandate(self, *, payer: Account, creditor: Account, reference: str) -> MandateInfo | None:
-        """A mandate as it stands, or `None` if the ledger has none of this name."""
+        """A mandate as it stands, or `None` if the ledger has none of this name.
+
+        Raises `ValueError` if the node cannot tell, as for a payer on another ledger, whose bank keeps the mandate.
+        """
         name = wire.MandateId(payer=AccountId.parse(payer), creditor=AccountId.parse(creditor), reference=reference)
         wire.MANDATE_ID.encode(name)
 
@@ -170,6 +173,11 @@ class MandateTasks(TaskGroup):
             return _json.parse(_Mandate, listed["terms"] | listed | {"monthly": next(monthly, None)})
 
         if (found := await self._transport.read("/v1/mandates", vars(name), convert)) is None:
+            # The review of a surrender tells whether this ledger would have the mandate.
+            with earlier.if_offered():
+                review = await self.review([_mandate(payer, creditor, reference, wire.MandateActionSurrender())])
+                if review and (stop := next((each for each in review.findings if each.stops), None)):
+                    raise ValueError("payer: " + "; ".join(filter(None, [stop.message, stop.advice])))
             return None
         decimals = await self._decimals_of(found.asset)
         return MandateInfo(

@@ -41,6 +41,17 @@ _RENAMED = (
     "paid this payee, amount and end-to-end id under this key: "
     "restore that id, or give a further payment its own end-to-end id"
 )
+#: The ledger compares a deposit's payee by a hash that depends on the signer.
+_DEPOSIT_CONFLICT = (
+    "this line was paid with other details, or with these details by other signers, so that a new line id would pay it "
+    "twice. Do not send the list under a new key: repeat the first call with its signers, or remove this line and call "
+    "again with the same key"
+)
+#: The ledger knows only the bank of a deposit's payee.
+_DEPOSIT_RENAMED = (
+    "paid this amount and end-to-end id under this key to a customer of the same bank, who may be this payee: "
+    "restore that id, or give a further payment its own end-to-end id"
+)
 _CANCELLED = "a person cancelled or replaced this payment: ask that person before you pay it"
 #: The failure of a line has a code and an account, but no message.
 _REASONS = {
@@ -129,6 +140,10 @@ def _stopped(reason: object) -> TaskResult:
     return TaskResult(outcome=TaskOutcome.UNKNOWN, message=f"the payout stopped ({reason}): {CALL_AGAIN}")
 
 
+def _deposit_result(result: TaskResult) -> TaskResult:
+    return replace(result, message=_DEPOSIT_CONFLICT) if result.outcome is TaskOutcome.KEY_CONFLICT else result
+
+
 def _decided(check: dict[str, Any]) -> TaskResult | None:
     """A resemblance gives no result, because a task has no person to ask."""
     first = check.get("payment", {}).get("payment", "").partition(":")[0] or None
@@ -214,7 +229,8 @@ class Payout:
             await self._check_decisions(self._unpaid() + [self._lines[name] for name in taken])
         for name, twin in (await earlier.renamed(session, self._unpaid(), self._lines)).items():
             conflict = key_conflict(twin["payment"].partition(":")[0], "order_repeated", ("id",))
-            self._results[name] = replace(conflict, message=f"line {twin['id']} {_RENAMED}")
+            reason = _DEPOSIT_RENAMED if name in self._deposits else _RENAMED
+            self._results[name] = replace(conflict, message=f"line {twin['id']} {reason}")
         proxied = [line for line in self._lines.values() if line.payee in routes.proxies]
         if any(result.outcome is TaskOutcome.KEY_CONFLICT for result in self._results.values()):
             not_sent = refused("not_sent", "nothing was sent, because another line was paid with other details")
@@ -277,7 +293,7 @@ class Payout:
 
     async def _deposit(self, sealed: Sequence[wire.Instruction]) -> TaskResult:
         try:
-            return await self._call.execute(lambda _: sealed)
+            return _deposit_result(await self._call.execute(lambda _: sealed))
         except Exception as error:
             # Other lines may have been paid.
             return _stopped(error)
@@ -327,7 +343,7 @@ class Payout:
                 raise
             for line, check in zip(part, checks, strict=True):
                 if result := check.result():
-                    results[line.order.id] = result
+                    results[line.order.id] = _deposit_result(result) if line.order.id in self._deposits else result
         return results
 
     async def _pay(self, lines: Sequence[wire.PayoutLine]) -> None:

@@ -13,6 +13,7 @@ from syndic._crypto import digest
 from syndic._session import Moment
 from syndic._tasks import other_banks
 from syndic._tasks.call import CALL_AGAIN, Call, already_done, result_of
+from syndic._tasks.checkout import read_checkout
 from syndic._tasks.sealing import PULL_LASTS_MS, Sealer
 from syndic._transport import require_subject
 from syndic.errors import ApiError
@@ -34,6 +35,11 @@ _COLLECTED_BEFORE = (
     "the payer's bank has already made a collection with this run and order id; if this repeats it with other keys, do "
     "not collect again: the payer was debited. Use a new idempotency key only for another payer or another debt, or if "
     "the payer got that collection back"
+)
+#: The name of a sealed pull depends on the signer.
+_OTHER_COLLECTION = (
+    "the idempotency key was used for another collection, or for this one with other signers: "
+    "repeat the first call with its signers; use a new key only if that collection was declined"
 )
 _NAMED = codec.Tuple(codec.Option(codec.Fixed(32)), wire.MANDATE_ID, wire.ORDER, codec.ASSET, codec.U64)
 
@@ -86,8 +92,10 @@ async def collect(call: Call, payer: PayeeLocation, mandate: wire.MandateId, deb
     pull = _Pull(call, mandate, debit, (await call.sealer(), payer.deposit) if payer.deposit else None)
     # The keys of the attempts follow from the arguments, so only this claim ties the caller's key to them.
     tied = await call.perform(mandate.creditor, instructions.idempotency_key(mandate.creditor, pull.name))
+    if payer.deposit and tied.outcome is TaskOutcome.KEY_CONFLICT:
+        return replace(tied, message=_OTHER_COLLECTION)
     if not tied.is_done:
-        return other_banks.sealed_result(tied) if payer.deposit else tied
+        return tied
     try:
         return await pull.run()
     except _NotAppliedError as error:
@@ -118,7 +126,7 @@ class _Pull:
         while True:
             request, is_paid = await self._open_request()
             if is_paid:
-                return already_done(request.transaction.hex())
+                return await self._collected(request, TaskOutcome.ALREADY_DONE)
             instruction = await self._instruction(request)
             pull, is_new = await self._once(f"pull {_text(request)[:32]}", instruction)
             try:
@@ -202,6 +210,20 @@ class _Pull:
 
         return await self._transport.read(f"/v1/requests/{_text(request)}", {}, convert)
 
+    async def _collected(self, request: wire.PaymentId, outcome: TaskOutcome) -> TaskResult:
+        """The result of a paid request. Its transaction is the one that paid, which `return_payment` takes."""
+        payment = None
+        # The request is paid whether or not this can be read.
+        with suppress(Exception):
+            payment = (await read_checkout(self._call.session, _text(request))).payment
+        if not payment:
+            message = f"collected as request {_text(request)}; the node does not name its payment"
+            return TaskResult(outcome=outcome, message=message)
+        transaction = payment.partition(":")[0]
+        if outcome is TaskOutcome.ALREADY_DONE:
+            return already_done(transaction)
+        return TaskResult(outcome=outcome, transaction=transaction, message=f"collected as payment {payment}")
+
     async def _await_payment(self, request: wire.PaymentId, pull: wire.PaymentId) -> TaskResult:
         def reason_of(document: Any) -> str | None:
             return _json.parse(_PullStatus, document).reason_code
@@ -214,8 +236,7 @@ class _Pull:
                     await self._once(f"cancel {_text(request)[:32]}", wire.InstructionRequestCancel(request=request))
             status = await self._status(request)
             if status == "paid":
-                message = f"collected as request {_text(request)}"
-                return TaskResult(outcome=TaskOutcome.DONE, transaction=request.transaction.hex(), message=message)
+                return await self._collected(request, TaskOutcome.DONE)
             if status == "over":
                 return _declined(request, reason or TOO_LATE)
             if self._call.timeout <= 0:
