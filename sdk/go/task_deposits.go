@@ -20,6 +20,11 @@ const depositLasts = 6 * day
 const otherSigner = "the idempotency key was used for another request, or for this one with other signers: " +
 	"repeat the first call with its signers; a new key would make a second payment"
 
+// depositConflict is the advice for a line of a list, for the same reason.
+const depositConflict = "this line was paid with other details, or with these details by other signers, " +
+	"so that a new line id would pay it twice. Do not send the list under a new key: " +
+	"repeat the first call with its signers, or remove this line and call again with the same key"
+
 // secretChallenge is what a key signs to give its secret. No transaction has this hash.
 var secretChallenge = wire.TransactionID(nameDigest("payer secret"))
 
@@ -197,7 +202,7 @@ func (c *Client) sendDeposits(ctx context.Context, r PayOutRequest, items []payo
 			// Other lines may have been paid.
 			result = unknown("", err)
 		} else if result.Outcome == TaskKeyConflict {
-			result.Message = lineConflict
+			result.Message = depositConflict
 		}
 		if *item.result = result; result.Outcome == TaskUnknown {
 			settleAll(items[i+1:], unknown("", errors.New("the line was not sent after an earlier line's unknown outcome")))

@@ -210,3 +210,37 @@ func TestDepositsOfAListStopAtAnUnknownOutcome(t *testing.T) {
 		t.Errorf("got %s, %v", got, err)
 	}
 }
+
+func TestAConflictOfADepositedLineNamesTheSigners(t *testing.T) {
+	deposit, unused := located(location(bob, RouteDeposit, depositFields)), checks("new")
+	for name, answers := range map[string][]http.HandlerFunc{
+		"checked": {dem, deposit, checks("different"), unused},
+		"sent":    {dem, deposit, unused, unused, statusAt(testNow), dryRun(codeOrderRepeated, `,"differs":["remittance"]`)},
+		"local":   {dem, bobIsLocal, checks("different"), unused},
+	} {
+		result, _ := reviewing(t, answers...).PayOut(t.Context(), payOutRequest(1))
+		if line := result.Lines[0]; line.Outcome != TaskKeyConflict || strings.Contains(line.Message, "by other signers") == (name == "local") {
+			t.Errorf("%s: got %s: %s", name, line.Outcome, line.Message)
+		}
+	}
+}
+
+func TestARenamedDepositMayBeForAnotherCustomer(t *testing.T) {
+	request := payOutRequest(1)
+	request.Lines[0].EndToEndID = "E"
+	for _, c := range []struct {
+		route        http.HandlerFunc
+		counterparty wire.AccountID
+		want         string
+	}{
+		{located(location(bob, RouteDeposit, depositFields)), settlement, "line old paid this amount and end-to-end id under this key to a customer"},
+		{bobIsLocal, bob, "line old paid this payee"},
+	} {
+		run := answer(200, fmt.Sprintf(`{"orders":[{"run":"k","id":"old","counterparty":"%s","asset":"DEM","amount":"100",`+
+			`"end_to_end_id":"E","payment":"%s:0"}]}`, c.counterparty, earlier))
+		client := reviewing(t, dem, c.route, checks("new"), checks("new"), run, answer(200, `{"payments":[]}`))
+		if result, err := client.PayOut(t.Context(), request); result.Outcome != TaskKeyConflict || !strings.HasPrefix(result.Lines[0].Message, c.want) {
+			t.Errorf("got %s, %v", result.Outcome, err)
+		}
+	}
+}

@@ -208,9 +208,13 @@ func (c *Client) checkRenamed(ctx context.Context, items []payoutItem) error {
 	}
 	for _, twin := range twins {
 		result := keyConflict(&twin.Payment.Transaction, codeOrderRepeated, []string{"id"})
-		result.Message = "line " + twin.ID + " paid this payee, amount and end-to-end id under this key: " +
-			"restore that id, or give a further payment its own end-to-end id"
 		for _, item := range unpaid[twin.lineIdentity] {
+			what := "this payee, amount and end-to-end id under this key"
+			if item.deposit != nil {
+				// The ledger knows only the payee's bank.
+				what = "this amount and end-to-end id under this key to a customer of the same bank, who may be this payee"
+			}
+			result.Message = "line " + twin.ID + " paid " + what + ": restore that id, or give a further payment its own end-to-end id"
 			*item.result = result
 		}
 	}

@@ -3,6 +3,7 @@ package syndic
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"math"
 	"net/url"
 	"time"
@@ -183,7 +184,8 @@ type mandateRecord struct {
 	}
 }
 
-// GetMandate returns a mandate, or nil if there is none.
+// GetMandate returns a mandate, or nil if there is none. It returns an error if the node cannot tell, as for a payer on
+// another ledger, whose bank keeps the mandate.
 func (c *Client) GetMandate(ctx context.Context, r GetMandateRequest) (*MandateInfo, error) {
 	ctx = requireCurrent(ctx)
 	if err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Creditor", r.Creditor)); err != nil {
@@ -201,7 +203,21 @@ func (c *Client) GetMandate(ctx context.Context, r GetMandateRequest) (*MandateI
 		}
 		return c.mandateInfo(ctx, found)
 	}
-	return nil, nil
+	return nil, c.checkMandateIsLocal(ctx, r)
+}
+
+// checkMandateIsLocal learns from the review of a surrender whether this ledger would have the mandate.
+func (c *Client) checkMandateIsLocal(ctx context.Context, r GetMandateRequest) error {
+	review, err := c.Review(ctx, ReviewRequest{Instructions: onMandate(r.Payer, r.Creditor, r.Reference, wire.MandateActionSurrender{})})
+	if review == nil {
+		return unlessUnavailable(err)
+	}
+	for _, finding := range review.Findings {
+		if finding.Stops() {
+			return fmt.Errorf("invalid Payer %s: %s", r.Payer, finding.withAdvice())
+		}
+	}
+	return nil
 }
 
 func (c *Client) mandateInfo(ctx context.Context, m mandateRecord) (*MandateInfo, error) {

@@ -235,6 +235,9 @@ func (c *Client) checkLines(ctx context.Context, items []payoutItem, used func(p
 			if err != nil {
 				return err
 			}
+			if result.Outcome == TaskKeyConflict && batch[i].deposit != nil {
+				result.Message = depositConflict
+			}
 			if result.Outcome != "" {
 				used(batch[i], result)
 			}

@@ -26,6 +26,10 @@ const (
 	requestOver = "over"
 )
 
+// otherCollection replaces the usual advice, because the name of a sealed pull depends on the signer.
+const otherCollection = "the idempotency key was used for another collection, or for this one with other signers: " +
+	"repeat the first call with its signers; use a new key only if that collection was declined"
+
 var errPullUnanswered = errors.New("the payer's bank has not answered yet")
 
 // pull is a direct debit from a customer on another bank's private ledger.
@@ -70,7 +74,7 @@ func (c *Client) collectByPull(
 	build := func(ledgerTime) []wire.Instruction { return only(claim(owner, name)) }
 	tied, _, err := c.attempt(ctx, task{r.Signers, r.IdempotencyKey, owner, build, nil}, reviewRefusal)
 	if tied.Outcome == TaskKeyConflict && p.address != nil {
-		tied.Message = otherSigner
+		tied.Message = otherCollection
 	}
 	if err != nil || !tied.IsDone() {
 		return tied, err
@@ -112,7 +116,7 @@ func (p pull) run(ctx context.Context, name string) (TaskResult, error) {
 		} else if err != nil {
 			return TaskResult{}, err
 		} else if status == requestPaid {
-			return alreadyDone(&request.Transaction, true), nil
+			return p.collected(ctx, request, TaskAlreadyDone), nil
 		}
 		instruction, err := p.instruction(ctx, request)
 		if err != nil {
@@ -127,7 +131,9 @@ func (p pull) run(ctx context.Context, name string) (TaskResult, error) {
 		if result.Code == reasonBankTimeout && !isNew {
 			continue
 		}
-		result.Transaction = &request.Transaction
+		if !result.IsDone() {
+			result.Transaction = &request.Transaction
+		}
 		return result, nil
 	}
 	return TaskResult{}, fmt.Errorf("this collection has been tried %d times: ask the payer to pay", maxPullAttempts)
@@ -184,6 +190,21 @@ func (p pull) statusOf(ctx context.Context, id PaymentID) (string, error) {
 	return found.Status, err
 }
 
+// collected returns the result of a paid request. Its transaction is the one that paid, which [Client.ReturnPayment] takes.
+func (p pull) collected(ctx context.Context, requested PaymentID, outcome TaskOutcome) TaskResult {
+	found, err := p.client.RequestOutcome(ctx, requested)
+	payment, _, invalid := parsePayment(found.Payment)
+	if err != nil || invalid != nil {
+		// The request is paid all the same.
+		message := "collected as request " + requested.String() + "; the node does not name its payment"
+		return TaskResult{Outcome: outcome, DetailsKnown: true, Message: message}
+	}
+	if outcome == TaskAlreadyDone {
+		return alreadyDone(&payment.Transaction, true)
+	}
+	return TaskResult{Outcome: outcome, Transaction: &payment.Transaction, DetailsKnown: true, Message: "collected as payment " + found.Payment}
+}
+
 // await waits until the request of an attempt is paid or over.
 func (p pull) await(ctx context.Context, requested, message PaymentID) TaskResult {
 	waiting, cancel := withTaskTimeout(ctx)
@@ -192,7 +213,7 @@ func (p pull) await(ctx context.Context, requested, message PaymentID) TaskResul
 		status, reason, err := p.poll(ctx, requested, message)
 		switch {
 		case status == requestPaid:
-			return TaskResult{Outcome: TaskDone, DetailsKnown: true, Message: "collected as request " + requested.String()}
+			return p.collected(ctx, requested, TaskDone)
 		case status == requestOver:
 			return declined(cmp.Or(reason, reasonTooLate))
 		case err != nil || !pause(waiting):

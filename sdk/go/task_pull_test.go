@@ -2,10 +2,12 @@ package syndic
 
 import (
 	"context"
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 
 	"syndic.local/sdk/wire"
@@ -30,6 +32,7 @@ func TestTheOutcomesOfAPull(t *testing.T) {
 	// A repeated request has a later deadline, so its key is in conflict.
 	claimed := one(statusAt(testNow), dryRun(codeKeyConflict, ""))
 	open, over, paid, unanswered := requestIs("open"), requestIs(requestOver), requestIs(requestPaid), answer(200, "{}")
+	noCheckout := problem(404, ProblemNotFound)
 	asked := slices.Concat(applied, one(open), applied)
 	askedBefore := slices.Concat(claimed, one(open), claimed)
 	cancelled := func(reason string) answers { return slices.Concat(one(pullDeclined(reason)), applied, one(over)) }
@@ -37,14 +40,14 @@ func TestTheOutcomesOfAPull(t *testing.T) {
 		answers answers
 		want    string
 	}{
-		"paid":               {slices.Concat(asked, one(unanswered, open, unanswered, paid)), "done/"},
-		"paid before":        {append(claimed, paid), "already_done/"},
+		"paid":               {slices.Concat(asked, one(unanswered, open, unanswered, paid, noCheckout)), "done/"},
+		"paid before":        {append(claimed, paid, noCheckout), "already_done/"},
 		"declined":           {slices.Concat(asked, cancelled("AM04")), "refused/AM04"},
 		"by other signers":   {slices.Concat(asked, cancelled("AM05")), "key_conflict/AM05"},
 		"expired":            {slices.Concat(asked, one(unanswered, over)), "refused/TM01"},
-		"after a refusal":    {slices.Concat(claimed, one(over), asked, one(unanswered, paid)), "done/"},
+		"after a refusal":    {slices.Concat(claimed, one(over), asked, one(unanswered, paid, noCheckout)), "done/"},
 		"own timeout":        {slices.Concat(asked, cancelled("AB05")), "refused/AB05"},
-		"an earlier timeout": {slices.Concat(askedBefore, cancelled("AB05"), asked, one(unanswered, paid)), "done/"},
+		"an earlier timeout": {slices.Concat(askedBefore, cancelled("AB05"), asked, one(unanswered, paid, noCheckout)), "done/"},
 		"unreadable":         {slices.Concat(asked, one(problem(403, ProblemNotAllowed))), "pending/"},
 		"not authorised":     {one(statusAt(testNow), answer(422, problemJSON(422, ProblemRefusedDryRun, `{"code":"denied"}`))), "refused/denied"},
 		"lost request":       {append(applied, problem(403, ProblemNotAllowed)), "unknown/"},
@@ -96,5 +99,72 @@ func TestAPublicRequestOmitsTheReferenceOfTheMandate(t *testing.T) {
 		if got := p.paymentRequest(ledgerTime{}).(wire.InstructionRequestCreate).Reference; got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
+	}
+}
+
+func TestAPullNamesTheTransactionThatPaid(t *testing.T) {
+	type answers = []http.HandlerFunc
+	now, applied, paid := statusAt(testNow), receipt(nil, appliedFields), requestIs(requestPaid)
+	payer := located(location(bob, RouteDeposit, depositFields+`,"takes_pulls":true`))
+	start := answers{dem, checks("new"), payer, now, applied, now, dryRun(codeKeyConflict, "")}
+	requested, paying := PaymentID{Transaction: earlier, Instruction: 1}, wire.TransactionID{0xaa}
+	checkout := func(more string) http.HandlerFunc {
+		return answer(200, fmt.Sprintf(`{"request":"%s","status":"done"%s}`, requested, more))
+	}
+	for outcome, c := range map[TaskOutcome]struct {
+		answers answers
+		message string
+	}{
+		TaskDone:        {answers{requestIs("open"), now, applied, answer(200, "{}"), paid}, fmt.Sprintf("collected as payment %s:2", paying)},
+		TaskAlreadyDone: {answers{paid}, alreadyDone(nil, true).Message},
+	} {
+		collect := func(last http.HandlerFunc) TaskResult {
+			return must(reviewing(t, slices.Concat(start, c.answers, answers{last})...).Collect(t.Context(), collectRequest()))
+		}
+		result := collect(checkout(fmt.Sprintf(`,"payment":"%s:2"`, paying)))
+		if result.Outcome != outcome || result.Transaction == nil || *result.Transaction != paying || result.Message != c.message {
+			t.Errorf("%s: got %+v", outcome, result)
+		}
+		unnamed := fmt.Sprintf("collected as request %s; the node does not name its payment", requested)
+		for _, last := range (answers{checkout(""), problem(403, ProblemNotAllowed)}) {
+			if result := collect(last); result.Outcome != outcome || result.Transaction != nil || result.Message != unnamed {
+				t.Errorf("%s without a payment: got %+v", outcome, result)
+			}
+		}
+	}
+}
+
+func TestAConflictOfASealedPullAllowsANewKeyAfterADecline(t *testing.T) {
+	for route, fields := range map[PayeeRoute]string{RouteDeposit: depositFields, RouteProxy: ""} {
+		payer := located(location(bob, route, fields+`,"takes_pulls":true`))
+		client := reviewing(t, dem, checks("new"), payer, statusAt(testNow), dryRun(codeKeyConflict, ""))
+		result, _ := client.Collect(t.Context(), collectRequest())
+		allows := strings.HasSuffix(result.Message, "use a new key only if that collection was declined")
+		if result.Outcome != TaskKeyConflict || allows != (route == RouteDeposit) {
+			t.Errorf("%s: got %s: %s", route, result.Outcome, result.Message)
+		}
+	}
+}
+
+func TestAMandateAtThePayersBankIsNotSaidToBeMissing(t *testing.T) {
+	get := func(review http.HandlerFunc) (*MandateInfo, error) {
+		client := reviewing(t, answer(200, `{"mandates":[]}`), review)
+		return client.GetMandate(t.Context(), GetMandateRequest{Payer: bob, Creditor: alice, Reference: "M"})
+	}
+	note := finding(noteFinding, "")
+	surrender := hex.EncodeToString(must(wire.Encode(onMandate(bob, alice, "M", wire.MandateActionSurrender{})[0])))
+	_, err := get(containing(t, `["`+surrender+`"]`, reviewed(note, finding(stopFinding, ""))))
+	if want := fmt.Sprintf("invalid Payer %s: why; how", bob); fmt.Sprint(err) != want {
+		t.Errorf("got error %v", err)
+	}
+	for i, review := range []http.HandlerFunc{
+		reviewed(note), problem(404, ProblemNotFound), problem(401, ProblemNotAllowed), problem(403, ProblemNotAllowed),
+	} {
+		if mandate, err := get(review); mandate != nil || err != nil {
+			t.Errorf("%d: got %v, %v", i, mandate, err)
+		}
+	}
+	if _, err := get(problem(400, ProblemMalformed)); asProblem(err) == nil {
+		t.Errorf("got error %v", err)
 	}
 }

@@ -45,7 +45,8 @@ const callAgain = "call again with the same idempotency key and arguments"
 type TaskResult struct {
 	Outcome TaskOutcome
 	// Transaction is the one that used the key for TaskAlreadyDone and TaskKeyConflict, and otherwise the one that this
-	// call submitted. It is nil if there is none.
+	// call submitted. It is nil if there is none. For a successful collection from another ledger, it is the one that
+	// paid, or nil if the node does not name it.
 	Transaction *wire.TransactionID
 	// Height is the block of the transaction that this call submitted, or 0.
 	Height wire.Height

@@ -102,6 +102,13 @@ func stoppedBy(findings []Finding) TaskResult {
 	return result
 }
 
+func (f Finding) withAdvice() string {
+	if f.Advice == "" {
+		return f.Message
+	}
+	return f.Message + "; " + f.Advice
+}
+
 func refusedFor(code string, finding Finding) TaskResult {
 	result := refused(code, finding.Message)
 	if finding.Advice != "" {
