@@ -87,7 +87,7 @@ export class TaskClient extends Client {
     return mandates.surrenderMandate(this.ledger(), request);
   }
 
-  /** The state and limits of a mandate, if there is one. */
+  /** The state and limits of a mandate, if there is one. Throws `InputError` if the payer's own bank keeps it. */
   getMandate(request: requests.GetMandateRequest): Promise<mandates.MandateInfo | undefined> {
     return mandates.getMandate(this.ledger(), request);
   }

@@ -89,6 +89,38 @@ test('a line of a list is the recorded deposit, and is checked as the ledger see
   assert.deepEqual(checked, [{ counterparty, asset: 'DEM', amount: '300', remittance }]);
 });
 
+const wages = { ...call, payer: SHOP, lines: [{ id: 'L1', payee: CUSTOMER, amount: '3', endToEndId: 'E2E-1' }] };
+
+test('a deposit line whose order key conflicts is not advised to take a new id', async () => {
+  const different = { '/v1/payment-checks/keys': () => ({ checks: [{ status: 'different' }] }) };
+  const refusal = { code: 'order_repeated', differs: ['remittance'], payment_transaction: 'ab'.repeat(32) };
+  const noRun = { '/v1/payment-checks/run': () => ({ orders: [], accounts_with_old_keys: [] }) };
+  const [checked, sent] = [sharedLedger(different), sharedLedger(noRun, () => problem(422, 'refused', refusal))];
+  for (const { client } of [checked, sent]) {
+    const [line] = (await client.payOut(wages)).lines;
+    assert.equal(line?.outcome, 'key_conflict');
+    assert.match(line.message, /by other signers, so that a new line id would pay it twice.*remove this line/);
+  }
+  assert.deepEqual([checked.submitted.length, sent.submitted.length], [0, 1]);
+  const plain = await sharedLedger({ ...different, ...locatedAs({ route: 'local' }) }).client.payOut(wages);
+  assert.match(plain.lines[0]?.message ?? '', /give any further payment a new line id/);
+});
+
+test('a renamed deposit line is only known to have paid the same bank', async () => {
+  const messageAfter = async (counterparty: string, rules: Rules = {}): Promise<string> => {
+    const details = { counterparty, asset: 'DEM', amount: '300', end_to_end_id: 'E2E-1' };
+    const orders = [{ run: call.idempotencyKey, id: 'L0', payment: `${'ab'.repeat(32)}:0`, ...details }];
+    const { client } = sharedLedger({
+      '/v1/payment-checks/run': () => ({ orders, accounts_with_old_keys: [] }),
+      '/v1/payment-statuses': () => ({ payments: [] }),
+      ...rules,
+    });
+    return (await client.payOut(wages)).lines[0]?.message ?? '';
+  };
+  assert.match(await messageAfter(recorded.address.account), /^line L0 paid this amount .* who may be this payee: /);
+  assert.match(await messageAfter(CUSTOMER, locatedAs({ route: 'local' })), /^line L0 paid this payee, amount/);
+});
+
 test('a returned deposit has the findings and the advice of the node', async () => {
   const findings = [{ code: 'returned', severity: 'note', values: {}, message: 'closed', advice: 'ask the payee' }];
   const { client } = sharedLedger({ '/v1/outbound/query': outbound('returned', { reason_code: 'AC04', findings }) });
@@ -120,15 +152,20 @@ test('names reach a proxy account in an open note, and an unreachable payee gets
   await assert.rejects(sent({ route: 'proxy', takes_details: false }), /protocol 5/);
 });
 
+const PAYING = 'cd'.repeat(32);
+
 /** The bank's answers about each pull, and the states of the requests, are given in turn. */
 function collecting(
   reasons: (string | undefined)[],
   statuses: string[],
   used: Record<string, string> = {},
+  checkout = (request: string): object => ({ request, payment: `${PAYING}:2` }),
 ): ReturnType<typeof scriptedClient> {
   return sharedLedger({}, (request): object => {
     if (request.url.pathname.startsWith('/v1/pulls/')) return { reason_code: reasons.shift() };
     if (request.url.pathname.startsWith('/v1/requests/')) return { status: statuses.shift() };
+    const [, id] = request.url.pathname.split('/v1/checkouts/');
+    if (id) return checkout(decodeURIComponent(id));
     const [claim] = request.transaction?.instructions ?? [];
     const first = claim?.type === 'Idempotency' && used[claim.value.key];
     if (!first) return applied(request);
@@ -142,13 +179,15 @@ const kindsOf = (submitted: sdk.Transaction[]): unknown[] => submitted.map(({ in
 test('a collection finds the recorded request, and sends the recorded pull', async () => {
   const { client, submitted } = collecting([], ['open', 'paid'], FIRST_ATTEMPT);
   const result = await client.collect(collection);
-  assert.deepEqual([result.outcome, result.transaction], ['done', recorded.request_transaction]);
+  assert.deepEqual([result.outcome, result.transaction], ['done', PAYING]);
+  assert.equal(result.message, `collected as payment ${PAYING}:2`);
   assert.deepEqual(submitted.slice(1).map(encodedInstructions), [recorded.request, recorded.pull]);
 });
 
 test('a collection that was paid sends no pull, and a declined one cancels its request', async () => {
   const paid = collecting([], ['paid'], FIRST_ATTEMPT);
-  assert.equal((await paid.client.collect(collection)).outcome, 'already_done');
+  const repeat = await paid.client.collect(collection);
+  assert.deepEqual([repeat.outcome, repeat.transaction], ['already_done', PAYING]);
   assert.deepEqual(kindsOf(paid.submitted), ['Idempotency', 'RequestCreate']);
   for (const [reason, outcome] of [
     ['AM04', 'refused'],
@@ -160,6 +199,23 @@ test('a collection that was paid sends no pull, and a declined one cancels its r
     assert.deepEqual([result.outcome, result.code], [outcome, reason]);
     assert.deepEqual(kindsOf(submitted), ['Idempotency', 'RequestCreate', 'Direct', 'RequestCancel']);
   }
+});
+
+test('a paid collection stays done if the node does not name its payment', async () => {
+  const message = `collected as request ${recorded.request_transaction}:1; the node does not name its payment`;
+  for (const checkout of [(request: string): object => ({ request }), (): object => problem(403, 'not-allowed')]) {
+    for (const [outcome, statuses] of Object.entries({ done: ['open', 'paid'], already_done: ['paid'] })) {
+      const result = await collecting([], statuses, FIRST_ATTEMPT, checkout).client.collect(collection);
+      assert.deepEqual([result.outcome, result.transaction, result.message], [outcome, undefined, message]);
+    }
+  }
+});
+
+test('a sealed collection whose key is used may take a new key only after a decline', async () => {
+  const { client, submitted } = collecting([], [], { [collection.idempotencyKey]: 'ab'.repeat(32) });
+  const result = await client.collect(collection);
+  assert.deepEqual([result.outcome, submitted.length], ['key_conflict', 1]);
+  assert.match(result.message, /for another collection, .* use a new key only if that collection was declined$/);
 });
 
 test("a collection makes a new attempt if an earlier call's pull timed out", async () => {

@@ -116,6 +116,25 @@ test('a list has its unpaid lines reviewed, and pays those that are not stopped'
   assert.deepEqual(paid, ['c']);
 });
 
+test('a mandate that is not listed is absent, unless the review of its surrender stops', async () => {
+  const mandate = { payer: ALICE, creditor: BOB, reference: 'GYM' };
+  const asked: sdk.Api['ReviewRequest'][] = [];
+  const read = (review: object): Promise<unknown> =>
+    clientWith({
+      '/v1/mandates': () => ({ mandates: [] }),
+      '/v1/reviews': (request) => {
+        asked.push(reviewOf(request));
+        return review;
+      },
+    }).client.getMandate(mandate);
+  await assert.rejects(read(finding(WARNING, STOP)), { name: 'InputError', message: 'payer: this is odd; do not' });
+  const surrender = sdk.encode(sdk.codecs.Instruction, sdk.mandateInstruction(mandate, { type: 'Surrender' }));
+  assert.deepEqual([asked[0]?.encoded_instructions, asked[0]?.signers], [[sdk.toHex(surrender)], []]);
+  assert.equal(await read(finding(WARNING)), undefined);
+  for (const status of [401, 403, 404, 405]) assert.equal(await read(problem(status, 'refused')), undefined);
+  await assert.rejects(read(problem(400, 'malformed')), { status: 400 });
+});
+
 test('a long review is split, and its findings keep their places', async () => {
   const sizes: unknown[] = [];
   const { client } = clientWith({

@@ -52,7 +52,7 @@ const requestId = (text: string): string =>
   /^[0-9a-f]{64}:(0|[1-9]\d{0,2})$/.test(text) ? text : invalid(`request: expected TRANSACTION:INDEX, not ${text}`);
 
 /** `request` is the id of the request, or of the transaction that made it. */
-async function readCheckout(ledger: Ledger, request: string, signal?: AbortSignal): Promise<Api['Checkout']> {
+export async function readCheckout(ledger: Ledger, request: string, signal?: AbortSignal): Promise<Api['Checkout']> {
   const found = await ledger.client.get('/v1/checkouts/{request}', { path: { request }, signal });
   if (`${found.request}:`.startsWith(`${request}:`)) return found;
   throw new ConnectionError(ledger.transport.node, 'the response is about another request');

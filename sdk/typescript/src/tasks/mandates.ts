@@ -3,10 +3,11 @@
 import { parseAccount } from '../account-id.js';
 import { formatAmount } from '../amount.js';
 import type { Api } from '../api.js';
+import { invalid } from '../codec.js';
 import { ConnectionError } from '../errors.js';
-import type { MandateLimit } from '../generated/types.js';
+import type { MandateId, MandateLimit } from '../generated/types.js';
 import { grantMandate as grant, mandateInstruction } from '../instructions.js';
-import { collectionOrder } from './earlier.js';
+import { collectionOrder, skipUnavailable } from './earlier.js';
 import { referencesOf } from './payments.js';
 import { pull } from './pull.js';
 import type * as requests from './requests.js';
@@ -78,6 +79,14 @@ export async function surrenderMandate(ledger: Ledger, request: requests.EndMand
 
 const dateOf = (time: string | undefined): Date | undefined => (time ? new Date(Number(time)) : undefined);
 
+/** Throws if the node says that this ledger cannot show the mandate, so that its absence here proves nothing. */
+async function requireVisible({ client }: Ledger, mandate: MandateId, signal?: AbortSignal): Promise<void> {
+  const instructions = [mandateInstruction(mandate, { type: 'Surrender' })];
+  const review = await client.review({ instructions }, signal).catch(skipUnavailable);
+  const stop = review?.findings.find(({ severity }) => severity === 'stop');
+  if (stop) invalid(`payer: ${[stop.message, stop.advice].filter(Boolean).join('; ')}`);
+}
+
 export async function getMandate(
   ledger: Ledger,
   request: requests.GetMandateRequest,
@@ -104,5 +113,6 @@ export async function getMandate(
       lastCollected: dateOf(found.last_collected),
     };
   }
+  await requireVisible(ledger, query, signal);
   return undefined;
 }

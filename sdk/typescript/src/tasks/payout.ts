@@ -31,6 +31,11 @@ const OPEN_FOR = 3_600_000n;
 const LINE_CONFLICT =
   'this line was paid with other details, and other lines may be paid too: do not send the list under a new key; ' +
   'restore this line, give any further payment a new line id, and call again with the same key';
+/** The ledger compares a deposit's payee by a hash that depends on the signer. */
+const DEPOSIT_CONFLICT =
+  'this line was paid with other details, or with these details by other signers, so that a new line id would pay it ' +
+  'twice. Do not send the list under a new key: repeat the first call with its signers, or remove this line and call ' +
+  'again with the same key';
 
 /** A line without a result is unpaid. */
 interface Line {
@@ -72,6 +77,12 @@ function sendByDeposit(line: Line, depositor: Depositor): void {
   line.wire = { ...line.wire, payee: depositor.account, remittance: depositor.tag(payer, payee, rest.remittance) };
 }
 
+/** Gives a line the result that its order key has on the ledger. */
+function setResult(line: Line, result: TaskResult | undefined): void {
+  const isDepositConflict = line.deposit && result?.outcome === 'key_conflict';
+  line.result = isDepositConflict ? withDetails(result, { message: DEPOSIT_CONFLICT }) : result;
+}
+
 function resultOfCheck({ status, transaction, differs }: Api['KeyCheck']): TaskResult | undefined {
   if (status === 'new') return undefined;
   if (status === 'different') {
@@ -99,7 +110,7 @@ async function check(
     const { checks } = await client.post('/v1/payment-checks/keys', { keys }, signal);
     some.forEach((line, index) => {
       const found = checks[index];
-      if (found && accept(found.status)) line.result = resultOfCheck(found);
+      if (found && accept(found.status)) setResult(line, resultOfCheck(found));
     });
   }
 }
@@ -141,9 +152,11 @@ async function checkRenamed(task: Task, lines: readonly Line[]): Promise<void> {
   for (const line of unpaid) {
     const twin = twins.get(identityOf(line.wire));
     if (!twin) continue;
-    const message =
-      `line ${twin.id} paid this payee, amount and end-to-end id under this key: ` +
-      'restore that id, or give a further payment its own end-to-end id';
+    // Of a deposit's payee, the ledger knows only the bank.
+    const paid = line.deposit
+      ? 'this amount and end-to-end id under this key to a customer of the same bank, who may be this payee'
+      : 'this payee, amount and end-to-end id under this key';
+    const message = `line ${twin.id} paid ${paid}: restore that id, or give a further payment its own end-to-end id`;
     const transaction = twin.payment.split(':')[0];
     line.result = new TaskResult('key_conflict', { transaction, code: 'order_repeated', differs: ['id'], message });
   }
@@ -252,12 +265,13 @@ async function payDeposits(task: Task, lines: readonly Line[]): Promise<void> {
       continue;
     }
     try {
-      [line.result] = await task.submit(line.deposit);
+      const [result] = await task.submit(line.deposit);
+      setResult(line, result);
     } catch (error) {
       throwIfAborted(task.signal);
       line.result = new TaskResult('unknown', { reason: messageOf(error) });
     }
-    isStopped = line.result.outcome === 'unknown';
+    isStopped = line.result?.outcome === 'unknown';
   }
 }
 

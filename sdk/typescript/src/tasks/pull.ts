@@ -15,9 +15,10 @@ import { idempotencyKey } from '../instructions.js';
 import { Depositor } from '../interbank/deposits.js';
 import { sleep, throwIfAborted } from '../timing.js';
 import { asset as assetCodec, paymentId } from '../well-known.js';
+import { readCheckout } from './checkout.js';
 import { openPayee } from './other-banks.js';
 import { TaskError, TaskResult, withDetails } from './result.js';
-import { OTHER_SIGNER, sealingOf } from './routes.js';
+import { sealingOf } from './routes.js';
 import { NAME_CONTEXT, type Task } from './task.js';
 
 /** How long the payer's bank has for an attempt, in milliseconds. */
@@ -29,6 +30,11 @@ const COLLECTED_BEFORE =
   "the payer's bank has already made a collection with this run and order id; if this repeats it with other keys, " +
   'do not collect again: the payer was debited. Use a new idempotency key only for another payer or another debt, ' +
   'or if the payer got that collection back';
+
+/** The name of a sealed collection depends on its signer. */
+const OTHER_COLLECTION =
+  'the idempotency key was used for another collection, or for this one with other signers: ' +
+  'repeat the first call with its signers; use a new key only if that collection was declined';
 
 const transactionIn = (payment: string): string => payment.slice(0, payment.indexOf(':'));
 
@@ -70,7 +76,7 @@ class Pull {
       const transaction = transactionIn(request);
       const { client } = this.task.ledger;
       const found = await client.find('/v1/requests/{request}', { path: { request }, signal: this.task.signal });
-      if (found?.status === 'paid') return new TaskResult('already_done', { transaction });
+      if (found?.status === 'paid') return this.paid('already_done', request);
       if (found?.status !== 'open') continue;
       if (!this.depositor) await openPayee(this.task, this.mandate.creditor, this.mandate.payer);
       const pull = await this.once(`pull ${request.slice(0, 32)}`, () => this.instruction(request));
@@ -113,6 +119,20 @@ class Pull {
     return { id: paymentId(result.transaction, 1), isNew: result.outcome === 'done' };
   }
 
+  /** The result names the transaction that paid the request, because only that one can be returned. */
+  private async paid(outcome: 'done' | 'already_done', request: string): Promise<TaskResult> {
+    const { ledger, signal } = this.task;
+    const checkout = await readCheckout(ledger, request, signal).catch(() => undefined);
+    throwIfAborted(signal);
+    const payment = checkout?.payment;
+    if (!payment) {
+      const message = `collected as request ${request}; the node does not name its payment`;
+      return new TaskResult(outcome, { message });
+    }
+    const message = outcome === 'done' ? `collected as payment ${payment}` : undefined;
+    return new TaskResult(outcome, { transaction: transactionIn(payment), message });
+  }
+
   private async awaitPayment(request: string, pull: string): Promise<TaskResult> {
     const { ledger, signal } = this.task;
     const transaction = transactionIn(request);
@@ -125,7 +145,7 @@ class Pull {
         await this.once(`cancel ${request.slice(0, 32)}`, () => cancel).catch(() => undefined);
       }
       const { status } = await ledger.client.get('/v1/requests/{request}', { path: { request }, signal });
-      if (status === 'paid') return new TaskResult('done', { transaction, message: `collected as request ${request}` });
+      if (status === 'paid') return this.paid('done', request);
       if (status === 'over') return declined(transaction, reason ?? 'TM01');
       if (ledger.deadline.left() === 0) return pending(transaction, "the payer's bank has not answered yet");
       await sleep(POLL_INTERVAL, signal);
@@ -153,7 +173,7 @@ export async function pull(
   const name = collectionName(mandate, collect, sealing?.secret);
   // The keys of the attempts follow from the arguments, so only this claim ties the caller's key to them.
   const tied = await task.claim(creditor, idempotencyKey({ by: creditor, key: name }));
-  if (tied.outcome === 'key_conflict' && depositor) return withDetails(tied, { message: OTHER_SIGNER });
+  if (tied.outcome === 'key_conflict' && depositor) return withDetails(tied, { message: OTHER_COLLECTION });
   if (!tied.isDone) return tied;
   try {
     return await new Pull(task, mandate, collect, depositor).run(name);
