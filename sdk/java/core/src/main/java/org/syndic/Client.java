@@ -155,7 +155,11 @@ public final class Client {
         return request.run(request.start(tasks), new Wire.MandateAction.Surrender());
     }
 
-    /** Returns the state and limits of a mandate, if there is one. */
+    /**
+     * Returns the state and limits of a mandate, if there is one.
+     *
+     * @throws IllegalArgumentException if the node cannot tell, as for a payer on another ledger
+     */
     public Optional<MandateInfo> getMandate(AccountId payer, AccountId creditor, String reference) {
         return MandateRecord.find(tasks, new Wire.MandateId(payer, creditor, reference));
     }

@@ -106,9 +106,12 @@ final class EarlierPayments {
         return results;
     }
 
-    /** Returns, by id, a conflict for each line that repeats a paid, unreturned one which the list no longer has. */
+    /**
+     * Returns, by id, a conflict for each line that repeats a paid, unreturned one which the list no longer has. Of the
+     * lines whose ids are in {@code sealed}, the ledger knows only the payee's bank.
+     */
     static Map<String, TaskResult> renamed(
-            Transport transport, List<Wire.PayoutLine> unpaid, List<Wire.PayoutLine> all) {
+            Transport transport, List<Wire.PayoutLine> unpaid, List<Wire.PayoutLine> all, Set<String> sealed) {
         Map<List<?>, List<Wire.PayoutLine>> wanted = unpaid.stream().filter(line -> line.endToEndId().isPresent())
                 .collect(Collectors.groupingBy(
                         line -> List.of(line.payee(), line.asset(), line.amount(), line.endToEndId())));
@@ -129,13 +132,20 @@ final class EarlierPayments {
         }
         Map<String, TaskResult> results = new HashMap<>();
         for (PaidLine twin : twins.values()) {
-            String message = "line " + twin.id() + " paid this payee, amount and end-to-end id under this key: "
-                    + "restore that id, or give a further payment its own end-to-end id";
-            var conflict = new TaskResult(TaskOutcome.KEY_CONFLICT, Optional.of(transactionOf(twin.payment())),
-                    Optional.empty(), Optional.of("order_repeated"), message, true, List.of("id"));
-            wanted.get(twin.identity()).forEach(line -> results.put(line.order().id(), conflict));
+            wanted.get(twin.identity()).stream().map(line -> line.order().id())
+                    .forEach(id -> results.put(id, conflictWith(twin, sealed.contains(id))));
         }
         return results;
+    }
+
+    private static TaskResult conflictWith(PaidLine twin, boolean isSealed) {
+        String paid = isSealed
+                ? "this amount and end-to-end id under this key to a customer of the same bank, who may be this payee"
+                : "this payee, amount and end-to-end id under this key";
+        String message = "line " + twin.id() + " paid " + paid
+                + ": restore that id, or give a further payment its own end-to-end id";
+        return new TaskResult(TaskOutcome.KEY_CONFLICT, Optional.of(transactionOf(twin.payment())), Optional.empty(),
+                Optional.of("order_repeated"), message, true, List.of("id"));
     }
 
     private static List<PaidLine> paidLines(Transport transport, AccountId payer, String run) {

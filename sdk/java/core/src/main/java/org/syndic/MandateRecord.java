@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.syndic.api.Finding;
+import org.syndic.api.Review;
 import org.syndic.task.MandateInfo;
 import org.syndic.wire.AccountId;
 import org.syndic.wire.Amount;
@@ -23,7 +25,30 @@ record MandateRecord(String status, Terms terms, Amount each, List<Usage> usage,
         Map<String, ?> names = Map.of("payer", id.payer(), "creditor", id.creditor(), "reference", id.reference());
         var pages = new Pages<>(context.transport(), Request.get("/v1/mandates").with(names), "mandates",
                 MandateRecord.class, page -> page.path("mandates").forEach(found -> Json.about(found, names)));
-        return pages.find(found -> true).map(found -> found.info(context.decimals(found.terms().asset())));
+        Optional<MandateRecord> listed = pages.find(found -> true);
+        if (listed.isEmpty()) {
+            requireWithinReach(context.transport(), id);
+        }
+        return listed.map(found -> found.info(context.decimals(found.terms().asset())));
+    }
+
+    /** A mandate that this node does not list may be at the payer's bank. A review of its surrender says so. */
+    private static void requireWithinReach(Transport transport, Wire.MandateId id) {
+        var surrender = new Wire.Instruction.Mandate(
+                new Wire.MandateInstruction.Mandate(id, new Wire.MandateAction.Surrender()));
+        List<Finding> findings;
+        try {
+            findings = new Reviews(transport).review(new ReviewRequest().instructions(List.of(surrender)))
+                    .map(Review::findings).orElse(List.of());
+        } catch (ProblemException e) {
+            if (e.problem().status() == 401 || e.problem().status() == 403) {
+                return;
+            }
+            throw e;
+        }
+        findings.stream().filter(Finding::stops).findFirst().ifPresent(stop -> {
+            throw new IllegalArgumentException("payer: " + TaskResults.explanation(stop));
+        });
     }
 
     private MandateInfo info(int decimals) {

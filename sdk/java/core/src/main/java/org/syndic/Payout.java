@@ -73,8 +73,9 @@ final class Payout {
 
     PayoutResult run() {
         results.putAll(OrderChecks.check(task.context().transport(), lines));
+        deposits.keySet().forEach(id -> results.computeIfPresent(id, (key, found) -> TaskResults.ofSealedLine(found)));
         results.putAll(EarlierPayments.decided(task.context().client(), lines, results));
-        results.putAll(EarlierPayments.renamed(task.context().transport(), withoutResult(), lines));
+        results.putAll(EarlierPayments.renamed(task.context().transport(), withoutResult(), lines, deposits.keySet()));
         if (results.values().stream().anyMatch(result -> result.outcome() == TaskOutcome.KEY_CONFLICT)) {
             finish(lines, TaskResults.refused(Optional.empty(), Optional.empty(), "not_sent",
                     "nothing was sent, because another line was paid earlier with other details"));
@@ -128,8 +129,9 @@ final class Payout {
                 result = TaskResults.unknown(Optional.empty(), Optional.empty(), e.toString());
             }
             boolean isConflict = result.outcome() == TaskOutcome.KEY_CONFLICT;
-            results.put(id(line),
-                    isConflict ? TaskResults.lineConflict(result.transaction(), result.differs()) : result);
+            results.put(id(line), isConflict
+                    ? TaskResults.ofSealedLine(TaskResults.lineConflict(result.transaction(), result.differs()))
+                    : result);
             if (result.outcome() == TaskOutcome.UNKNOWN) {
                 finish(unpaid, TaskResults.unknown(
                         Optional.empty(), Optional.empty(), "not sent after an earlier line's unknown outcome"));

@@ -56,7 +56,7 @@ final class Pull {
         // The keys of the attempts follow from the arguments, so only this claim ties the caller's key to them.
         TaskResult tied = task.run(creditor, Task.claim(creditor, name()));
         if (!tied.isDone()) {
-            return address.isPresent() ? TaskResults.ofSealed(tied) : tied;
+            return address.isPresent() ? TaskResults.ofSealedPull(tied) : tied;
         }
         try {
             return attempts();
@@ -85,7 +85,7 @@ final class Pull {
                     .find(requestOf(request), json -> Json.convert(json, RequestState.class).status())
                     .orElse(Status.OVER);
             if (status == Status.PAID) {
-                return TaskResults.alreadyDone(Optional.of(request.transaction()), true);
+                return paid(TaskOutcome.ALREADY_DONE, request);
             }
             if (status == Status.OPEN) {
                 Wire.Instruction instruction = pull(request);
@@ -146,7 +146,7 @@ final class Pull {
                 Status status =
                         transport.read(requestOf(request), json -> Json.convert(json, RequestState.class).status());
                 if (status == Status.PAID) {
-                    return result(TaskOutcome.DONE, request, Optional.empty(), "collected as request " + text(request));
+                    return paid(TaskOutcome.DONE, request);
                 }
                 if (status == Status.OVER) {
                     return declined(request, reason.orElse("TM01"));
@@ -157,6 +157,27 @@ final class Pull {
             }
         } catch (RuntimeException e) {
             return pending(request, e.getMessage());
+        }
+    }
+
+    /** Names the transaction that paid the request, because that is the one that can be returned. */
+    private TaskResult paid(TaskOutcome outcome, Wire.PaymentId request) {
+        Optional<Wire.PaymentId> payment = paymentOf(request);
+        Optional<Digest> transaction = payment.map(Wire.PaymentId::transaction);
+        if (outcome == TaskOutcome.ALREADY_DONE && payment.isPresent()) {
+            return TaskResults.alreadyDone(transaction, true);
+        }
+        String message = payment.map(id -> "collected as payment " + text(id))
+                .orElse("collected as request " + text(request) + "; the node does not name its payment");
+        return TaskResults.result(outcome, transaction, Optional.empty(), Optional.empty(), message);
+    }
+
+    private Optional<Wire.PaymentId> paymentOf(Wire.PaymentId request) {
+        try {
+            return Checkouts.outcome(task.context().transport(), text(request)).payment().map(Checkouts::id);
+        } catch (RuntimeException e) {
+            // The request is paid all the same.
+            return Optional.empty();
         }
     }
 

@@ -95,11 +95,15 @@ final class TaskResults {
     /** Returns the result of a task that is not sent, if one of the findings stops it. */
     static Optional<TaskResult> stoppedBy(List<Finding> findings) {
         return findings.stream().filter(Finding::stops).findFirst().map(stop -> {
-            String message = stop.message() + stop.advice().map(advice -> "; " + advice).orElse("")
+            String message = explanation(stop)
                     + stop.override().map(name -> "; or, if it is intended, set `" + name + "`").orElse("");
             Optional<String> code = stop.refusal().or(() -> Optional.of(stop.code()));
             return with(result(TaskOutcome.REFUSED, Optional.empty(), Optional.empty(), code, message), findings);
         });
+    }
+
+    static String explanation(Finding finding) {
+        return finding.message() + finding.advice().map(advice -> "; " + advice).orElse("");
     }
 
     static TaskResult with(TaskResult result, List<Finding> findings) {
@@ -109,11 +113,28 @@ final class TaskResults {
 
     /** Corrects the advice for a conflict: the ledger compares a sealed request by a hash that depends on a signer. */
     static TaskResult ofSealed(TaskResult result) {
+        return ifConflict(result, "the idempotency key was used for another request, or for this one with other "
+                + "signers: repeat the first call with its signers; a new key would make a second payment");
+    }
+
+    /** Is like {@link #ofSealed}, for a line of a payout. */
+    static TaskResult ofSealedLine(TaskResult result) {
+        return ifConflict(result, "this line was paid with other details, or with these details by other signers, "
+                + "so that a new line id would pay it twice. Do not send the list under a new key: repeat the first "
+                + "call with its signers, or remove this line and call again with the same key");
+    }
+
+    /** Is like {@link #ofSealed}, for a pull, whose key stays claimed after it is declined. */
+    static TaskResult ofSealedPull(TaskResult result) {
+        return ifConflict(result, "the idempotency key was used for another collection, or for this one with other "
+                + "signers: repeat the first call with its signers; "
+                + "use a new key only if that collection was declined");
+    }
+
+    private static TaskResult ifConflict(TaskResult result, String message) {
         if (result.outcome() != TaskOutcome.KEY_CONFLICT) {
             return result;
         }
-        String message = "the idempotency key was used for another request, or for this one with other signers: "
-                + "repeat the first call with its signers; a new key would make a second payment";
         return new TaskResult(result.outcome(), result.transaction(), result.height(), result.code(), message,
                 result.detailsKnown(), result.differs(), result.findings());
     }

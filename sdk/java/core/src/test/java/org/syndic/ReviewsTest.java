@@ -145,6 +145,31 @@ class ReviewsTest {
                 node.received().get(0).target());
     }
 
+    @Test
+    void anUnlistedMandateWhoseSurrenderIsStoppedIsAnArgumentError() {
+        node.reply(200, "{'mandates': []}").reply(200, Replies.review(
+                Replies.finding("first", "note"), Replies.finding("elsewhere", "stop", "'advice': 'ask its bank'")));
+        var error = assertThrows(IllegalArgumentException.class, () -> client.getMandate(PAYER, PAYEE, "GYM"));
+        assertEquals("payer: elsewhere found; ask its bank", error.getMessage());
+        var surrender = new Wire.Instruction.Mandate(new Wire.MandateInstruction.Mandate(
+                new Wire.MandateId(PAYER, PAYEE, "GYM"), new Wire.MandateAction.Surrender()));
+        assertEquals("[\"" + HexFormat.of().formatHex(surrender.encode()) + "\"]",
+                body(1).get("encoded_instructions").toString());
+        assertEquals("[]", body(1).get("signers").toString());
+    }
+
+    @Test
+    void anUnlistedMandateIsAbsentWithoutAStopOrWithoutAReview() {
+        node.reply(200, "{'mandates': []}").reply(200, Replies.review(Replies.finding("odd", "warning")));
+        assertEquals(Optional.empty(), client.getMandate(PAYER, PAYEE, "GYM"));
+        for (int status : List.of(401, 403, 404, 405)) {
+            node.reply(200, "{'mandates': []}").problem(status, "scripted");
+            assertEquals(Optional.empty(), client.getMandate(PAYER, PAYEE, "GYM"));
+        }
+        node.reply(200, "{'mandates': []}").problem(400, "malformed");
+        assertThrows(ProblemException.class, () -> client.getMandate(PAYER, PAYEE, "GYM"));
+    }
+
     private JsonNode body(int request) {
         return Json.parse(node.received().get(request).body().toByteArray());
     }

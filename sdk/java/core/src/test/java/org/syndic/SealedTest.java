@@ -23,6 +23,7 @@ import org.syndic.wire.AccountId;
 import org.syndic.wire.Amount;
 import org.syndic.wire.AssetCode;
 import org.syndic.wire.Bytes;
+import org.syndic.wire.Digest;
 import org.syndic.wire.KeyScheme;
 import org.syndic.wire.Wire;
 
@@ -32,6 +33,10 @@ class SealedTest {
     private static final String SHOP = "CD11-6001";
     private static final String CUSTOMER = "AB11-1001";
     private static final String CAFE = "Café \"Süd\" 😀";
+    private static final Digest PAYING = Digest.parse("33".repeat(32));
+    private static final String LINE_CONFLICT = "this line was paid with other details, or with these details by other "
+            + "signers, so that a new line id would pay it twice. Do not send the list under a new key: repeat the "
+            + "first call with its signers, or remove this line and call again with the same key";
 
     private final ScriptedNode node = new ScriptedNode().withBankingRules().reply(200, Replies.asset("DEM", 2));
     private final Client client = Client.of(node.url());
@@ -79,8 +84,30 @@ class SealedTest {
         assertEquals(recorded.at("/line/0/remittance"), checked.get("remittance"));
         assertEquals(List.of("key_conflict order_repeated []", "unknown  []", "unknown  []"),
                 result.lines().stream().map(line -> Replies.describe(line.result())).toList());
-        assertTrue(result.lines().get(0).result().message().contains("do not send the list under a new key"));
+        assertEquals(LINE_CONFLICT, result.lines().get(0).result().message());
         assertTrue(result.lines().get(2).result().message().startsWith("not sent"));
+    }
+
+    @Test
+    void onlyASealedLineThatTheCheckFindsDifferentMayHaveHadOtherSigners() {
+        mixedLocations().reply(200, "{'checks': [{'status': 'different'}, {'status': 'different'}]}");
+        node.problem(404, "not-found");
+        List<String> messages = conflictsOfMixedList();
+        assertEquals(LINE_CONFLICT, messages.get(0));
+        assertTrue(messages.get(1).contains("restore this line"), messages.get(1));
+    }
+
+    @Test
+    void aRenamedSealedLineIsOnlyKnownToBeForTheSameBank() {
+        String paid = "{'run': 'march', 'id': '%s', 'payment': '%s:%d', 'counterparty': '%s', 'asset': 'DEM', "
+                + "'amount': '300', 'end_to_end_id': 'E'}";
+        mixedLocations().reply(200, "{'checks': [{'status': 'new'}, {'status': 'new'}]}").problem(404, "not-found");
+        node.reply(200, "{'orders': " + List.of(paid.formatted("K1", PAYING, 0, "AB57-9000"),
+                paid.formatted("K2", PAYING, 1, "CD23-2002")) + "}").reply(200, "{'payments': []}");
+        String advice = ": restore that id, or give a further payment its own end-to-end id";
+        assertEquals(List.of("line K1 paid this amount and end-to-end id under this key to a customer of the same "
+                + "bank, who may be this payee" + advice,
+                "line K2 paid this payee, amount and end-to-end id under this key" + advice), conflictsOfMixedList());
     }
 
     @Test
@@ -95,10 +122,14 @@ class SealedTest {
     @Test
     void aPullHasTheKeysAndTheMessageOfTheCli() {
         tied();
-        openRequest();
+        earlierRequest("open");
         status().applied("").reply(200, "{}").reply(200, "{'status': 'open'}");
         node.reply(200, "{}").reply(200, "{'status': 'paid'}");
-        assertEquals("done  []", Replies.describe(client.collect(collect())));
+        checkout(", 'payment': '" + PAYING + ":2'");
+        TaskResult result = client.collect(collect());
+        assertEquals("done  []", Replies.describe(result));
+        assertEquals(Optional.of(PAYING), result.transaction());
+        assertEquals("collected as payment " + PAYING + ":2", result.message());
         assertEquals(instruction(recorded.at("/attempt/0/0")), sent(1, 0).get(0));
         assertEquals(recorded.at("/attempt/0/1/reference").asText(),
                 ((Wire.Instruction.RequestCreate) sent(1, 1).get(0)).value().reference());
@@ -106,9 +137,49 @@ class SealedTest {
     }
 
     @Test
+    void aRepeatedPullNamesTheTransactionThatPaid() {
+        tied();
+        earlierRequest("paid");
+        checkout(", 'payment': '" + PAYING + ":2'");
+        TaskResult result = client.collect(collect());
+        assertEquals("already_done  []", Replies.describe(result));
+        assertEquals(Optional.of(PAYING), result.transaction());
+        assertEquals("/v1/checkouts/" + recorded.get("request").asText(),
+                node.received().get(node.received().size() - 1).target());
+    }
+
+    @Test
+    void aPaidPullStaysDoneIfItsPaymentCannotBeRead() {
+        tied();
+        earlierRequest("open");
+        status().applied("").reply(200, "{}").reply(200, "{'status': 'paid'}").problem(403, "not-allowed");
+        assertPaymentUnnamed("done  []", client.collect(collect()));
+    }
+
+    @Test
+    void aRepeatedPullStaysAlreadyDoneIfItsCheckoutHasNoPayment() {
+        tied();
+        earlierRequest("paid");
+        checkout("");
+        assertPaymentUnnamed("already_done  []", client.collect(collect()));
+    }
+
+    @Test
+    void theKeyOfASealedPullMayBeReplacedOnlyAfterADecline() {
+        node.reply(200, "{'checks': [{'status': 'new'}]}").reply(200, deposit(true));
+        status();
+        status().refused("idempotency_key_conflict", 0, "");
+        TaskResult result = client.collect(collect());
+        assertEquals("key_conflict idempotency_key_conflict []", Replies.describe(result));
+        assertEquals("the idempotency key was used for another collection, or for this one with other signers: repeat "
+                + "the first call with its signers; use a new key only if that collection was declined",
+                result.message());
+    }
+
+    @Test
     void aDeclinedPullIsCancelledAndOnlyAnEarlierTimeoutIsTriedAgain() {
         tied();
-        openRequest();
+        earlierRequest("open");
         status().refused("idempotency_key_repeated", 0, "");
         declined("AB05");
         status().applied("").reply(200, "{'status': 'open'}");
@@ -124,7 +195,7 @@ class SealedTest {
     @Test
     void aPullWithoutAnAnswerIsPending() {
         tied();
-        openRequest();
+        earlierRequest("open");
         status().applied("").problem(403, "not-allowed");
         assertEquals("pending  []", Replies.describe(client.collect(collect())));
     }
@@ -185,11 +256,39 @@ class SealedTest {
     }
 
     /** The CLI has made the request of the first attempt. */
-    private void openRequest() {
+    private void earlierRequest(String state) {
         status().reply(422, ("{'status': 422, 'code': 'refused-dry-run', 'detail': '', 'refusal': {'instruction': 0, "
                 + "'code': 'idempotency_key_conflict', 'message': '', 'payment_transaction': '%s'}}")
                 .formatted(recorded.get("request").asText().split(":")[0]));
-        node.reply(200, "{'status': 'open'}");
+        node.reply(200, "{'status': '" + state + "'}");
+    }
+
+    private void checkout(String moreFields) {
+        node.reply(200, ("{'request': '%s', 'status': 'done', 'kind': 'payment', 'to': '%s', 'asset': 'DEM', "
+                + "'decimals': 2, 'until': '5'%s}").formatted(recorded.get("request").asText(), SHOP, moreFields));
+    }
+
+    private void assertPaymentUnnamed(String description, TaskResult result) {
+        assertEquals(description, Replies.describe(result));
+        assertEquals(Optional.empty(), result.transaction());
+        assertEquals("collected as request " + recorded.get("request").asText()
+                + "; the node does not name its payment", result.message());
+    }
+
+    /** The first payee needs a deposit, and the second is on this ledger. */
+    private ScriptedNode mixedLocations() {
+        node.reply(200, deposit(true).replaceFirst("]}$", ", {'payee': 'CD23-2002', 'account': 'CD23-2002', "
+                + "'route': 'local', 'takes_details': false, 'takes_pulls': false}]}"));
+        return status();
+    }
+
+    private List<String> conflictsOfMixedList() {
+        PayoutResult result = client.payOut(new PayOutRequest().payer(SHOP).asset("DEM").idempotencyKey("march")
+                .signers(signer).lines(Stream.of(CUSTOMER, "CD23-2002")
+                        .map(payee -> new PayOutLine().id(payee).payee(payee).amount("3").endToEndId("E")).toList()));
+        result.lines().forEach(
+                line -> assertEquals("key_conflict order_repeated []", Replies.describe(line.result())));
+        return result.lines().stream().map(line -> line.result().message()).toList();
     }
 
     private void declined(String code) {

@@ -8,7 +8,8 @@ import org.syndic.wire.Digest;
 /**
  * The result of a task. A refusal is a result too, so check it or call {@link #requireDone}.
  *
- * @param transaction this call's transaction, or the earlier one that used the key
+ * @param transaction this call's transaction, or the earlier one that used the key; for a completed collection from
+ *     another ledger, the one that paid, if the node names it
  * @param code the refusal code, the problem code, or the ISO 20022 reason code of a return; branch on it, never on
  *     {@code message}
  * @param detailsKnown false if the key was used earlier, but the node cannot tell whether for the same details
