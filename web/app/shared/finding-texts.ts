@@ -92,6 +92,10 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
       `${value('account')} is not on this ledger, and this cannot reach an account in its bank’s own books.`,
       'Use an account on this ledger, or pay by a transfer.',
     ],
+    mandate_at_payers_bank: (value) => [
+      `A mandate of ${value('payer')} is kept by that account’s own bank, so this ledger cannot show or change it.`,
+      'The payer can show or end it at that bank. A collection tells whether it is valid.',
+    ],
     not_admitted: () => ['Your bank’s ledger does not accept this.'],
     payee_needs_deposit: (value) => [
       `${value('account')} is not on this ledger, so this transfer would be refused. Its bank may keep it in its own books.`,
@@ -120,6 +124,14 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
     closure_has_payment: (value) => [`Still to be paid: ${outstanding(value)}`],
     closure_ends_mandate: (value) => [
       `Once ${value('account')} is closed, ${value('creditor')} can no longer collect from ${value('payer')} under the mandate \u2068${value('reference')}\u2069.`,
+    ],
+    closure_has_refundable_debits: (value) => [
+      `The payers of ${value('count')} ${value('count') === '1' ? 'mandate' : 'mandates'} can still take back direct debits that ${value('account')} has collected, and a closed account cannot refund them.`,
+      'Keep it open until eight weeks after its last collection, or have its bank guarantee the refunds.',
+    ],
+    closure_has_open_recalls: (value) => [
+      `Recalls of payments to ${value('account')} are unanswered (${value('count')}), and a closed account cannot return those payments.`,
+      'Return or decline them first.',
     ],
     closure_ends_keys: (value) => [
       `Once ${value('account')} is closed, its restricted keys stop working, such as those of tills or cards: ${value('count')}`,
@@ -168,6 +180,10 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
       `${value('account')} 不在本账本上，此操作无法用于银行自有账簿中的账户。`,
       '请改用本账本上的账户，或通过转账付款。',
     ],
+    mandate_at_payers_bank: (value) => [
+      `${value('payer')} 的代扣授权由其开户银行保管，本账本无法查看或更改。`,
+      '付款人可在该行查看或终止授权；发起扣款即可得知授权是否有效。',
+    ],
     not_admitted: () => ['本行账本不受理此操作。'],
     payee_needs_deposit: (value) => [
       `${value('account')} 不在本账本上，这笔转账将被拒绝。该账户可能在其开户银行的自有账簿中。`,
@@ -193,6 +209,14 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
     closure_has_payment: (value) => [`尚未支付：${outstanding(value)}`],
     closure_ends_mandate: (value) => [
       `${value('account')} 销户后，${value('creditor')} 将无法再凭代扣授权 \u2068${value('reference')}\u2069 向 ${value('payer')} 扣款。`,
+    ],
+    closure_has_refundable_debits: (value) => [
+      `${value('count')} 项代扣授权的付款人仍可追回 ${value('account')} 已扣的款项，销户后将无法退款。`,
+      '请在最后一次扣款满八周后再销户，或请开户银行为退款提供担保。',
+    ],
+    closure_has_open_recalls: (value) => [
+      `${value('account')} 收到的款项有 ${value('count')} 笔撤回请求尚未答复，销户后将无法退回。`,
+      '请先退回款项或拒绝撤回。',
     ],
     closure_ends_keys: (value) => [
       `${value('account')} 销户后，其受限密钥（如收银台或卡片的密钥）将失效：${value('count')} 个`,
