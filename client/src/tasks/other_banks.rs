@@ -2,7 +2,7 @@
 
 use super::error::TaskError;
 use super::keys::order_states;
-use super::payout::LineResult;
+use super::payout::{LINE_CONFLICT, LineResult};
 use super::requests::{PayOut, PayoutLine};
 use super::result::{TaskOutcome, TaskResult};
 use super::run::Call;
@@ -65,10 +65,13 @@ impl Client {
         let mut is_stopped = false;
         for (instructions, result) in deposits {
             let sent = async { self.perform(call, self.moment().await?, instructions, false).await };
-            let own = match is_stopped {
+            let mut own = match is_stopped {
                 true => TaskResult::unknown(None, "not sent after an earlier line's unknown outcome"),
                 false => sent.await.unwrap_or_else(|error| TaskResult::unknown(None, error)),
             };
+            if own.outcome == TaskOutcome::KeyConflict {
+                LINE_CONFLICT.clone_into(&mut own.message);
+            }
             is_stopped = own.outcome == TaskOutcome::Unknown;
             *result = Some(own);
         }

@@ -32,7 +32,7 @@ const LINES_MAX: usize = 10_000;
 const WINDOW: u64 = 60 * 60 * 1000;
 const ORDER_PENDING: &str = "order_pending";
 /// A new key, the usual remedy for a conflict, would pay the other lines of the list again.
-const LINE_CONFLICT: &str = "this line was paid with other details, and other lines may be paid too: do not send the list under \
+pub(super) const LINE_CONFLICT: &str = "this line was paid with other details, and other lines may be paid too: do not send the list under \
                              a new key; restore this line, give any further payment a new line id, and call again with the same key";
 /// The outcome of a list is the first of these that a line has.
 const PRECEDENCE: [TaskOutcome; 7] = [
