@@ -117,6 +117,15 @@ pub(crate) fn not_admitted(reason: String, is_limited: bool, is_mandate: bool) -
     }
 }
 
+pub(crate) fn mandate_at_payers_bank(payer: AccountId) -> Draft {
+    let message =
+        format!("a mandate of {payer} is kept by that account's own bank, so this ledger cannot show or change it");
+    Draft::new("mandate_at_payers_bank", Stop, message)
+        .value("payer", payer)
+        .advice("the payer can show or end it at that bank; a collection tells whether it is valid")
+        .refused_as("no_mandate")
+}
+
 pub(crate) fn payee_needs_deposit(account: AccountId) -> Draft {
     let message = format!("there is no account {account} on this ledger; its bank may keep it in its own books");
     Draft::new("payee_needs_deposit", Warning, message)
@@ -191,6 +200,24 @@ pub(crate) fn closure_ends_mandate(
         .value("reference", reference)
         .value("payer", payer)
         .value("creditor", creditor)
+}
+
+pub(crate) fn closure_has_refundable_debits(account: AccountId, count: usize) -> Draft {
+    let message = format!(
+        "the payers of {count} mandate(s) can still take back direct debits that {account} has collected, and a closed \
+         account cannot refund them"
+    );
+    closure("closure_has_refundable_debits", Warning, account, message)
+        .value("count", count)
+        .advice("keep it open until eight weeks after its last collection, or have its bank guarantee the refunds")
+}
+
+pub(crate) fn closure_has_open_recalls(account: AccountId, count: usize) -> Draft {
+    let message =
+        format!("{count} recall(s) of payments to {account} are open, and a closed account cannot return them");
+    closure("closure_has_open_recalls", Warning, account, message)
+        .value("count", count)
+        .advice("return or decline them first")
 }
 
 pub(crate) fn closure_ends_keys(account: AccountId, count: usize) -> Draft {

@@ -6,10 +6,11 @@ use crate::findings::{self, Draft};
 use crate::outgoing;
 use crate::outstanding::{Group, groups, is_authorised};
 use crate::source::{Result, Source, all_pages, found};
+use crate::statuses::{self, List};
 use syndic_api_schema::account::AccountsRequest;
 use syndic_api_schema::bank_records::CasesQuery;
 use syndic_api_schema::booking::BookingsQuery;
-use syndic_api_schema::families::mandate::{MandateStatus, MandatesQuery};
+use syndic_api_schema::families::mandate::{MandateScheme, MandateStatus, MandatesQuery};
 use syndic_api_schema::families::restricted_key::RestrictedKeysQuery;
 use syndic_api_schema::outstanding::{OutstandingPayment, OutstandingQuery};
 use syndic_api_schema::payment_status::PaymentStatus;
@@ -17,6 +18,7 @@ use syndic_api_schema::review::ALLOW_UNPAID;
 use syndic_api_schema::review::FindingSeverity::{self, Stop, Warning};
 use syndic_api_schema::text::AccountText;
 use syndic_types::account::AccountId;
+use syndic_types::families::mandate::REFUND_WINDOW;
 use syndic_types::families::staff::cash_account;
 use syndic_types::instruction::{Actor, Instruction};
 
@@ -93,6 +95,7 @@ impl Closure<'_> {
         add("pending payments to other banks", Warning, self.pending_payments().await)?;
         add("outstanding payments", Stop, self.outstanding_payments().await)?;
         add("mandates", Stop, self.mandates().await)?;
+        add("recalls", Warning, self.recalls().await)?;
         add("restricted keys", Warning, self.restricted_keys().await)?;
         add("vouchers", Stop, self.vouchers().await)?;
         add("obligations", Stop, self.obligations().await)?;
@@ -149,10 +152,15 @@ impl Closure<'_> {
     async fn mandates(&self) -> Result<Vec<Draft>> {
         let source = self.source;
         let account = Some(AccountText(self.account));
+        let now = source.head().await?.time;
         let mut drafts = Vec::new();
+        let mut refundable = 0;
         for (payer, creditor) in [(account.clone(), None), (None, account)] {
             let query = MandatesQuery { payer, creditor, reference: None, after: None };
             for mandate in all_pages!(source.mandates(query).mandates)? {
+                let is_recent = mandate.last_collected.is_some_and(|time| now < time.0.saturating_add(REFUND_WINDOW));
+                let has_refunds = mandate.terms.scheme != MandateScheme::B2b;
+                refundable += usize::from(mandate.creditor.0 == self.account && is_recent && has_refunds);
                 if mandate.status == MandateStatus::Active {
                     let reference = mandate.reference.0.as_str();
                     drafts.push(findings::closure_ends_mandate(
@@ -164,7 +172,18 @@ impl Closure<'_> {
                 }
             }
         }
-        Ok(drafts)
+        // First, because a long list is cut.
+        let refunds = (refundable > 0).then(|| findings::closure_has_refundable_debits(self.account, refundable));
+        Ok(refunds.into_iter().chain(drafts).collect())
+    }
+
+    async fn recalls(&self) -> Result<Vec<Draft>> {
+        let account = Some(AccountText(self.account));
+        let query = BookingsQuery { account: account.clone(), ..BookingsQuery::default() };
+        let mut recalled = statuses::list(self.source, List::Returned, query).await?.payments;
+        recalled.retain(|payment| payment.status == PaymentStatus::Recalled && payment.beneficiary == account);
+        let count = recalled.len();
+        Ok(Vec::from_iter((count > 0).then(|| findings::closure_has_open_recalls(self.account, count))))
     }
 
     async fn restricted_keys(&self) -> Result<Vec<Draft>> {

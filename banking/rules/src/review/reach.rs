@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 use syndic_api_schema::location::PayeeRoute;
 use syndic_api_schema::payment_details::PaymentDetails;
 use syndic_types::account::AccountId;
+use syndic_types::families::directory::BooksKind;
 use syndic_types::families::{hold, mandate, payment_return, standing_order};
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::parties::NamesParties;
@@ -17,6 +18,7 @@ pub(super) async fn check(source: &dyn Source, plan: &Plan, findings: &mut Findi
     if plan.instructions.is_empty() {
         return Ok(());
     }
+    check_mandates(source, &plan.instructions, findings).await?;
     if source.gateway().await?.is_none() {
         return check_shared(source, &plan.instructions, findings).await;
     }
@@ -28,6 +30,30 @@ pub(super) async fn check(source: &dyn Source, plan: &Plan, findings: &mut Findi
             plan.instructions.iter().any(is_grant),
         );
         findings.add(Subject::Transaction, draft);
+    }
+    Ok(())
+}
+
+/// A mandate is on its payer's ledger, so that another ledger would say that it does not exist.
+async fn check_mandates(source: &dyn Source, instructions: &[Instruction], findings: &mut Findings) -> Result<()> {
+    for (index, instruction) in instructions.iter().enumerate() {
+        let Instruction::Mandate(inner) = instruction else { continue };
+        let mandate::Instruction::Mandate(id, _) = &**inner else { continue };
+        if is_grant(instruction) {
+            continue;
+        }
+        let is_elsewhere = match source.gateway().await? {
+            Some(gateway) => gateway.is_proxy(id.payer),
+            None => {
+                let directory = directory(source).await?;
+                let profile = directory.get(id.payer.institution);
+                profile.is_some_and(|profile| profile.books == BooksKind::PrivateLedger)
+                    && source.is_in_books(id.payer).await?
+            }
+        };
+        if is_elsewhere {
+            findings.add(Subject::Instruction(index), findings::mandate_at_payers_bank(id.payer));
+        }
     }
     Ok(())
 }
