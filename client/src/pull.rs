@@ -108,6 +108,12 @@ impl Client {
             .get(payer.institution)
             .is_some_and(|profile| profile.books == BooksKind::PrivateLedger))
     }
+
+    /// The payment that has paid the request of a pull; none if the node does not name it. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub async fn payment_of_request(&self, request: PaymentId) -> Option<PaymentId> {
+        self.request_outcome(request).await.ok()?.payment?.parse().ok()
+    }
 }
 
 impl Pull<'_> {

@@ -82,6 +82,7 @@ impl Client {
     pub(super) async fn check_renamed(
         &self,
         lines: &[Line],
+        are_deposits: &[bool],
         results: &mut [Option<TaskResult>],
     ) -> Result<(), TaskError> {
         let unpaid: BTreeSet<Identity> = lines
@@ -108,11 +109,18 @@ impl Client {
         }
         twins.retain(|paid| !returned.contains(&paid.payment));
         let twins: BTreeMap<&Identity, &PaidLine> = twins.iter().map(|paid| (&paid.identity, paid)).collect();
-        for (line, result) in lines.iter().zip(results).filter(|(_, result)| result.is_none()) {
+        let marked = lines.iter().zip(are_deposits);
+        for ((line, is_deposit), result) in marked.zip(results).filter(|(_, result)| result.is_none()) {
             let Some(twin) = identity(line).and_then(|own| twins.get(&own).copied()) else { continue };
+            // The ledger knows only the bank of a deposit's payee.
+            let what = match is_deposit {
+                true => {
+                    "this amount and end-to-end id under this key to a customer of the same bank, who may be this payee"
+                }
+                false => "this payee, amount and end-to-end id under this key",
+            };
             let message = format!(
-                "line {} paid this payee, amount and end-to-end id under this key: restore that id, or give a further \
-                 payment its own end-to-end id",
+                "line {} paid {what}: restore that id, or give a further payment its own end-to-end id",
                 twin.id
             );
             let conflict = TaskResult::conflict(Some(twin.payment.transaction), ORDER_REPEATED, vec!["id".to_owned()]);

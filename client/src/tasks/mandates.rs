@@ -2,7 +2,6 @@
 
 use super::error::TaskError;
 use super::keys::order_of_task;
-use super::other_banks::OTHER_SIGNER;
 use super::requests::{Collect, GrantMandate, MandateName};
 use super::result::{CALL_AGAIN, TaskOutcome, TaskResult};
 use super::run::{Call, Moment};
@@ -17,6 +16,7 @@ use syndic_api_schema::families::mandate::{
     DORMANT_AFTER_DEFAULT, MANDATES, MandatePage, MandateStatus, MandatesQuery,
 };
 use syndic_api_schema::number::Whole;
+use syndic_api_schema::review::{Finding, ReviewRequest};
 use syndic_api_schema::text::{AccountText, IdText};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -26,6 +26,10 @@ use syndic_types::families::idempotency;
 use syndic_types::families::mandate::{self, MandateId};
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::{Amount, Timestamp};
+
+/// The claim of a sealed pull has a hash that depends on the signer.
+const OTHER_COLLECTION: &str = "the idempotency key was used for another collection, or for this one with other signers: \
+                                repeat the first call with its signers; use a new key only if that collection was declined";
 
 /// A mandate as it stands.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -166,7 +170,7 @@ impl Client {
         match tied.outcome {
             TaskOutcome::Done | TaskOutcome::AlreadyDone => {}
             TaskOutcome::KeyConflict if secret.is_some() => {
-                return Ok(TaskResult { message: OTHER_SIGNER.to_owned(), ..tied });
+                return Ok(TaskResult { message: OTHER_COLLECTION.to_owned(), ..tied });
             }
             _ => return Ok(tied),
         }
@@ -180,10 +184,18 @@ impl Client {
         };
         let transaction = Some(request.transaction);
         Ok(match state {
-            PullState::Paid => {
-                TaskResult::new(TaskOutcome::Done, transaction, format!("collected as request {request}"))
+            PullState::Paid | PullState::PaidBefore => {
+                let payment = self.payment_of_request(request).await;
+                let paying = payment.map(|payment| payment.transaction);
+                let message = match payment {
+                    Some(payment) => format!("collected as payment {payment}"),
+                    None => format!("collected as request {request}; the node does not name its payment"),
+                };
+                match state {
+                    PullState::Paid => TaskResult::new(TaskOutcome::Done, paying, message),
+                    _ => TaskResult::already_done(paying, true),
+                }
             }
-            PullState::PaidBefore => TaskResult::already_done(transaction, true),
             PullState::Pending(reason) => TaskResult::new(
                 TaskOutcome::Pending,
                 transaction,
@@ -218,10 +230,27 @@ impl Client {
         within(call.timeout, self.run_fixed(&call, Actor::Account(name.creditor), end.into())).await
     }
 
+    /// Fails if the node finds that this ledger could not have the mandate, so that its absence says nothing.
+    async fn check_mandate_is_here(&self, id: MandateId) -> Result<(), TaskError> {
+        let surrender = Instruction::from(mandate::Instruction::Mandate(id, mandate::Action::Surrender));
+        let mut request = ReviewRequest::default();
+        request.instructions.push((&surrender).into());
+        let review = match self.review(&request).await {
+            Err(error) if error.problem().is_some_and(|problem| matches!(problem.status, 401 | 403)) => None,
+            review => review?,
+        };
+        match review.unwrap_or_default().findings.into_iter().find(Finding::stops) {
+            Some(Finding { message, advice, .. }) => {
+                Err(TaskError::input("payer", Vec::from_iter([message].into_iter().chain(advice)).join("; ")))
+            }
+            None => Ok(()),
+        }
+    }
+
     /// Reads a mandate; none if the ledger has none of this name.
     ///
     /// # Errors
-    /// A read fails.
+    /// A read fails, or the payer is on another ledger, which keeps its mandates.
     pub async fn get_mandate(&self, name: MandateName<'_>) -> Result<Option<MandateInfo>, TaskError> {
         let id = name.id()?;
         let query = MandatesQuery {
@@ -230,7 +259,9 @@ impl Client {
             reference: Some(IdText(id.reference.clone())),
             after: None,
         };
-        let Some(found) = self.fetch::<MandatePage>(MANDATES, &query).await?.mandates.pop() else { return Ok(None) };
+        let Some(found) = self.fetch::<MandatePage>(MANDATES, &query).await?.mandates.pop() else {
+            return self.check_mandate_is_here(id).await.map(|()| None);
+        };
         let named = MandateId { payer: found.payer.0, creditor: found.creditor.0, reference: found.reference.0 };
         self.check_subject("mandate", &id, &named)?;
         let terms = found.terms;

@@ -2,7 +2,7 @@
 
 use super::error::TaskError;
 use super::keys::order_states;
-use super::payout::{LINE_CONFLICT, LineResult};
+use super::payout::LineResult;
 use super::requests::{PayOut, PayoutLine};
 use super::result::{TaskOutcome, TaskResult};
 use super::run::Call;
@@ -19,6 +19,10 @@ const NO_ACCOUNT: &str = "no_account";
 /// The ledger compares a deposit's payee by a hash that depends on the signer.
 pub(super) const OTHER_SIGNER: &str = "the idempotency key was used for another request, or for this one with other signers: \
                                        repeat the first call with its signers; a new key would make a second payment";
+/// The same for a line of a list, where a new key would also pay the other lines again.
+pub(super) const DEPOSIT_CONFLICT: &str = "this line was paid with other details, or with these details by other signers, so that a \
+    new line id would pay it twice. Do not send the list under a new key: repeat the first call with its signers, or remove \
+    this line and call again with the same key";
 const UNIDENTIFIED: &str = "pending (the node does not name the transaction that paid)";
 
 /// Whether a payment was refused because an account, such as a proxy account, is not open.
@@ -70,7 +74,7 @@ impl Client {
                 false => sent.await.unwrap_or_else(|error| TaskResult::unknown(None, error)),
             };
             if own.outcome == TaskOutcome::KeyConflict {
-                LINE_CONFLICT.clone_into(&mut own.message);
+                DEPOSIT_CONFLICT.clone_into(&mut own.message);
             }
             is_stopped = own.outcome == TaskOutcome::Unknown;
             *result = Some(own);

@@ -2,6 +2,7 @@
 
 use super::error::TaskError;
 use super::keys::order_key;
+use super::other_banks::DEPOSIT_CONFLICT;
 use super::requests::{PayOut, PayoutLine};
 use super::result::{TaskOutcome, TaskResult};
 use super::run::Call;
@@ -32,7 +33,7 @@ const LINES_MAX: usize = 10_000;
 const WINDOW: u64 = 60 * 60 * 1000;
 const ORDER_PENDING: &str = "order_pending";
 /// A new key, the usual remedy for a conflict, would pay the other lines of the list again.
-pub(super) const LINE_CONFLICT: &str = "this line was paid with other details, and other lines may be paid too: do not send the list under \
+const LINE_CONFLICT: &str = "this line was paid with other details, and other lines may be paid too: do not send the list under \
                              a new key; restore this line, give any further payment a new line id, and call again with the same key";
 /// The outcome of a list is the first of these that a line has.
 const PRECEDENCE: [TaskOutcome; 7] = [
@@ -218,9 +219,15 @@ impl Client {
             lines.push(route.public_line(line, secret.as_ref()));
         }
         let mut results = self.check_lines(&lines).await?;
+        let are_deposits: Vec<bool> = sealed.iter().map(Option::is_some).collect();
+        for (result, _) in results.iter_mut().zip(&are_deposits).filter(|(_, is_deposit)| **is_deposit) {
+            if let Some(conflict) = result.as_mut().filter(|result| result.outcome == TaskOutcome::KeyConflict) {
+                DEPOSIT_CONFLICT.clone_into(&mut conflict.message);
+            }
+        }
         if is_whole_list {
             self.check_decisions(&lines, &mut results).await?;
-            self.check_renamed(&lines, &mut results).await?;
+            self.check_renamed(&lines, &are_deposits, &mut results).await?;
         }
         if !results.iter().flatten().any(|result| result.outcome == TaskOutcome::KeyConflict) {
             let is_plain = |index: &usize| results.get(*index) == Some(&None) && sealed.get(*index) == Some(&None);
