@@ -25,6 +25,7 @@ use syndic_client::client::Client;
 use syndic_rules::outstanding::tracked;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::families::directory::{BooksKind, Profile};
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Amount;
 
@@ -389,6 +390,9 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
         is_complete: gap.is_none() && !client.coverage().is_stale,
         missing_through: gap.map(Whole),
     };
+    if found.payments.is_empty() && (search.counterparty.is_some() || search.end_to_end_id.is_some()) {
+        warn_of_sealed_payments(global, &client, search.counterparty).await;
+    }
     global.answer(&found, || {
         if !found.payments.is_empty() || !found.unpaid.is_empty() {
             return found.text(search.counterparty.map(|account| account.to_string()).as_deref());
@@ -397,4 +401,22 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
         coverage::none_visible(&client, &format!("no payment matches{since}"))
     });
     Ok(())
+}
+
+/// A search cannot find a party or a reference that is sealed, so finding nothing does not show that nothing was paid.
+async fn warn_of_sealed_payments(global: &GlobalArguments, client: &Client, counterparty: Option<AccountId>) {
+    // A private ledger seals nothing, and a node without a directory has no such banks.
+    let (Ok(None), Ok(directory)) = (client.gateway().await, client.directory().await) else { return };
+    let has_books = |profile: &Profile| profile.books != BooksKind::None;
+    let may_be_sealed = match counterparty {
+        Some(account) => directory.get(account.institution).is_some_and(has_books),
+        None => directory.iter().any(|(_, profile)| has_books(profile)),
+    };
+    if may_be_sealed {
+        global.warn(
+            "a payment to or from a customer in a bank's own books shows only that bank's settlement account, and may hide \
+             its reference: to find it, search by --amount, or for that account as --counterparty"
+                .to_owned(),
+        );
+    }
 }

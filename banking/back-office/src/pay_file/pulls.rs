@@ -98,49 +98,32 @@ impl<'a> Pulls<'a> {
         Ok(requests.into_iter().enumerate().filter_map(|(place, request)| Some((place, request?))).collect())
     }
 
-    /// Stops if a row that is not begun has the reference and the amount of a recent payment from its debtor's bank: that is
-    /// the same file under another run, or with other keys. The node's duplicate check cannot see this, because the ledger
-    /// names only that bank's settlement account, or the debtor's proxy account, and has no order key.
+    /// Stops if a row that is not begun resembles a recent payment: that is the same file under another run, or with other keys.
     pub async fn check_similar(&self, earlier: &BTreeMap<usize, (PaymentId, bool)>) -> Result<(), Failure> {
         let new = self.debits.iter().enumerate().filter(|(place, _)| !earlier.contains_key(place));
-        let mut rows = BTreeMap::new();
-        for (_, debit) in new {
-            let parties = (debit.order.payer, debit.route.credited(debit.mandate.payer));
-            let payment = (debit.collect.asset, debit.collect.amount.get(), self.pull(debit).reference());
-            rows.entry(parties).or_insert_with(BTreeMap::new).insert(payment, debit.order.line);
-        }
-        for ((creditor, payer), lines) in rows {
-            let query = BookingsQuery {
-                account: Some(AccountText(creditor)),
-                counterparty: Some(AccountText(payer)),
-                from: Some(Whole(now().get().saturating_sub(RECENT_PERIOD))),
-                ..BookingsQuery::default()
-            };
-            let mut similar = None;
-            let look = |booking: Booking| {
-                let reference = booking.end_to_end_id.filter(|_| booking.direction == Direction::Credit);
-                let line = reference.and_then(|reference| lines.get(&(booking.asset.0, booking.amount.0, reference)));
-                similar = line.map(|line| (*line, booking.payment.0));
-                similar.is_none()
-            };
-            bookings::all(self.client, query, look).await?;
-            if let Some((line, payment)) = similar {
-                let finding =
-                    format!("line {line} has the reference and the amount of payment {payment}, from the same bank");
-                return Err(refusal(
-                    &finding,
-                    "repeat the file with its first run and keys, or add --allow-similar if these are further debits",
-                ));
-            }
-        }
-        Ok(())
+        let rows: Vec<(Pull<'_>, usize)> = new.map(|(_, debit)| (self.pull(debit), debit.order.line)).collect();
+        let Some((line, payment)) = find_similar(self.client, &rows).await? else { return Ok(()) };
+        Err(refusal(
+            &format!("line {line} has the reference and the amount of payment {payment}, from the same bank"),
+            "repeat the file with its first run and keys, or add --allow-similar if these are further debits",
+        ))
+    }
+
+    /// The payments of the rows that an earlier run has collected, as far as the node names them.
+    pub async fn payments(&self, earlier: &BTreeMap<usize, (PaymentId, bool)>) -> Vec<(usize, PaymentId)> {
+        let paid = earlier.iter().filter(|(_, (_, is_paid))| *is_paid);
+        let look_up = async |(place, (request, _)): (&usize, &(PaymentId, bool))| {
+            Some((*place, self.client.payment_of_request(*request).await?))
+        };
+        let found: Vec<_> = futures::stream::iter(paid).map(look_up).buffered(AT_ONCE).collect().await;
+        found.into_iter().flatten().collect()
     }
 
     /// Pulls every row that is not paid yet.
     pub async fn collect(&self) -> BTreeMap<usize, Outcome> {
         let progress = Progress::start(self.debits.len() as u64, "debits from other banks");
         let run = async |debit| {
-            let outcome = outcome_of(self.pull(debit).run().await);
+            let outcome = outcome_of(self.client, self.pull(debit).run().await).await;
             progress.advance(1);
             outcome
         };
@@ -150,12 +133,47 @@ impl<'a> Pulls<'a> {
     }
 }
 
-/// The outcome of a row that an earlier run has collected.
-pub fn paid_before(request: PaymentId) -> Outcome {
-    Outcome::PaidBefore { transaction: request.transaction.to_string().into(), height: None }
+/// The label of a pull that has the reference and the amount of a recent payment from its debtor's bank, and that payment.
+/// The node's duplicate check cannot see this, because the ledger names only that bank's settlement account, or the debtor's
+/// proxy account, and has no order key.
+pub async fn find_similar<T: Copy>(
+    client: &Client,
+    pulls: &[(Pull<'_>, T)],
+) -> Result<Option<(T, PaymentId)>, Failure> {
+    let mut rows = BTreeMap::new();
+    for (pull, label) in pulls {
+        let parties = (pull.mandate.creditor, pull.route.credited(pull.mandate.payer));
+        let payment = (pull.collect.asset, pull.collect.amount.get(), pull.reference());
+        rows.entry(parties).or_insert_with(BTreeMap::new).insert(payment, *label);
+    }
+    for ((creditor, payer), labels) in rows {
+        let query = BookingsQuery {
+            account: Some(AccountText(creditor)),
+            counterparty: Some(AccountText(payer)),
+            from: Some(Whole(now().get().saturating_sub(RECENT_PERIOD))),
+            ..BookingsQuery::default()
+        };
+        let mut similar = None;
+        let look = |booking: Booking| {
+            let reference = booking.end_to_end_id.filter(|_| booking.direction == Direction::Credit);
+            let label = reference.and_then(|reference| labels.get(&(booking.asset.0, booking.amount.0, reference)));
+            similar = label.map(|label| (*label, booking.payment.0));
+            similar.is_none()
+        };
+        bookings::all(client, query, look).await?;
+        if similar.is_some() {
+            return Ok(similar);
+        }
+    }
+    Ok(None)
 }
 
-fn outcome_of(pulled: Result<Pulled, PullError>) -> Outcome {
+/// The outcome of a row that an earlier run has collected, by its payment or else its request.
+pub fn paid_before(payment: PaymentId) -> Outcome {
+    Outcome::PaidBefore { transaction: payment.transaction.to_string().into(), height: None }
+}
+
+async fn outcome_of(client: &Client, pulled: Result<Pulled, PullError>) -> Outcome {
     let Pulled { request, state } = match pulled.map_err(Failure::from) {
         Ok(pulled) => pulled,
         Err(failure) if matches!(failure.exit, Exit::Usage | Exit::Refused) => {
@@ -163,10 +181,14 @@ fn outcome_of(pulled: Result<Pulled, PullError>) -> Outcome {
         }
         Err(failure) => return Outcome::Unknown { transaction: None, detail: failure.error },
     };
-    let transaction = request.transaction.to_string().into();
+    let payment = match state {
+        PullState::Paid | PullState::PaidBefore => client.payment_of_request(request).await.unwrap_or(request),
+        _ => request,
+    };
+    let transaction = payment.transaction.to_string().into();
     match state {
         PullState::Paid => Outcome::Paid { transaction, height: None },
-        PullState::PaidBefore => paid_before(request),
+        PullState::PaidBefore => paid_before(payment),
         PullState::Pending(detail) => Outcome::Unknown { transaction: Some(transaction), detail },
         PullState::Declined(reason) => {
             let (text, advice) = explain(reason);

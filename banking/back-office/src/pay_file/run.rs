@@ -137,7 +137,8 @@ async fn pay(connect: Connect<'_>, command: &PayFile, purpose: Purpose) -> Resul
     let distant: Vec<Order> = orders.extract_if(.., |order| order.is_pull()).collect();
     let creditors = accounts.signers(&distant, &keys);
     let pulls = Pulls::new(&client, &run, &distant, &creditors, Duration::from_secs(command.timeout))?;
-    let mut pulled = command.check_pulls(&pulls, (&input, &distant), (purpose, protocol), &mut warnings).await?;
+    let (mut pulled, mut pulled_before) =
+        command.check_pulls(&pulls, (&input, &distant), (purpose, protocol), &mut warnings).await?;
     let plan = command.plan(&input, &orders, purpose, protocol, &mut warnings)?;
     input.forget_rows();
     let chain = client.chain().await?;
@@ -168,6 +169,7 @@ async fn pay(connect: Connect<'_>, command: &PayFile, purpose: Purpose) -> Resul
         }
     }
     let payments = Payments { client: &client, run: &run, noted: &noted, assets: &book };
+    warnings.extend(command.track(&payments, &distant, &input, &mut pulled_before).await);
     let Judged { mut outcomes, mut earlier, edited, decided, verdict: judged } =
         command.judge(&payments, &mut orders, (&input, &plan, &written.questions)).await?;
     plan.check_dates(&outcomes)?;
@@ -220,6 +222,7 @@ async fn pay(connect: Connect<'_>, command: &PayFile, purpose: Purpose) -> Resul
         warnings.extend(command.track(&payments, &orders, &input, &mut earlier).await);
         note_opened(&opened, "would be opened first");
         let (places, pull_places) = pulls::merge(&mut orders, distant.clone());
+        earlier.merge(&places, pulled_before, &pull_places);
         let outcomes = moved(outcomes, &places).into_iter().chain(moved(pulled, &pull_places)).collect();
         let summary = Summary { is_dry_run: true, shortfalls, ..sum_up(&orders, &outcomes, &earlier, warnings) };
         let verdict = stopped
@@ -268,8 +271,7 @@ async fn pay(connect: Connect<'_>, command: &PayFile, purpose: Purpose) -> Resul
         let (places, pull_places) = pulls::merge(&mut orders, distant.clone());
         outcomes = moved(outcomes, &places).into_iter().chain(moved(pulled, &pull_places)).collect();
         resemblances = moved(resemblances, &places);
-        earlier.remarks = moved(earlier.remarks, &places);
-        earlier.undone = moved(earlier.undone, &places);
+        earlier.merge(&places, pulled_before, &pull_places);
     }
     let file = ResultFile { columns, remarks: std::mem::take(&mut earlier.remarks), resemblances, doubts };
     let result = report::write_result(&written.result, &orders, &outcomes, &file, &decimals_of);

@@ -62,15 +62,26 @@ fn the_client_reviews_a_closure_as_the_node_does() {
     let payee = STAFF[0];
     let setup = format!(
         "syndic mandate grant gym --payer $EMPLOYER --creditor {payee} --asset EUR --max-each 30 $ALICE
+         syndic mandate collect gym 5 --payer $EMPLOYER --creditor {payee} --run April --end-to-end-id FEE $BOB
+         syndic transfer 5 EUR --from {payee} --to $EMPLOYER $BOB
          $PAY later.csv --run May --schedule --date $(date -u -d '+30 days' +%F)"
     );
     office.write("later.csv", &format!("{HEADINGS}a,{EMPLOYER},{payee},7.00,EUR,Goods,INV-1\n"));
     office.run(&setup).done();
 
+    office.run(&format!("syndic recall {} $ALICE", office.payment("FEE"))).done();
+
     let close = |node: &str| office.run(&format!("{node} syndic account close {payee} $CD --json")).json();
     let served = close("");
     let codes: Vec<_> = served["findings"].as_array().unwrap().iter().map(|finding| &finding["code"]).collect();
-    assert_eq!(codes, ["closure_strands_payment", "closure_ends_mandate"], "{served}");
+    let expected = [
+        "closure_strands_payment",
+        "closure_has_refundable_debits",
+        "closure_has_open_recalls",
+        "closure_ends_mandate",
+    ];
+    assert_eq!(codes.len(), expected.len(), "{served}");
+    assert!(expected.iter().all(|code| codes.iter().any(|found| found == code)), "{served}");
     assert_eq!(close(&format!("SYNDIC_NODE={proxy}")), served);
     assert_eq!(HIDDEN.load(Ordering::Relaxed), 1);
 }

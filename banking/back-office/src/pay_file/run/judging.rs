@@ -12,6 +12,7 @@ use crate::pay_file::orders::Order;
 use crate::pay_file::other_banks;
 use crate::pay_file::outcome::Outcome;
 use crate::pay_file::paid::{Found, Payments};
+use crate::pay_file::pulls::moved;
 use crate::statuses::{self, Unreceived};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -44,6 +45,18 @@ pub(super) struct EarlierRows {
     pub(super) undone: BTreeMap<usize, String>,
     pub(super) returned: usize,
     pub(super) recalled: usize,
+}
+
+impl EarlierRows {
+    /// Adds the rows that were pulled, and moves all rows to their places in the whole file.
+    pub(super) fn merge(&mut self, places: &[usize], pulled: Self, pull_places: &[usize]) {
+        self.remarks = moved(std::mem::take(&mut self.remarks), places);
+        self.remarks.extend(moved(pulled.remarks, pull_places));
+        self.undone = moved(std::mem::take(&mut self.undone), places);
+        self.undone.extend(moved(pulled.undone, pull_places));
+        self.returned += pulled.returned;
+        self.recalled += pulled.recalled;
+    }
 }
 
 impl PayFile {

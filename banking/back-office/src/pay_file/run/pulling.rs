@@ -1,5 +1,6 @@
 //! The checks of the direct debits that other banks' private ledgers make.
 
+use super::judging::EarlierRows;
 use super::{PayFile, Purpose, note_warnings};
 use crate::failure::Failure;
 use crate::pay_file::input::Input;
@@ -9,16 +10,16 @@ use crate::pay_file::pulls::{Pulls, paid_before};
 use std::collections::BTreeMap;
 
 impl PayFile {
-    /// Fails if the rows may not be pulled now. Gives the outcomes of those that were collected before.
+    /// Fails if the rows may not be pulled now. Gives the outcomes and the payments of those that were collected before.
     pub(super) async fn check_pulls(
         &self,
         pulls: &Pulls<'_>,
         (input, orders): (&Input<'_>, &[Order]),
         (purpose, protocol): (Purpose, u32),
         warnings: &mut Vec<String>,
-    ) -> Result<BTreeMap<usize, Outcome>, Failure> {
+    ) -> Result<(BTreeMap<usize, Outcome>, EarlierRows), Failure> {
         if orders.is_empty() {
-            return Ok(BTreeMap::new());
+            return Ok(Default::default());
         }
         let earlier = pulls.earlier().await?;
         let paid = earlier.iter().filter(|(_, (_, is_paid))| *is_paid);
@@ -41,6 +42,6 @@ impl PayFile {
             note_warnings(std::slice::from_ref(&warning));
             warnings.push(warning);
         }
-        Ok(outcomes)
+        Ok((outcomes, EarlierRows { payments: pulls.payments(&earlier).await, ..EarlierRows::default() }))
     }
 }

@@ -1,4 +1,4 @@
-//! The daily limit of a key that collects direct debits from a private ledger.
+//! Direct debits from a private ledger, as their creditor on the shared ledger sees them.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
 use serde_json::Value;
@@ -14,6 +14,7 @@ use syndic_types::instruction::Actor;
 use syndic_types::signature::SecretKey;
 
 const GYM: &str = "CD23-2002";
+const OWNER: &str = "testnet/keys/bob.key";
 const MANDATE: &str = "GYM --payer AB11-1001 --creditor CD23-2002 --asset DEM";
 
 struct Gym(Shell);
@@ -23,11 +24,12 @@ impl Gym {
         format!("http://127.0.0.1:{}", self.0.base_port + 100)
     }
 
-    fn collect(&self, run: &str) -> Said {
-        let node = self.shared_node();
-        self.0.run(&format!(
-            "syndic --node {node} mandate collect {MANDATE} 7 --run {run} --key till.key --timeout 120 --json"
-        ))
+    fn run(&self, arguments: &str) -> Said {
+        self.0.run(&format!("syndic --node {} --json {arguments}", self.shared_node()))
+    }
+
+    fn collect(&self, options: &str) -> Said {
+        self.run(&format!("mandate collect {MANDATE} 7 {options} --timeout 120"))
     }
 
     /// Sends the message of a collection again as release 0.4.0 wrote it, and gives the reason code of its rejection.
@@ -58,7 +60,7 @@ impl Gym {
 }
 
 #[test]
-fn a_restricted_key_cannot_pull_more_than_its_daily_limit() {
+fn a_pull_is_made_once_within_its_keys_limit_and_can_be_returned() {
     let gym = Gym(Shell::installed());
     let shared = gym.shared_node();
     let private = format!("http://127.0.0.1:{}", gym.0.base_port + 120);
@@ -66,15 +68,23 @@ fn a_restricted_key_cannot_pull_more_than_its_daily_limit() {
         "set -e; syndic testnet up --private AB --epoch 0
          syndic keys new --unprotected --out till.key
          syndic --node {shared} restricted-key grant {GYM} till.key --allow collect,request --daily-limit '10 DEM' \
-             --key testnet/keys/bob.key
+             --key {OWNER}
          syndic --node {private} mandate grant {MANDATE} --max-each 40 --key testnet/keys/alice.key --timeout 120"
     );
     gym.0.run(&setup).done();
 
-    let request = text(&gym.collect("may").done().json(), "request");
-    let second = gym.collect("june");
+    let first = gym.collect("--run may --end-to-end-id MAY-1 --key till.key").done().json();
+    let second = gym.collect("--run june --key till.key");
     assert!(second.status != 0 && text(&second.json(), "code").contains("limit"), "{second:?}");
-
+    let request = text(&first, "request");
     assert_eq!(gym.repeat_with_first_digit(&request, "till.key"), "FF01");
-    assert_ne!(gym.repeat_with_first_digit(&request, "testnet/keys/bob.key"), "FF01");
+    assert_ne!(gym.repeat_with_first_digit(&request, OWNER), "FF01");
+
+    let under_another_run = gym.collect(&format!("--run 5 --end-to-end-id MAY-1 --key {OWNER}"));
+    assert_eq!(under_another_run.json()["code"], "similar_order", "{under_another_run:?}");
+    let found = gym.run(&format!("payments --account {GYM} --counterparty AB11-1001")).done().json();
+    assert!(found["warnings"].to_string().contains("settlement account"), "{found}");
+
+    let payment = text(&first, "payment");
+    gym.run(&format!("return {payment} --key {OWNER} --timeout 120")).done();
 }
