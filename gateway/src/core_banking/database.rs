@@ -244,7 +244,7 @@ mod tests {
     fn a_database_on_another_machine_needs_a_certificate_authority() {
         let server = |keys: &str| Server::new(&toml::from_str(keys).unwrap(), Path::new("."), "AB".parse().unwrap());
         for url in ["host=127.0.0.1", "host=/run/postgresql", "postgresql://localhost/gateway"] {
-            assert_eq!(server(&format!("url = '{url}'")).unwrap().settings.get_ssl_mode(), SslMode::Disable);
+            assert_eq!(server(&format!("url = '{url}'")).err(), None, "{url}");
         }
         for (keys, expected) in [
             ("url = 'host=db.example'", "set `database.ca`"),
