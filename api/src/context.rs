@@ -1,6 +1,7 @@
 //! What the handlers share: the banking service, and the credentials that protect it.
 
 use crate::access::Access;
+use crate::access::author::caller_of;
 use crate::server::answers::Rejection;
 use axum::extract::{FromRef, FromRequestParts};
 use axum::http::request::Parts;
@@ -8,7 +9,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 use syndic_node_core::context::NodeContext;
 use syndic_service::Service;
-use syndic_service::access::caller::{Caller, forbidden};
+use syndic_service::access::caller::Caller;
 use syndic_service::failure::Failure;
 
 /// The service behind one listener.
@@ -85,6 +86,6 @@ impl FromRequestParts<RouterState> for Caller {
     type Rejection = Rejection;
 
     async fn from_request_parts(parts: &mut Parts, _: &RouterState) -> Result<Self, Rejection> {
-        Ok(parts.extensions.get().cloned().ok_or_else(|| forbidden("the request was not authenticated"))?)
+        Ok(caller_of(parts)?)
     }
 }

@@ -1,10 +1,10 @@
 //! The author of a change to the bank store, and the body that the author's signature covers.
 
 use super::enforce::CredentialName;
-use crate::context::RouterState;
 use crate::server::answers::Rejection;
 use crate::server::extract::{Arguments, json_bytes, read_json};
 use axum::extract::{FromRequest, FromRequestParts, Request};
+use axum::http::request::Parts;
 use serde::de::DeserializeOwned;
 use syndic_api_schema::bank_records::{BodyDigest, TILL_RECORDS};
 use syndic_api_schema::location::LOCATIONS_QUERY;
@@ -25,6 +25,11 @@ pub(super) struct Signer(pub(super) PublicKey);
 /// Whether a path's `POST` takes an [`Authored`] body, and so may be signed.
 pub(super) fn takes_signed_body(path: &str) -> bool {
     [TILL_RECORDS, REVIEWS, LOCATIONS_QUERY].contains(&path) || path.starts_with("/v1/bank/")
+}
+
+/// The caller that the access check has noted.
+pub(crate) fn caller_of(parts: &Parts) -> Result<Caller, Failure> {
+    parts.extensions.get().cloned().ok_or_else(|| forbidden("the request was not authenticated"))
 }
 
 pub(crate) struct Author {
@@ -64,12 +69,12 @@ impl Author {
 /// A JSON body with its author. A signed read covers only the URL, so the URL must have the body's hash.
 pub(crate) struct Authored<T>(pub(crate) Author, pub(crate) T);
 
-impl<T: DeserializeOwned> FromRequest<RouterState> for Authored<T> {
+impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Authored<T> {
     type Rejection = Rejection;
 
-    async fn from_request(request: Request, state: &RouterState) -> Result<Self, Rejection> {
+    async fn from_request(request: Request, state: &S) -> Result<Self, Rejection> {
         let (mut parts, body) = request.into_parts();
-        let caller = Caller::from_request_parts(&mut parts, state).await?;
+        let caller = caller_of(&parts)?;
         let Arguments(BodyDigest { sha256 }) = Arguments::from_request_parts(&mut parts, state).await?;
         let (key, body) = (parts.extensions.get().map(|Signer(key)| *key), json_bytes(&parts, body).await?);
         if key.is_some() && sha256 != Some(hex::encode(ring::digest::digest(&ring::digest::SHA256, &body.bytes))) {

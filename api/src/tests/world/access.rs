@@ -173,7 +173,7 @@ fn all_routes() -> BTreeSet<String> {
 
 // Written out here, and not taken from the route table: a new route fails these tests until somebody decides where it belongs.
 const SUBMITTING: &str = "/v1/transactions /v1/transactions/batch /v1/transactions/prepare /v1/payees /v1/bank-requests /v1/till-records \
-    /v1/gifts/{gift}/claimants";
+    /v1/gifts/{gift}/claimants /v1/returns/prepare";
 const FOR_OFFICERS: &str =
     "/v1/bank/customers/{account}/export /v1/bank/customers/{account}/erasure /v1/bank/held-payments/decision";
 const FOR_STAFF: &str = "/v1/bank/customers/query /v1/bank/customers/{account} /v1/bank/cases/{case} /v1/bank/actions \
@@ -194,7 +194,8 @@ const PUBLIC: &str = "/v1/checkouts/{request} /v1/cards/{card} /v1/gifts/{gift}/
     /v1/assets/{asset} /v1/proofs/steps /v1/gifts/{gift} /v1/offers /v1/offers/{offer} /v1/vouchers /v1/vouchers/{asset} \
     /v1/requests/{request} /v1/shown/{code} /v1/auctions /v1/auctions/{auction} /v1/sealing-keys /v1/wallets/{key} \
     /v1/bank/top-up-instructions /v1/banks /v1/locations/{account} /v1/deposit-address /v1/deposits/{deposit} \
-    /openapi.json /v1/gateway /v1/bank /v1/bank-requests/{request} /v1/shops /v1/key-recoveries";
+    /openapi.json /v1/gateway /v1/bank /v1/bank-requests/{request} /v1/shops /v1/key-recoveries /v1/reviews \
+    /v1/locations/query";
 const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v1/election /v1/institutions /v1/orders/query \
     /v1/parameters /v1/proofs/receipt /v1/proposals /v1/proposals/trial /v1/proposals/{proposal} /v1/records \
     /v1/transactions/batch /v1/transactions/query /v1/validators /v1/accounts/query /v1/aliases/query \
