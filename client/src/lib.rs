@@ -27,8 +27,6 @@ pub mod display_name;
 #[doc(hidden)]
 pub mod interbank;
 #[doc(hidden)]
-pub mod pull;
-#[doc(hidden)]
 pub mod routing;
 #[doc(hidden)]
 pub mod sealing;

@@ -15,6 +15,8 @@ mod mandates;
 mod other_banks;
 mod payments;
 mod payout;
+#[doc(hidden)]
+pub mod pull;
 mod reading;
 mod requests;
 mod result;

@@ -7,9 +7,9 @@ use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::review::Finding;
 use syndic_client::client::ClientError;
 use syndic_client::profile::ProfileError;
-use syndic_client::pull::PullError;
 use syndic_client::routing::RouteError;
 use syndic_client::submission::SubmitError;
+use syndic_client::tasks::pull::PullError;
 
 /// What to know before giving a paid order another id.
 pub const NEW_ID_HINT: &str = "using a new order id would make a second payment";

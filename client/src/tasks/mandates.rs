@@ -2,6 +2,7 @@
 
 use super::error::TaskError;
 use super::keys::order_of_task;
+use super::pull::{Pull, PullError, PullState, Pulled, explain};
 use super::requests::{Collect, GrantMandate, MandateName};
 use super::result::{CALL_AGAIN, TaskOutcome, TaskResult};
 use super::run::{Call, Moment};
@@ -9,7 +10,6 @@ use super::values::{milliseconds, optional, required};
 use crate::client::Client;
 use crate::client::deadline::within;
 use crate::interbank::Reason;
-use crate::pull::{Pull, PullError, PullState, Pulled, explain};
 use crate::routing::Route;
 use crate::submission::{SubmitError, VALIDITY_DEFAULT};
 use syndic_api_schema::families::mandate::{

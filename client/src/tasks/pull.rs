@@ -3,13 +3,13 @@
 //! An attempt is a payment request and a pull that names it. Both claim idempotency keys that follow from the collection, so
 //! a repeat finds them, and makes a new attempt only after the last one has ended unpaid.
 
+use super::keys::first_use;
 use crate::client::{Client, ClientError};
 use crate::interbank::direct::{collection_reference, short_collection_reference};
 use crate::interbank::{Line, LineKind, Party, Reason, Uetr};
 use crate::routing::{PayerSecret, Route, RouteError};
 use crate::signer::Signer;
 use crate::submission::{SubmitError, fresh_reference};
-use crate::tasks::keys::first_use;
 use serde_json::json;
 use std::time::Duration;
 use syndic_api_schema::families::notice::{PULL, PullStatus};
