@@ -213,11 +213,12 @@ pub(crate) fn closure_has_refundable_debits(account: AccountId, count: usize) ->
 }
 
 pub(crate) fn closure_has_open_recalls(account: AccountId, count: usize) -> Draft {
-    let message =
-        format!("{count} recall(s) of payments to {account} are open, and a closed account cannot return them");
+    let message = format!(
+        "{count} recalled payment(s) to {account} have not been returned, and a closed account cannot return them"
+    );
     closure("closure_has_open_recalls", Warning, account, message)
         .value("count", count)
-        .advice("return or decline them first")
+        .advice("return those that are owed first")
 }
 
 pub(crate) fn closure_ends_keys(account: AccountId, count: usize) -> Draft {

@@ -130,8 +130,8 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
       'Keep it open until eight weeks after its last collection, or have its bank guarantee the refunds.',
     ],
     closure_has_open_recalls: (value) => [
-      `Recalls of payments to ${value('account')} are unanswered (${value('count')}), and a closed account cannot return those payments.`,
-      'Return or decline them first.',
+      `Recalled payments to ${value('account')} have not been returned (${value('count')}), and a closed account cannot return them.`,
+      'Return those that are owed first.',
     ],
     closure_ends_keys: (value) => [
       `Once ${value('account')} is closed, its restricted keys stop working, such as those of tills or cards: ${value('count')}`,
@@ -215,8 +215,8 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
       '请在最后一次扣款满八周后再销户，或请开户银行为退款提供担保。',
     ],
     closure_has_open_recalls: (value) => [
-      `${value('account')} 收到的款项有 ${value('count')} 笔撤回请求尚未答复，销户后将无法退回。`,
-      '请先退回款项或拒绝撤回。',
+      `${value('account')} 收到的款项有 ${value('count')} 笔被请求撤回且尚未退回，销户后将无法退回。`,
+      '请先退回应退的款项。',
     ],
     closure_ends_keys: (value) => [
       `${value('account')} 销户后，其受限密钥（如收银台或卡片的密钥）将失效：${value('count')} 个`,

@@ -2,6 +2,7 @@
 
 use super::{Findings, Plan, Subject};
 use crate::assets::Decimals;
+use crate::direct::{directory, is_direct_credit};
 use crate::findings::{self, Draft};
 use crate::outgoing;
 use crate::outstanding::{Group, groups, is_authorised};
@@ -12,12 +13,15 @@ use syndic_api_schema::bank_records::CasesQuery;
 use syndic_api_schema::booking::BookingsQuery;
 use syndic_api_schema::families::mandate::{MandateScheme, MandateStatus, MandatesQuery};
 use syndic_api_schema::families::restricted_key::RestrictedKeysQuery;
+use syndic_api_schema::number::Whole;
 use syndic_api_schema::outstanding::{OutstandingPayment, OutstandingQuery};
+use syndic_api_schema::payment_record::PaymentRecordKind;
 use syndic_api_schema::payment_status::PaymentStatus;
 use syndic_api_schema::review::ALLOW_UNPAID;
 use syndic_api_schema::review::FindingSeverity::{self, Stop, Warning};
 use syndic_api_schema::text::AccountText;
 use syndic_types::account::AccountId;
+use syndic_types::families::directory::{BooksKind, Profile};
 use syndic_types::families::mandate::REFUND_WINDOW;
 use syndic_types::families::staff::cash_account;
 use syndic_types::instruction::{Actor, Instruction};
@@ -95,6 +99,7 @@ impl Closure<'_> {
         add("pending payments to other banks", Warning, self.pending_payments().await)?;
         add("outstanding payments", Stop, self.outstanding_payments().await)?;
         add("mandates", Stop, self.mandates().await)?;
+        add("direct debits from other ledgers", Warning, self.pulled_debits().await)?;
         add("recalls", Warning, self.recalls().await)?;
         add("restricted keys", Warning, self.restricted_keys().await)?;
         add("vouchers", Stop, self.vouchers().await)?;
@@ -175,6 +180,42 @@ impl Closure<'_> {
         // First, because a long list is cut.
         let refunds = (refundable > 0).then(|| findings::closure_has_refundable_debits(self.account, refundable));
         Ok(refunds.into_iter().chain(drafts).collect())
+    }
+
+    /// Their mandates are on the payers' ledgers, and this one sees only that a request was paid.
+    async fn pulled_debits(&self) -> Result<Vec<Draft>> {
+        let source = self.source;
+        let gateway = source.gateway().await?;
+        let directory = directory(source).await?;
+        let is_private = |profile: &Profile| profile.books == BooksKind::PrivateLedger;
+        if gateway.is_none() && !directory.iter().any(|(_, profile)| is_private(profile)) {
+            return Ok(Vec::new());
+        }
+        let account = Some(AccountText(self.account));
+        let from = Some(Whole(source.head().await?.time.saturating_sub(REFUND_WINDOW)));
+        let query = BookingsQuery { account: account.clone(), from, ..BookingsQuery::default() };
+        for payment in all_pages!(source.payments(query).payments)? {
+            let is_request = payment.kind == PaymentRecordKind::Request && payment.beneficiary == account;
+            let Some((payer, id)) = payment.originator.as_ref().zip(payment.record_id()).filter(|_| is_request) else {
+                continue;
+            };
+            let is_pulled = match &gateway {
+                Some(gateway) => gateway.is_proxy(payer.0),
+                None => {
+                    directory.get(payer.0.institution).is_some_and(is_private)
+                        && is_direct_credit(source, id.instruction).await?
+                }
+            };
+            if is_pulled {
+                let subject =
+                    format!("whether payers at other banks can still take back direct debits of {}", self.account);
+                let reason = format!("payment {} may be one, and is less than eight weeks old", payment.id);
+                return Ok(vec![
+                    findings::not_checked(Warning, "closure", &subject, reason).overridden_by(ALLOW_UNPAID),
+                ]);
+            }
+        }
+        Ok(Vec::new())
     }
 
     async fn recalls(&self) -> Result<Vec<Draft>> {

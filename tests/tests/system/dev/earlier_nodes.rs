@@ -64,9 +64,8 @@ fn the_client_reviews_a_closure_as_the_node_does() {
         "syndic mandate grant gym --payer $EMPLOYER --creditor {payee} --asset EUR --max-each 30 $ALICE
          syndic mandate collect gym 5 --payer $EMPLOYER --creditor {payee} --run April --end-to-end-id FEE $BOB
          syndic transfer 5 EUR --from {payee} --to $EMPLOYER $BOB
-         $PAY later.csv --run May --schedule --date $(date -u -d '+30 days' +%F)"
+         syndic escrow GOODS 7 EUR --from $EMPLOYER --to {payee} --refund-at 9d --approver $EMPLOYER $ALICE"
     );
-    office.write("later.csv", &format!("{HEADINGS}a,{EMPLOYER},{payee},7.00,EUR,Goods,INV-1\n"));
     office.run(&setup).done();
 
     office.run(&format!("syndic recall {} $ALICE", office.payment("FEE"))).done();

@@ -51,12 +51,12 @@ fn each_way_of_paying_later_is_listed_before_a_closure() {
     ];
     for (source, command) in ways {
         office.run(&command).done();
-        office.refused("syndic account close $EMPLOYER $AB", &format!("- {source}"));
+        office.refused("syndic account close $EMPLOYER $AB", &format!(": {source}"));
     }
     office
         .run("syndic escrow PARTS 8 EUR --from $EMPLOYER --to CD81-6002 --refund-at 9d --approver $EMPLOYER $ALICE")
         .done();
-    office.refused("syndic account close CD81-6002 $CD", "- agreement");
+    office.refused("syndic account close CD81-6002 $CD", "can never be paid: agreement");
     office.run("syndic account close CD81-6002 --allow-unpaid $CD").done();
 }
 
@@ -70,12 +70,12 @@ fn an_account_that_vouchers_or_a_clearing_depend_on_is_not_closed_unawares() {
         syndic settlement owe 7 EUR --from CD --to AB $BOB";
     office.run(setup).done();
     for account in STAFF {
-        office.refused(&format!("syndic account close {account} $CD"), "- 3 LUNCH");
+        office.refused(&format!("syndic account close {account} $CD"), "vouchers of 3 LUNCH");
     }
     office.run("syndic transfer 3 LUNCH --from $EMPLOYER --to CD81-6002 $ALICE").done();
     office.run("syndic account close CD81-6002 --abandon $CD $BOB").done();
-    office.refused("syndic account close CD11-6001 $CD", "- CD owes AB 7.00 EUR");
-    office.refused("syndic account close $EMPLOYER $AB", "- CD owes AB 7.00 EUR");
+    office.refused("syndic account close CD11-6001 $CD", "CD owes AB 7.00 EUR");
+    office.refused("syndic account close $EMPLOYER $AB", "CD owes AB 7.00 EUR");
 }
 
 #[test]

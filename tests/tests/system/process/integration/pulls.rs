@@ -85,6 +85,9 @@ fn a_pull_is_made_once_within_its_keys_limit_and_can_be_returned() {
     let found = gym.run(&format!("payments --account {GYM} --counterparty AB11-1001")).done().json();
     assert!(found["warnings"].to_string().contains("settlement account"), "{found}");
 
+    let closure = gym.run(&format!("account close {GYM} --key testnet/keys/CD.key"));
+    assert!(closure.err.contains("can still take back direct debits"), "{closure:?}");
+
     let payment = text(&first, "payment");
     gym.run(&format!("return {payment} --key {OWNER} --timeout 120")).done();
 }
