@@ -12,6 +12,7 @@ use syndic_client::api::text::AccountText;
 use syndic_client::client::Client;
 use syndic_client::time_text::utc;
 use syndic_types::account::AccountId;
+use syndic_types::families::directory::{BooksKind, Profile};
 use syndic_types::numbers::Timestamp;
 
 #[derive(Debug, Args)]
@@ -31,6 +32,22 @@ fn left(usage: &LimitUsage, asset: &str, book: &AssetBook) -> String {
 }
 
 impl List {
+    /// A mandate is kept on its payer's ledger, so this one may not have all that were asked for.
+    async fn warn_of_other_ledgers(&self, global: &GlobalArguments, client: &Client) {
+        let (Ok(gateway), Ok(directory)) = (client.gateway().await, client.directory().await) else { return };
+        let is_private = |profile: &Profile| profile.books == BooksKind::PrivateLedger;
+        let may_be_elsewhere = match (self.payer, gateway) {
+            (Some(payer), Some(gateway)) => gateway.is_proxy(payer),
+            (Some(payer), None) => directory.get(payer.institution).is_some_and(is_private),
+            (None, gateway) => gateway.is_some() || directory.iter().any(|(_, profile)| is_private(profile)),
+        };
+        if may_be_elsewhere {
+            global.warn(
+                "the mandates of payers on another bank's private ledger are kept there, and are not listed".to_owned(),
+            );
+        }
+    }
+
     pub(super) async fn run(&self, global: &GlobalArguments, client: &Client, book: &AssetBook) -> Result<(), Failure> {
         let query = MandatesQuery {
             payer: self.payer.map(AccountText),
@@ -40,6 +57,7 @@ impl List {
         };
         let mut all: MandatePage = client.pages(MANDATES, &query).all().await?;
         all.mandates.sort_by(|one, other| (one.payer.0, &one.reference.0).cmp(&(other.payer.0, &other.reference.0)));
+        self.warn_of_other_ledgers(global, client).await;
         global.answer(&all, || {
             let (mut rows, mut notes) =
                 (table(["mandate", "payer", "creditor", "status", "per collection", "left"]), Vec::new());
