@@ -71,6 +71,15 @@ pub async fn review(source: &dyn Source, plan: &Plan) -> Result<Review> {
     refunds::check(source, plan, &mut findings).await?;
     conditions::check(source, plan, &mut findings).await?;
     closure::check(source, plan, &mut findings).await?;
+    if !source.head().await?.is_current {
+        let unchecked = findings::not_checked(
+            FindingSeverity::Warning,
+            "freshness",
+            "the latest blocks",
+            "the node is not current",
+        );
+        findings.add(Subject::Transaction, unchecked);
+    }
     for finding in &mut findings.0 {
         if finding.stops() && finding.overridden_by.as_ref().is_some_and(|name| plan.overrides.contains(name)) {
             finding.severity = FindingSeverity::Warning;
