@@ -128,7 +128,7 @@ impl Submissions for Service {
             async move {
                 let caller = lease.renew().await.map_err(status_of)?;
                 let submitted = submit::submit(&api, &caller, requests).await.map_err(status_of)?;
-                Ok(async move { Ok::<_, Status>(submit::outcomes(&api, &caller, submitted).await.map_err(status_of)?) })
+                Ok(async move { submit::outcomes(&api, &caller, submitted).await.map_err(status_of) })
             }
         });
         // Tasks do the work: a client that reads no outcomes must not suspend a group while it holds a shared place.

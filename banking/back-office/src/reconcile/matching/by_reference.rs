@@ -238,8 +238,8 @@ impl<'a> Matcher<'a> {
             if self.is_near(one.record.amount, other.record.amount) {
                 let kind = self.difference(&[one], &[other]).unwrap_or(Kind::Matched);
                 self.group(kind, by, &[one, other]);
-                next_own = next_own + 1;
-                next_theirs = next_theirs + 1;
+                next_own += 1;
+                next_theirs += 1;
             } else if one.record.amount < other.record.amount {
                 next_own += 1;
             } else {

@@ -128,8 +128,8 @@ impl<'a> Matcher<'a> {
         while let (Some(one), Some(other)) = (own.get(next_own), theirs.get(next_theirs)) {
             if (one.day - other.day).abs() <= self.rules.days {
                 groups.push(self.group(Kind::Matched, by, &[one.member, other.member]));
-                next_own = next_own + 1;
-                next_theirs = next_theirs + 1;
+                next_own += 1;
+                next_theirs += 1;
             } else if one.day < other.day {
                 next_own += 1;
             } else {

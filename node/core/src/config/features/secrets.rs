@@ -13,7 +13,7 @@ impl Config {
 
     /// The wrapping key and the file with its PIN, if keys are wrapped.
     pub(crate) fn key_wrap(&self) -> Option<(Uri, PathBuf)> {
-        Uri::read(&self.setting("key_wrap"), Purpose::Wrapping).ok().zip(self.setting_path("key_wrap_pin"))
+        Uri::read(self.setting("key_wrap"), Purpose::Wrapping).ok().zip(self.setting_path("key_wrap_pin"))
     }
 }
 
@@ -26,7 +26,7 @@ pub(super) fn check(config: &Config) -> Result<(), ConfigError> {
     if uri.is_empty() {
         return Ok(());
     }
-    Uri::read(&uri, Purpose::Wrapping).map_err(|reason| config.bad_setting("key_wrap", reason))?;
+    Uri::read(uri, Purpose::Wrapping).map_err(|reason| config.bad_setting("key_wrap", reason))?;
     if config.setting("key_wrap_pin").is_empty() {
         return Err(config.bad_setting("key_wrap_pin", "it is required when `key_wrap` is set"));
     }
