@@ -14,7 +14,7 @@ use syndic_types::instruction::Actor;
 use syndic_types::signature::SecretKey;
 
 const GYM: &str = "CD23-2002";
-const OWNER: &str = "testnet/keys/bob.key";
+const OWNER: &str = "gym.key";
 const MANDATE: &str = "GYM --payer AB11-1001 --creditor CD23-2002 --asset DEM";
 
 struct Gym(Shell);
@@ -65,11 +65,16 @@ fn a_pull_is_made_once_within_its_keys_limit_and_can_be_returned() {
     let shared = gym.shared_node();
     let private = format!("http://127.0.0.1:{}", gym.0.base_port + 120);
     let setup = format!(
-        "set -e; syndic testnet up --private AB --epoch 0
-         syndic keys new --unprotected --out till.key
+        "set -e; syndic testnet up --private AB --epoch 0 --no-payment
+         holder() {{ syndic keys new --unprotected --out $1; }}
+         syndic --node {private} account open AB11-1001 --holder $(holder member.key) --key testnet/private-AB/keys/AB.key
+         syndic --node {private} asset mint DEM 100 --to AB11-1001 --key testnet/private-AB/keys/AB.key
+         echo 'AB11-1001,Ada Member,Main Street,1,10115,Berlin,DE' >> testnet/private-AB/customers.csv
+         syndic --node {shared} account open {GYM} --holder $(holder {OWNER}) --key testnet/keys/CD.key
+         holder till.key
          syndic --node {shared} restricted-key grant {GYM} till.key --allow collect,request --daily-limit '10 DEM' \
              --key {OWNER}
-         syndic --node {private} mandate grant {MANDATE} --max-each 40 --key testnet/keys/alice.key --timeout 120"
+         syndic --node {private} mandate grant {MANDATE} --max-each 40 --key member.key --timeout 120"
     );
     gym.0.run(&setup).done();
 
