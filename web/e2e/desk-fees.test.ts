@@ -52,7 +52,8 @@ browserTest('a shop accepts a tariff, and sees each sale once with its fee and i
   await press(page, 'Sales');
   const totals = 'Gross sales €97.00 Refunds €20.00 Fees €0.67 Net sales €76.33';
   await shows(page, totals, 'Paid in cash €37.00 Gift card sales €25.00', /Front counter · \S+ \+€37\.00/);
-  await shows(page, `Front counter · ${sale} Fee €1.00 · Net €59.00 +€60.00`, 'Back counter Fee credit €0.33 −€20.00');
+  await shows(page, `Front counter · ${sale} Fee €1.00 · Net €59.00 +€60.00`);
+  await shows(page, `Back counter · ${sale} Fee credit €0.33 −€20.00`);
   const bars = await page.locator('.chart tbody td').allTextContents();
   assert.deepEqual([bars.length, bars.reduce((sum, text) => sum + Number(text.slice(1)), 0)], [7, 97]);
   await review(page, 'desk-sales-fees');
