@@ -18,6 +18,7 @@ use std::sync::Arc;
 use syndic_api_schema::coverage::{FILTERED_HEADER, Filter, MISSING_HISTORY_HEADER};
 use syndic_api_schema::node::{BLOCK_AGE_HEADER, CUT_OFF_HEADER, REQUIRE_CURRENT_HEADER, STALE_HEADER};
 use syndic_api_schema::order::{OrderState, OrdersAnswer};
+use syndic_api_schema::prepare::RETURNS_PREPARE;
 use syndic_api_schema::routes;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::freshness::Stale;
@@ -90,7 +91,9 @@ pub(crate) async fn enforce(
     };
     let is_read = matches!(right, Right::Read | Right::Audit) && route != routes::STATUS;
     let filter = filter_of(&request).filter(|_| is_read && data == Data::Scoped);
-    let gap = || match is_read.then(|| missing_history(&api.shared.store)) {
+    // A return is built from its payment, which is in the history.
+    let reads_history = is_read || route == RETURNS_PREPARE;
+    let gap = || match reads_history.then(|| missing_history(&api.shared.store)) {
         Some(read) if need == Need::History || read.is_ok() => read,
         _ => Ok(None),
     };

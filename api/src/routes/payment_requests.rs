@@ -18,7 +18,7 @@ use syndic_service::objects::checkouts::{LISTED_MAX, checkout_of, label_of, no_r
 use syndic_service::state::top_k::TopK;
 use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
-use syndic_types::families::checkout::{self, Kind};
+use syndic_types::families::checkout::Kind;
 use syndic_types::instruction::PaymentId;
 use syndic_types::request::RequestState;
 use syndic_types::state::{StateKey, StateValue};

@@ -24,7 +24,6 @@ use syndic_service::failure::{Failure, parsed};
 use syndic_service::history::governance::{History, NUMBERS_PER_PAGE_MAX, When, newest_number, stake_that_counts};
 use syndic_service::state::pagination::page_limit;
 use syndic_service::state::parameters::parameters;
-use syndic_storage::StateSnapshot;
 use syndic_types::genesis::Parameters;
 use syndic_types::governance::{self, CHANGES_MAX, ProposalNumber};
 use syndic_types::institution::InstitutionCode;

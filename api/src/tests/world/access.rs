@@ -205,7 +205,7 @@ const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v
     /v1/payment-checks /v1/payment-checks/keys /v1/payment-checks/recent/query /v1/payment-checks/payers \
     /v1/payment-details \
     /v1/history /v1/names/check /v1/names/query /v1/payment-statuses /v1/open-items /v1/agreements/awards /v1/node \
-    /v1/interbank/channels /v1/interbank/bundles /v1/deposits /v1/direct/{id}";
+    /v1/interbank/channels /v1/interbank/bundles /v1/deposits /v1/direct/{id} /v1/returns/prepare";
 
 #[tokio::test]
 async fn every_route_refuses_a_missing_wrong_expired_or_revoked_credential() {
@@ -251,7 +251,8 @@ async fn every_route_is_walked_with_every_role_and_a_narrow_scope() {
         let admitted = &all_routes() - &routes_with(&doors.api, &token, account(2), &[403]).await;
         assert_eq!(admitted, set(&[PUBLIC, FOR_ANY_CREDENTIAL, MONITORING, OUTBOUND, "/v1/outbound/query"]), "{scope}");
     }
-    for (scope, closed) in [(account(1).to_string(), set(&[FOR_STAFF, FOR_OFFICERS])), ("AA".to_owned(), set(&[]))] {
+    let for_the_bank = set(&[FOR_STAFF, FOR_OFFICERS, "/v1/recourse-claims"]);
+    for (scope, closed) in [(account(1).to_string(), for_the_bank), ("AA".to_owned(), set(&[]))] {
         let token = doors.token(Role::Operator, &scope, |_| {});
         assert_eq!(
             routes_with(&doors.api, &token, account(1), &[403]).await,
