@@ -60,7 +60,7 @@ mod tests {
         };
         assert!(needs_successor(&key("request", 14), &[], 0));
         assert!(!needs_successor(&key("request", 15), &[], 0));
-        assert!(!needs_successor(&key("pay-once", 1), &[], 0));
+        assert!(!needs_successor(&key("payonce", 1), &[], 0));
         assert!(!needs_successor(&key("request", 3), &[&key("request", 90)], 0));
         assert!(needs_successor(&key("request", 3), &[&key("read", 90), &key("request", 5)], 0));
     }
