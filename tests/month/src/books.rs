@@ -110,7 +110,7 @@ impl Books {
                 self.list(payee, "collection-refunded", cents);
             }
             Use::Dispute => {
-                self.post(Guarantee.at(payer.bank), -cents, payer, "");
+                self.post(Guarantee.at(payer.bank), -cents, payer, reference);
                 self.post(payer, cents, Guarantee.at(payer.bank), reference);
                 self.list(Guarantee.at(payer.bank), "owed", cents);
                 self.list(payee, "recalled", cents);
