@@ -29,7 +29,7 @@ impl AssetBook {
         })
     }
 
-    /// Those that a genesis founds, for whoever has no node to ask.
+    /// The assets that a genesis defines, for a caller without a node.
     pub fn of(genesis: &Genesis) -> Self {
         Self {
             decimals: Decimals(

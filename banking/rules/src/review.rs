@@ -16,7 +16,7 @@ use syndic_types::signature::PublicKey;
 /// The most findings with one code about one instruction. The last one says how many more there are.
 const SAME_CODE_MAX: usize = 50;
 
-/// What is to be signed.
+/// The instructions and payments to review.
 #[derive(Debug, Clone, Default)]
 pub struct Plan {
     pub instructions: Vec<Instruction>,

@@ -13,7 +13,7 @@ pub(crate) fn report(failure: &Failure, is_json: bool) -> ExitCode {
         }
     }
     if is_json && matches!(failure.unsaid, Unsaid::Everything | Unsaid::Object) {
-        // Whoever does not read it has the exit status.
+        // If nobody reads the output, the exit status still reports the failure.
         let _ = output::print(&format!("{}\n", serde_json::to_string(&failure.object()).unwrap_or_default()));
     }
     ExitCode::from(failure.exit as u8)

@@ -19,7 +19,7 @@ pub(crate) const TOKEN_SELECTORS: [&str; 9] = [
     "library-manufacturer",
     "library-version",
 ];
-/// What is percent-encoded: everything but the unreserved characters.
+/// The characters to percent-encode: all but the unreserved ones.
 const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
 /// The first number of a vendor's mechanism (`CKM_VENDOR_DEFINED`).
 const VENDOR_DEFINED: c_ulong = 0x8000_0000;

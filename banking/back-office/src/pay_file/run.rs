@@ -93,7 +93,7 @@ pub trait Clerk: std::fmt::Debug + Sync {
 #[derive(Debug)]
 pub struct Finished {
     pub summary: Summary,
-    /// What is wrong, if an order is not paid.
+    /// An error if an order is not paid.
     pub verdict: Result<(), Failure>,
 }
 
