@@ -198,7 +198,7 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
         .totals
         .iter()
         .map(|(asset, sum)| (asset.clone(), format!("{sum:.*}", usize::from(decimals_of(asset).unwrap_or(2)))));
-    let faults = tally.faults.iter().map(|fault| input.placed(&fault.to_string())).collect();
+    let faults = tally.faults.iter().map(|fault| input.describe(fault)).collect();
     let mut found = Inspection {
         orders: tally.orders,
         totals: totals.collect(),

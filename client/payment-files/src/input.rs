@@ -119,9 +119,27 @@ impl Input {
         }
     }
 
-    /// A text that begins with `line N`, with the place as the file's format has it.
-    pub fn placed(&self, text: &str) -> String {
-        self.message().map_or_else(|| text.to_owned(), |message| message.placed(text))
+    /// Where a row is, to begin a message with. The rows of an ISO 20022 message are its transactions.
+    pub fn place(&self, row: usize) -> String {
+        match self.message().and_then(|message| message.line_of(row)) {
+            Some(line) => format!("line {line}, transaction {row}"),
+            None => format!("line {row}"),
+        }
+    }
+
+    /// Where a row is, as a phrase within a sentence.
+    pub fn position(&self, row: usize) -> String {
+        self.message().map_or_else(|| format!("on line {row}"), |message| message.position(row))
+    }
+
+    /// A fault with its place.
+    pub fn describe(&self, fault: &Fault) -> String {
+        let Fault { line, column, reason, .. } = fault;
+        match (self.message().and_then(|message| message.line_of(*line)), column.as_str()) {
+            (None, _) => fault.to_string(),
+            (Some(_), "") => format!("{}: {reason}", self.place(*line)),
+            (Some(_), element) => format!("{}, {element}: {reason}", self.place(*line)),
+        }
     }
 
     pub fn reading(&self) -> Result<Reading<'_>, Fault> {

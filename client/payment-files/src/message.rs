@@ -191,15 +191,9 @@ impl Message {
         }
     }
 
-    /// A text that begins with `line N`, with the real line of that transaction.
-    pub fn placed(&self, text: &str) -> String {
-        let text = text.replace(" on line ", " in transaction ");
-        let Some(rest) = text.strip_prefix("line ") else { return text };
-        let number = rest.split([':', ',']).next().and_then(|number| number.parse::<usize>().ok()?.checked_sub(1));
-        match number.and_then(|place| self.found.borrow().lines.get(place).copied()) {
-            Some(line) => format!("line {line}, transaction {}", rest.replacen(", column ", ", ", 1)),
-            None => text,
-        }
+    /// The line of the document on which a transaction begins. Transactions are numbered from 1.
+    pub(crate) fn line_of(&self, transaction: usize) -> Option<usize> {
+        self.found.borrow().lines.get(transaction.checked_sub(1)?).copied()
     }
 }
 
@@ -235,5 +229,9 @@ impl Table for &Message {
         let initiation = initiation::read_with_details(self.xml.reader()?, row).map_err(|error| error.to_string())?;
         self.found.replace(Found { initiation, ..found });
         Ok(())
+    }
+
+    fn position(&self, row: usize) -> String {
+        format!("in transaction {row}")
     }
 }

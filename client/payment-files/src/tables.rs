@@ -35,6 +35,11 @@ pub trait Table {
     /// Gives each row to `each`, for as long as that says so.
     fn each_row(&self, each: &mut dyn FnMut(Row) -> bool) -> Result<(), String>;
 
+    /// Where a row is, as a phrase within a sentence.
+    fn position(&self, row: usize) -> String {
+        format!("on line {row}")
+    }
+
     /// What stands between its cells, if it is text.
     fn delimiter(&self) -> Option<char> {
         None

@@ -190,8 +190,8 @@ pub fn read(reading: &Reading<'_>, known: &Known<'_>, progress: impl Fn()) -> Re
     for same in sorted.chunk_by(|one, next| (&one.id, one.payer) == (&next.id, next.payer)) {
         let Some((first, repeats)) = same.split_first() else { continue };
         file.faults.extend(repeats.iter().map(|order| {
-            let reason =
-                format!("duplicate order id: {} already has an order {} on line {}", order.payer, order.id, first.line);
+            let position = reading.headed.table.position(first.line);
+            let reason = format!("duplicate order id: {} already has an order {} {position}", order.payer, order.id);
             Fault::on_line(order.line, &column, reason)
         }));
     }

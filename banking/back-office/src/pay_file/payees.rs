@@ -7,6 +7,7 @@
 use crate::failure::{Exit, Failure};
 use crate::feedback;
 use crate::names::one_line;
+use crate::pay_file::columns::Fault;
 use crate::pay_file::orders::Order;
 use crate::sending::visible;
 use futures::StreamExt;
@@ -55,7 +56,7 @@ pub fn payee_bank(text: &str) -> Result<(InstitutionCode, String), String> {
 #[derive(Debug, Default)]
 pub struct PayeeFindings {
     /// The rows that stop the file, each as `line N: reason`.
-    pub stops: Vec<String>,
+    pub stops: Vec<Fault>,
     /// The names that were not checked, or were accepted in spite of their result. They have been printed.
     pub warnings: Vec<String>,
     /// How many of the stops are for accounts that are closed or do not exist.
@@ -189,7 +190,7 @@ impl PayeeCheckArguments {
             } else {
                 let is_unpayable = reasons.get(&account).is_some_and(|why| matches!(why.as_str(), "AC01" | "AC04"));
                 unpayable += usize::from(is_unpayable);
-                stops.push(format!("line {}: {reason}", order.line));
+                stops.push(Fault::on_line(order.line, "", reason));
             }
         }
         PayeeFindings { stops, warnings: warnings(&unasked, unrecorded, overridden), unpayable }
@@ -327,7 +328,7 @@ mod tests {
         let order = order(name);
         let findings = arguments.judge(&[&order], &payee_of(&order).zip(result).into_iter().collect(), &Reasons::new());
         assert_eq!(findings.verdict().is_ok(), findings.stops.is_empty());
-        (findings.stops.concat(), findings.warnings.concat())
+        (findings.stops.iter().map(Fault::to_string).collect(), findings.warnings.concat())
     }
 
     #[track_caller]
@@ -357,7 +358,7 @@ mod tests {
         let order = order(Some("Anna"));
         let results = BTreeMap::from([((order.payee, "Anna"), NameMatch::NotAvailable)]);
         let findings = all.judge(&[&order], &results, &Reasons::from([(order.payee, Reason::AC04)]));
-        assert!(findings.stops.concat().contains("AC04 (the account is closed)"), "{findings:?}");
+        assert!(findings.stops[0].reason.contains("AC04 (the account is closed)"), "{findings:?}");
         let object = serde_json::to_string(&findings.verdict().unwrap_err().object()).unwrap();
         assert!(!object.contains("--accept-payee"), "{object}");
     }

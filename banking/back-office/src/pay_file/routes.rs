@@ -170,9 +170,8 @@ pub async fn assign(
         false
     });
     let warn = |line: usize| {
-        input.placed(&format!(
-            "line {line}: Purp, CtgyPurp, RltdRmtInf and the parties' ids are sent only between upgraded gateways"
-        ))
+        let place = input.place(line);
+        format!("{place}: Purp, CtgyPurp, RltdRmtInf and the parties' ids are sent only between upgraded gateways")
     };
     Ok(ignored.map(warn).into_iter().collect())
 }

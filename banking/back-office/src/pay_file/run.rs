@@ -234,10 +234,9 @@ async fn pay(connect: Connect<'_>, command: &PayFile, purpose: Purpose) -> Resul
     let mut lacking = lacking_funds(&client, &book, &accounts, &due).await?;
     drop(due);
     let doomed = later.refused.iter().filter_map(|(place, reason)| Some((orders.get(*place)?.line, reason)));
-    lacking
-        .extend(doomed.map(|(line, reason)| {
-            input.placed(&format!("line {line}: would be refused if it were due now: {reason}"))
-        }));
+    lacking.extend(
+        doomed.map(|(line, reason)| format!("{}: would be refused if it were due now: {reason}", input.place(line))),
+    );
     note_warnings(&lacking);
     warnings.extend(lacking);
     note_opened(&opened, "will be opened first");
@@ -408,11 +407,12 @@ impl PayFile {
     }
 
     /// Shows what is wrong with rows; beyond some, only how many there are.
-    fn show(&self, input: &Input<'_>, faults: impl ExactSizeIterator<Item = String>) {
+    fn show(&self, input: &Input<'_>, faults: impl ExactSizeIterator<Item = Fault>) {
         let more = faults.len().saturating_sub(FAULTS_SHOWN);
         for fault in faults.take(FAULTS_SHOWN) {
-            feedback::note(format_args!("{} {}", self.input.file.display(), input.placed(&fault)));
-            self.rejection.note(input.placed(&fault));
+            let fault = input.describe(&fault);
+            feedback::note(format_args!("{} {fault}", self.input.file.display()));
+            self.rejection.note(fault);
         }
         if more > 0 {
             feedback::note(format_args!("and {more} more"));
@@ -438,7 +438,9 @@ impl PayFile {
         let line = |place: &usize| orders.get(*place).map_or(0, |order| order.line);
         self.show(
             input,
-            refused.iter().map(|(place, reason)| format!("line {}: would be refused: {reason}", line(place))),
+            refused
+                .iter()
+                .map(|(place, reason)| Fault::on_line(line(place), "", format!("would be refused: {reason}"))),
         );
         let consequence = if self.all_or_nothing { ", so none would be paid" } else { "" };
         match refused.len() {

@@ -422,9 +422,8 @@ impl<'a> Item<'a> {
     fn refused(&mut self, transaction: Option<Id>, refusal: Option<Refusal>, detail: String) {
         self.refused_at = refusal.as_ref().map(|refusal| refusal.instruction);
         // The number of an instruction within a chunk means nothing to the reader of a result file.
-        let number = self.refused_at.filter(|_| matches!(self.parcel, Parcel::Chunk(..)));
-        let shortened = number.and_then(|number| detail.strip_prefix(&format!("instruction {number}: ")));
-        let detail = shortened.map(str::to_owned).unwrap_or(detail);
+        let in_chunk = refusal.as_ref().filter(|_| matches!(self.parcel, Parcel::Chunk(..)));
+        let detail = in_chunk.map_or(detail, |refusal| refusal.message.clone());
         let code = refusal.map(|refusal| refusal.code);
         // The lines of a committed payout will be paid, and those of a chunk that somebody else ran may have been.
         let is_open = matches!(self.parcel, Parcel::Chunk(payout::Chunk { step: payout::Step::Settle, .. }, ..))

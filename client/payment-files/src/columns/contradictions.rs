@@ -5,7 +5,7 @@ use crate::tables::denomination::scaled;
 use crate::tables::excerpt;
 use crate::tables::headings::SKIPPED_HEADINGS;
 use crate::tables::rows::Row;
-use crate::tables::unused::{Contradiction, PARTLY_PAID, Severity, Side, Subject, Understood};
+use crate::tables::unused::{Contradiction, Severity, Side, Subject, Understood};
 
 /// A cell that may contradict its order, but that honest files have too.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -175,14 +175,18 @@ fn title_fault(Contradiction { place, subject, reason, .. }: &Contradiction) -> 
     Fault::on_line(*place, "", reason).coded(subject.code())
 }
 
-fn cell_fault(row: &Row, heading: &str, Contradiction { subject, reason, .. }: &Contradiction) -> Fault {
+fn cell_fault(
+    row: &Row,
+    heading: &str,
+    Contradiction { subject, reason, is_partly_paid, .. }: &Contradiction,
+) -> Fault {
     let cure = match subject {
         Subject::Account => "name this column as account_column in the layout",
         Subject::Currency => "name this column as asset_column in the layout",
         Subject::Date => "name this column under [execution] in the layout",
         Subject::Amount => "check which of the two is owed, and name that column under [amount] in the layout",
         Subject::Unit => "correct the row",
-        Subject::Status if reason.ends_with(PARTLY_PAID) => "set the amount to what is still owed, and clear this cell",
+        Subject::Status if *is_partly_paid => "set the amount to what is still owed, and clear this cell",
         Subject::Direction | Subject::Status | Subject::Method => "remove the row",
     };
     Fault::at(row, heading, format!("{reason}: {cure}, or {}", ignoring(heading))).coded(subject.code())

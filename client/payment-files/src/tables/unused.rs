@@ -20,8 +20,6 @@ use jiff::civil::Date;
 use std::cell::OnceCell;
 use syndic_iso20022::Decimal;
 
-pub(crate) const PARTLY_PAID: &str = "shows that a part was already paid";
-
 /// Whose account a heading names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Side {
@@ -91,6 +89,8 @@ pub struct Contradiction {
     pub value: String,
     /// It begins with the cell.
     pub reason: String,
+    /// Whether the cell says that a part of the amount was paid.
+    pub is_partly_paid: bool,
 }
 
 /// The columns of a table that are not read.
@@ -418,7 +418,7 @@ impl Claim {
                 return claim.against(place, cell, read);
             }
             Self::Paid if is_order => (Subject::Status, "marks a payment that was already made".to_owned()),
-            Self::PartlyPaid if is_order => (Subject::Status, PARTLY_PAID.to_owned()),
+            Self::PartlyPaid if is_order => (Subject::Status, "shows that a part was already paid".to_owned()),
             Self::Amount(amount) => {
                 let (heading, own) = read.amount?;
                 let number = own.parse::<Decimal>().ok()?;
@@ -443,7 +443,8 @@ impl Claim {
             _ => return None,
         };
         let value = excerpt(cell);
-        Some(Contradiction { place, subject, severity, reason: format!("{value:?} {reason}"), value })
+        let is_partly_paid = matches!(self, Self::PartlyPaid);
+        Some(Contradiction { place, subject, severity, reason: format!("{value:?} {reason}"), value, is_partly_paid })
     }
 }
 

@@ -61,10 +61,11 @@ fn check_protocol(
     let Some((needed, line)) = versions.find(|(since, _)| *since > protocol) else { return Ok(()) };
     let ProtocolConfig { version, order_id_bytes_max, remittance_bytes_max, .. } =
         ProtocolConfig::for_version(protocol);
-    let failure = Failure::usage(input.placed(&format!(
-        "line {line}: protocol {version} takes ids of at most {order_id_bytes_max} bytes and remittance texts of at most \
-         {remittance_bytes_max} bytes; nothing was sent"
-    )));
+    let failure = Failure::usage(format!(
+        "{}: protocol {version} takes ids of at most {order_id_bytes_max} bytes and remittance texts of at most \
+         {remittance_bytes_max} bytes; nothing was sent",
+        input.place(line)
+    ));
     Err(failure.hint(format!("shorten them, or have the consortium activate protocol {needed}")))
 }
 
@@ -175,7 +176,7 @@ impl PayFile {
         });
         accounts.set_new_payees_aside();
         faults.sort_by_key(|fault| fault.line);
-        self.show(input, faults.iter().map(ToString::to_string));
+        self.show(input, faults.iter().cloned());
         if let Some(path) = &self.skip_bad {
             left_out::write(
                 path,

@@ -175,8 +175,7 @@ impl PayFile {
         };
         for (&place, check) in &findings.checks {
             let Some(order) = orders.get(place) else { continue };
-            let other =
-                check.row.and_then(|row| orders.get(row as usize)).map(|other| format!("on line {}", other.line));
+            let other = check.row.and_then(|row| orders.get(row as usize)).map(|other| input.position(other.line));
             let text = || {
                 let name = format!("order {:?}", order.id.as_str());
                 let text = finding(&name, check, other.as_deref().unwrap_or_default(), assets);
@@ -186,13 +185,13 @@ impl PayFile {
                 Status::New => {
                     let text = text();
                     if decided.warnings.len() < WARNINGS_MAX {
-                        decided.warnings.push(input.placed(&format!("line {}: {text}", order.line)));
+                        decided.warnings.push(format!("{}: {text}", input.place(order.line)));
                     }
                     decided.resemblances.insert(place, text);
                 }
                 Status::Paid if self.allow_similar && check.reason == Some(Reason::Decision) => {
                     let advice = "if that was a mistake, pay it under a new order id";
-                    decided.warnings.push(input.placed(&format!("line {}: {}; {advice}", order.line, text())));
+                    decided.warnings.push(format!("{}: {}; {advice}", input.place(order.line), text()));
                 }
                 Status::Resembles => {
                     let answer = self.answer_by_options(check, has_moved(check));
@@ -242,10 +241,8 @@ impl PayFile {
                 continue;
             }
             if is_pending && !is_own_key && check.differs.iter().any(|name| name != "remittance") {
-                let error = format!(
-                    "{}; nothing was paid or stored",
-                    finding(&format!("line {}", order.line), check, "", assets)
-                );
+                let error =
+                    format!("{}; nothing was paid or stored", finding(&input.place(order.line), check, "", assets));
                 let hint = replacing([check].into_iter())
                     .unwrap_or("restore the row, or end the pending payment first".to_owned());
                 decided.stop.get_or_insert(self.input.fault(error).hint(hint).code("stored_file_differs"));

@@ -7,6 +7,7 @@ use crate::clock::now;
 use crate::failure::{Exit, Failure, NEW_ID_HINT};
 use crate::feedback;
 use crate::pay_file::accounts::Accounts;
+use crate::pay_file::columns::Fault;
 use crate::pay_file::input::Input;
 use crate::pay_file::orders::Order;
 use crate::pay_file::other_banks;
@@ -113,7 +114,7 @@ impl PayFile {
             .chain(&decided.questions)
             .filter_map(|(place, text)| Some((orders.get(*place)?.line, text)))
             .collect();
-        self.show(input, rows.iter().map(|(line, reason)| format!("line {line}: {reason}")));
+        self.show(input, rows.iter().map(|(line, reason)| Fault::on_line(*line, "", reason)));
         super::note_warnings(&decided.warnings);
         let undecided = edited.keys().filter(|place| !decided.rows.contains(place)).count();
         let mut verdict = gap.or(decided.stop.take()).map_or_else(|| self.check_edited(undecided), Err);
@@ -241,7 +242,7 @@ impl PayFile {
             } else {
                 earlier.recalled += 1;
             }
-            lines.push(format!("line {}: order {} was paid before, and is {state}", order.line, order.id));
+            lines.push(Fault::on_line(order.line, "", format!("order {} was paid before, and is {state}", order.id)));
             if tracked.returned.is_some_and(|sum| sum.0 >= tracked.amount.0) {
                 earlier.undone.insert(*place, format!("the order was paid, and then {state}"));
             }

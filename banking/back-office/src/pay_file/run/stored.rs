@@ -7,6 +7,7 @@ use crate::failure::Failure;
 use crate::failure::needs_protocol_4;
 use crate::feedback;
 use crate::pay_file::accounts::Accounts;
+use crate::pay_file::columns::Fault;
 use crate::pay_file::input::Input;
 use crate::pay_file::orders::{Execution, Order};
 use crate::pay_file::outcome::Outcome;
@@ -158,7 +159,7 @@ impl StoredArguments {
         }
     }
 
-    fn dates(&self, orders: &[Order], zone: &TimeZone, now: Timestamp) -> Result<Dates, String> {
+    fn dates(&self, orders: &[Order], zone: &TimeZone, now: Timestamp) -> Result<Dates, Fault> {
         let today = calendar::local(now, zone).date();
         let by_default = self.business_days.calendar.as_ref().map(|_| Execution::Date(today));
         let mut dates = Dates::default();
@@ -168,7 +169,7 @@ impl StoredArguments {
             let Some(requested) = self.date.or(order.execution).or(by_default) else { continue };
             let due = match previous {
                 Some((same, due)) if same == requested => due,
-                _ => self.due(requested, zone, now).map_err(|reason| format!("line {}: {reason}", order.line))?,
+                _ => self.due(requested, zone, now).map_err(|reason| Fault::on_line(order.line, "", reason))?,
             };
             previous = Some((requested, due));
             earliest = earliest.min(due);
@@ -211,15 +212,15 @@ impl PayFile {
             });
         }
         let zone = options.timezone.clone().unwrap_or_else(TimeZone::system);
-        let Dates { mut later, warnings: mut found } = options.dates(orders, &zone, now()).map_err(|reason| {
-            let failure = self.input.fault(format!("{}; nothing was paid", input.placed(&reason)));
+        let Dates { mut later, warnings: mut found } = options.dates(orders, &zone, now()).map_err(|fault| {
+            let failure = self.input.fault(format!("{}; nothing was paid", input.describe(&fault)));
             failure.hint("correct the date, or add its year to the calendar")
         })?;
         let mut too_early = None;
         if let Some((place, due)) = later.first_key_value().filter(|_| !options.schedule && !self.early) {
             let line = orders.get(*place).map_or(0, |order| order.line);
             let due = local_text(*due, &zone);
-            let reason = input.placed(&format!("line {line}: the file requests execution on {due}"));
+            let reason = format!("{}: the file requests execution on {due}", input.place(line));
             if !self.dry_run {
                 let hint = match can_store {
                     true => "add --schedule to have each row paid on its date, or --early to pay all rows now",
