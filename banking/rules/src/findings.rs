@@ -176,6 +176,13 @@ pub(crate) fn return_of_pay_out(case: &str, status: &str) -> Draft {
         .advice("if it is still owed, give it back under Cases in the console")
 }
 
+pub(crate) fn earlier_return_failed(refund: &str) -> Draft {
+    let message = format!("an earlier return of this payment failed, and its amount came back as the payment {refund}");
+    Draft::new("earlier_return_failed", Warning, message).value("payment", refund).advice(&format!(
+        "to send that return again, return the payment {refund}; if this return replaces it, do not send it again as well"
+    ))
+}
+
 fn closure(code: &str, severity: FindingSeverity, account: AccountId, message: String) -> Draft {
     Draft::new(code, severity, message).value("account", account).overridden_by(ALLOW_UNPAID)
 }
@@ -282,6 +289,21 @@ pub fn after_return(reason_code: Option<&str>) -> Finding {
         .0
 }
 
+/// The same if what came back was itself a return. A new key alone would make a further return, and leave this one open.
+pub fn after_failed_return(reason_code: Option<&str>) -> Finding {
+    let reason = reason_code.and_then(|code| code.parse().ok()).unwrap_or(Reason::MS03);
+    if reason == Reason::AM05 {
+        return after_return(reason_code);
+    }
+    Draft::new("return_failed", Warning, format!("the return came back with {reason} ({})", reason.meaning()))
+        .value("reason_code", reason)
+        .advice(
+            "to send it again, return the payment that brought the amount back, and not the first payment; the work list \
+             names it",
+        )
+        .0
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -291,6 +313,10 @@ mod tests {
         let advice = |code| after_return(code).advice.unwrap();
         assert_eq!(advice(Some("AM05")), PAID_BEFORE);
         assert!(advice(Some("AC04")).starts_with("to pay again"));
+        assert_eq!(
+            ["AM04", "AM05"].map(|code| after_failed_return(Some(code)).code),
+            ["return_failed", "returned_as_duplicate"]
+        );
         assert_eq!(after_return(Some("?")).values["reason_code"], "MS03");
     }
 }

@@ -1,7 +1,7 @@
 //! The return of a payment, built from its id: the record gives the rest.
 
-use crate::returns::Exchanged;
-use crate::source::{Error, Source, all_pages};
+use crate::returns::{Exchanged, is_from_other_bank};
+use crate::source::{Error, Source};
 use syndic_api_schema::booking::BookingsQuery;
 use syndic_api_schema::payment_record::PaymentRecord;
 use syndic_api_schema::prepare::PrepareReturnRequest;
@@ -28,7 +28,7 @@ pub enum PlanError {
     Unread(#[from] Error),
 }
 
-/// The transaction of a return: the same that the SDKs' task `return_payment` sends.
+/// The transaction of a return. Its claims are those of the SDKs' task `return_payment`.
 pub struct ReturnPlan {
     pub original: Original,
     /// What earlier returns and refunds have left of the payment.
@@ -38,6 +38,18 @@ pub struct ReturnPlan {
     /// The claim of the request's fingerprint, which a repeat has too although its number and amount may differ.
     pub fingerprint: idempotency::Instruction,
     pub instruction: Instruction,
+    /// Whether the instruction sends a failed return again, by returning its refund.
+    pub is_resent: bool,
+    /// The earlier attempts that came back from the other bank.
+    pub failures: Vec<FailedAttempt>,
+}
+
+/// A return that the gateway has refunded.
+pub struct FailedAttempt {
+    pub transaction: TransactionId,
+    /// The id of the refund.
+    pub refund: String,
+    pub reason_code: Option<String>,
 }
 
 impl ReturnPlan {
@@ -54,19 +66,13 @@ pub async fn plan(
 ) -> Result<ReturnPlan, PlanError> {
     let record = find(source, &request.payment, may_sign).await?;
     let (id, original) = record.record_id().zip(record.original()).ok_or(PlanError::Unknown)?;
-    let query = BookingsQuery {
-        account: record.beneficiary.clone(),
-        counterparty: record.originator.clone(),
-        from: Some(record.time),
-        ..BookingsQuery::default()
-    };
-    let exchanged = Exchanged(all_pages!(source.payments(query).payments)?);
+    let exchanged = Exchanged::since(source, &original).await?;
     let has_part = record.is_repeat && source.head().await?.protocol >= PARTS_SINCE;
     let earlier = exchanged.returns_of(&record);
     let rest = earlier.iter().fold(original.amount, |rest, returned| rest.saturating_sub(returned.amount.0));
     let stated = request.amount.map(|amount| Amount::new(amount.0));
     let build = |original: &Original, amount: Amount, sequence: u32| {
-        let action = match has_part {
+        let action = match has_part && original.id == id.instruction {
             true => Action::ReturnPart { part: id.part, amount, sequence },
             false => Action::Return { amount, sequence },
         };
@@ -81,8 +87,21 @@ pub async fn plan(
     let digest = idempotency::fingerprint(vec![Instruction::from(key.clone()), timeless]).to_string();
     let digest = digest.parse().map_err(|_| Error::Invalid("a fingerprint does not fit a key".to_owned()))?;
     let sequence = u32::try_from(earlier.len()).unwrap_or(u32::MAX).saturating_add(1);
+    let can_fail = if is_from_other_bank(source, &original).await? { earlier.as_slice() } else { &[] };
+    let refund = exchanged.refund_to_return(can_fail, original.amount, stated, 0);
+    let attempts = can_fail.iter().flat_map(|first| exchanged.attempts(first));
+    let failure = |attempt: &PaymentRecord| {
+        let refund = exchanged.refund_of(attempt)?;
+        let transaction = attempt.record_id()?.instruction.transaction;
+        Some(FailedAttempt { transaction, refund: refund.id.clone(), reason_code: refund.reason_code.clone() })
+    };
     Ok(ReturnPlan {
-        instruction: build(&original, stated.unwrap_or(rest), sequence),
+        instruction: match &refund {
+            Some(refund) => build(refund, refund.amount, 1),
+            None => build(&original, stated.unwrap_or(rest), sequence),
+        },
+        is_resent: refund.is_some(),
+        failures: attempts.filter_map(failure).collect(),
         fingerprint: idempotency::Instruction::Claim { by, key: digest },
         original,
         rest,

@@ -3,14 +3,17 @@
 //! The gateway refunds a return that fails. The next attempt is the return of that refund, so the ledger allows one for
 //! each failure, and the gateway sends it as a return of the first payment.
 
-use syndic_api_schema::booking::Booking;
+use crate::source::{Result, Source, all_pages};
+use syndic_api_schema::booking::{Booking, BookingsQuery};
+use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_details::PaymentDetails;
 use syndic_api_schema::payment_record::PaymentRecord;
 use syndic_api_schema::reason::Reason;
-use syndic_api_schema::text::AccountText;
+use syndic_api_schema::text::{AccountText, DigestText};
 use syndic_api_schema::uetr::Uetr;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::payment_return::Original;
+use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Amount;
 
 /// The UETR of a payment from another bank, given its bookings.
@@ -18,10 +21,49 @@ pub fn uetr_of(booked: &[Booking]) -> Option<Uetr> {
     booked.iter().find_map(|own| PaymentDetails::of_sealed(own.sealed.as_ref()?)?.ok()?.uetr.parse().ok())
 }
 
+/// Whether a gateway carries the returns of a payment, and so refunds those that fail.
+pub(crate) async fn is_from_other_bank(source: &dyn Source, original: &Original) -> Result<bool> {
+    Ok(source.gateway().await?.is_some_and(|gateway| gateway.is_proxy(original.payer)))
+}
+
+/// The name of the payment that a return, or a later attempt of it, gives back. It reads the records of earlier attempts.
+pub(crate) async fn first_payment_of(source: &dyn Source, sent: &PaymentRecord) -> Result<Option<String>> {
+    let mut name = sent.returns.clone();
+    while let Some(refund) = record_named(source, name.as_deref()).await?.filter(is_refund) {
+        let Some(attempt) = record_named(source, refund.returns.as_deref()).await? else { break };
+        name = attempt.returns;
+    }
+    Ok(name)
+}
+
+async fn record_named(source: &dyn Source, name: Option<&str>) -> Result<Option<PaymentRecord>> {
+    let Some(id) = name.and_then(|name| name.parse::<PaymentId>().ok()) else { return Ok(None) };
+    let query = BookingsQuery { transaction: Some(DigestText(id.transaction.0)), ..BookingsQuery::default() };
+    let records = all_pages!(source.payments(query).payments)?;
+    Ok(records.into_iter().find(|record| record.record_id().is_some_and(|own| own.instruction == id)))
+}
+
+/// Whether a payment from another bank is the gateway's refund. That directly follows the gateway's idempotency claim, whereas
+/// money that the other party sent back follows its receipt.
+fn is_refund(record: &PaymentRecord) -> bool {
+    record.returns.is_some() && record.record_id().is_some_and(|id| id.instruction.instruction == 1)
+}
+
 /// The payments between two accounts, oldest first.
 pub struct Exchanged(pub Vec<PaymentRecord>);
 
 impl Exchanged {
+    /// The payments between a payment's two accounts, from that payment on.
+    pub(crate) async fn since(source: &dyn Source, original: &Original) -> Result<Self> {
+        let query = BookingsQuery {
+            account: Some(AccountText(original.payee)),
+            counterparty: Some(AccountText(original.payer)),
+            from: Some(Whole(original.time.get())),
+            ..BookingsQuery::default()
+        };
+        Ok(Self(all_pages!(source.payments(query).payments)?))
+    }
+
     /// The returns that name a payment to this payee.
     pub fn returns_named(&self, name: &str, asset: AssetCode, payee: Option<&AccountText>) -> Vec<&PaymentRecord> {
         let is_return = |own: &&PaymentRecord| {
@@ -35,10 +77,9 @@ impl Exchanged {
         self.returns_named(name, paid.asset.0, paid.beneficiary.as_ref())
     }
 
-    /// The gateway's refund of a return that failed. It directly follows the gateway's idempotency claim, whereas money
-    /// that the other party sent back follows its receipt.
+    /// The gateway's refund of a return that failed.
     pub fn refund_of(&self, sent: &PaymentRecord) -> Option<&PaymentRecord> {
-        self.returns_of(sent).into_iter().find(|own| own.record_id().is_some_and(|id| id.instruction.instruction == 1))
+        self.returns_of(sent).into_iter().find(|own| is_refund(own))
     }
 
     /// A return and its repeats.
@@ -47,8 +88,30 @@ impl Exchanged {
         std::iter::successors(Some(first), next).take(self.0.len()).collect()
     }
 
+    /// The refunds of a payment's failed returns that were not sent again. A return that was rejected as a duplicate has arrived.
+    pub(crate) fn open_refunds<'a>(&'a self, returns: &[&'a PaymentRecord]) -> Vec<&'a PaymentRecord> {
+        returns.iter().filter_map(|first| self.open_refund(first)).collect()
+    }
+
+    fn open_refund<'a>(&'a self, first: &'a PaymentRecord) -> Option<&'a PaymentRecord> {
+        let refund = self.refund_of(self.attempts(first).pop()?)?;
+        (refund.reason_code.as_deref() != Some(Reason::AM05.as_str())).then_some(refund)
+    }
+
+    /// The first of a payment's `returns` that has the amount of a refund and was made after it. It may have been meant as the
+    /// failed return's next attempt, or as another return; only its payer knows.
+    pub(crate) fn possible_replacement<'a>(
+        &self,
+        returns: &[&'a PaymentRecord],
+        refund: &PaymentRecord,
+    ) -> Option<&'a PaymentRecord> {
+        let later: Vec<&PaymentRecord> = self.0.iter().skip_while(|record| record.id != refund.id).collect();
+        let is_later = |returned: &PaymentRecord| later.iter().any(|record| record.id == returned.id);
+        returns.iter().copied().find(|returned| returned.amount == refund.amount && is_later(returned))
+    }
+
     /// The refund to return, if a return with this amount and number repeats one that failed. `returns` are those of a payment of `whole`.
-    /// Number 0 stands for any.
+    /// Number 0 stands for any. A failed return that a later one may have replaced is sent again only by naming its refund.
     pub fn refund_to_return(
         &self,
         returns: &[&PaymentRecord],
@@ -60,9 +123,9 @@ impl Exchanged {
         (1..=u32::MAX).zip(returns).find_map(|(number, first)| {
             let amount = asked.map_or(left, Amount::get);
             left = left.saturating_sub(first.amount.0);
-            let refund = self.refund_of(self.attempts(first).pop()?)?;
-            let is_duplicate = refund.reason_code.as_deref() == Some(Reason::AM05.as_str());
-            refund.original().filter(|_| [0, number].contains(&sequence) && refund.amount.0 == amount && !is_duplicate)
+            let refund = self.open_refund(first)?;
+            let is_repeated = [0, number].contains(&sequence) && refund.amount.0 == amount;
+            refund.original().filter(|_| is_repeated && self.possible_replacement(returns, refund).is_none())
         })
     }
 
@@ -105,6 +168,18 @@ pub(crate) mod tests {
         let commands: Vec<_> = all.attempts(&all.0[1]).into_iter().map(again).collect();
         assert_eq!(commands, [None, Some(format!("syndic return {}", all.0[4].id))]);
         assert!(all.command_for(&all.0[0]).unwrap().ends_with(" --sequence 2"));
+    }
+
+    #[test]
+    fn a_failed_return_is_not_repeated_after_a_later_return_of_its_amount() {
+        let again = |amount| {
+            let mut all = chain(&[(2, 7), (0, 2), (1, 2), (0, amount)]);
+            all.0[3].returns = all.0[1].returns.clone();
+            let returns = all.returns_of(&all.0[0]);
+            assert_eq!(all.open_refunds(&returns).len(), 1);
+            [0, 1].map(|number| all.refund_to_return(&returns, Amount::new(7), Some(Amount::new(2)), number).is_some())
+        };
+        assert_eq!([again(2), again(3)], [[false; 2], [true; 2]]);
     }
 
     #[test]

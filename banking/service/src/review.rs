@@ -108,14 +108,18 @@ pub async fn plan_return(
     }
     let decimals = service.decimals_of(plan.original.asset).unwrap_or_default();
     let left = format!("{} {}", plan.rest.to_decimal(decimals), plan.original.asset);
-    match request.amount.map(|amount| amount.0) {
-        Some(0) => Err(invalid("amount", "it must be more than zero")),
-        Some(amount) if amount > plan.rest.get() => {
-            Err(invalid("amount", format!("only {left} of the payment is left to return")))
-        }
-        None if plan.rest.is_zero() => Err(invalid("payment", "all of it has been returned")),
-        _ => Ok(plan.instructions()),
-    }
+    let (field, reason) = match request.amount.map(|amount| amount.0) {
+        Some(0) => return Err(invalid("amount", "it must be more than zero")),
+        _ if plan.is_resent => return Ok(plan.instructions()),
+        Some(amount) if amount > plan.rest.get() => ("amount", format!("only {left} of the payment is left to return")),
+        None if plan.rest.is_zero() => ("payment", "all of it has been returned".to_owned()),
+        _ => return Ok(plan.instructions()),
+    };
+    Err(match plan.failures.is_empty() {
+        true => invalid(field, reason),
+        false => invalid(field, format!("{reason}, counting the returns that came back from the other bank"))
+            .with_hint("GET /v1/exceptions lists those that are still owed, and how to send them again"),
+    })
 }
 
 /// The answer to a return whose idempotency key a transaction has used.
@@ -136,23 +140,35 @@ async fn key_is_used(
             .checks
             .iter()
             .all(|check| check.status == KeyStatus::Same);
+    if let Some(failed) = plan.failures.iter().find(|failed| is_repeat && failed.transaction == first) {
+        let finding = findings::after_failed_return(failed.reason_code.as_deref());
+        let message = format!("transaction {first} made this return, but {}", finding.message);
+        let advice = finding.advice.unwrap_or_default();
+        let hint = format!("the amount came back as the payment {}; {advice}", failed.refund);
+        return Ok(refusal(&finding.code, message, first).with_hint(hint));
+    }
     if is_repeat {
         let failure = Failure::new(ProblemKind::Duplicate, format!("transaction {first} has made this return"));
         return Ok(failure.with_instance(first).with_hint("nothing is left to do; do not repeat it under another key"));
     }
     let message = format!("transaction {first} has used this idempotency key for another request");
-    let mut failure = Failure::new(ProblemKind::RefusedDryRun, message.clone())
+    Ok(refusal(CONFLICT, message, first)
         .with_field("idempotency_key")
-        .with_hint("check that transaction; use a new key only for a further return");
+        .with_hint("check that transaction; use a new key only for a further return"))
+}
+
+/// A refusal because of an earlier transaction.
+fn refusal(code: &str, message: String, first: TransactionId) -> Failure {
+    let mut failure = Failure::new(ProblemKind::RefusedDryRun, message.clone());
     failure.0.refusal = Some(Refusal {
-        code: CONFLICT.to_owned(),
+        code: code.to_owned(),
         instruction: 0,
         message,
         payment_transaction: Some(first.to_string()),
         first_payment: None,
         differs: None,
     });
-    Ok(failure)
+    failure
 }
 
 /// Lists what about an account's or an institution's payments needs a person.

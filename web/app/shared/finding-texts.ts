@@ -117,6 +117,10 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
       `This payment is the debit of the pay-out ${value('case')}, which the bank’s staff have begun to handle.`,
       'If it is still owed, give it back under Cases in the console.',
     ],
+    earlier_return_failed: (value) => [
+      `An earlier return of this payment failed, and its amount came back as the payment ${value('payment')}.`,
+      'To send it again, return that payment. If this return replaces it, do not send it again as well.',
+    ],
     closure_strands_payment: (value) => [
       `Once ${value('account')} is closed, this can never be paid: ${outstanding(value)}`,
       'Have it paid, or cancelled and set up for another account, before closing the account.',
@@ -155,6 +159,10 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
     payment_returned: (value) => [
       `The payment was returned with the reason code ${value('reason_code')}.`,
       'The payee was not paid. To pay again, make a new payment.',
+    ],
+    return_failed: (value) => [
+      `The return came back with the reason code ${value('reason_code')}.`,
+      'To send it again, return the payment that brought the amount back, and not the first payment.',
     ],
     returned_as_duplicate: () => [
       'The payment was returned, because one with the same details was paid before.',
@@ -202,6 +210,10 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
       `这笔款项是提现 ${value('case')} 的扣款，银行员工已着手处理。`,
       '如仍未付给客户，请在工作台的“工单”中退回。',
     ],
+    earlier_return_failed: (value) => [
+      `这笔款项此前的一次退回未成功，金额已通过款项 ${value('payment')} 返还。`,
+      '如需重新退回，请退回该笔款项。如本次退回已代替上一次，请勿再重复退回。',
+    ],
     closure_strands_payment: (value) => [
       `${value('account')} 销户后，以下款项将无法支付：${outstanding(value)}`,
       '请先完成支付，或取消后改用其他账户，再销户。',
@@ -237,6 +249,10 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
     payment_returned: (value) => [
       `付款已退回，原因代码：${value('reason_code')}。`,
       '对方未收到款项。如需再次支付，请重新发起付款。',
+    ],
+    return_failed: (value) => [
+      `退回未成功，原因代码：${value('reason_code')}。`,
+      '如需重新退回，请退回返还该金额的那笔款项，而不是最初的款项。',
     ],
     returned_as_duplicate: () => ['相同的款项此前已支付，本笔付款已退回。', '请勿重复付款。'],
   },

@@ -2,7 +2,7 @@
 
 use super::Inquiry;
 use crate::quoting::word;
-use crate::returns::{Exchanged, uetr_of};
+use crate::returns::{Exchanged, first_payment_of, uetr_of};
 use crate::source::{Result, all_pages};
 use syndic_api_schema::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_api_schema::families::notice::{Notice, NoticeKind};
@@ -72,7 +72,18 @@ impl Inquiry<'_> {
             return Ok(Some(otherwise));
         };
         let code = sent.reason_code.as_deref().map(|code| format!(" --code {}", word(code))).unwrap_or_default();
-        Ok(all.command_for(refund).map(|command| format!("send it again with `{command}{code} --key KEY`")))
+        let Some(command) = all.command_for(refund) else { return Ok(None) };
+        let again = format!("send it again with `{command}{code} --key KEY`");
+        let paid = first_payment_of(self.source, sent).await?.unwrap_or_default();
+        let returns = all.returns_named(&paid, sent.asset.0, sent.originator.as_ref());
+        Ok(Some(match all.possible_replacement(&returns, refund) {
+            Some(later) => format!(
+                "if the later return {} of the same amount replaced it, nothing is left to do: sending it again would pay twice. \
+                 Only if both are owed, return the payment {}",
+                later.id, refund.id
+            ),
+            None => again,
+        }))
     }
 
     /// The action for a recalled payment; none for a payee that has answered.

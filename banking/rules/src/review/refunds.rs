@@ -5,6 +5,7 @@
 use super::{Findings, Plan, Subject};
 use crate::direct::{directory, is_direct_credit, settlement_account};
 use crate::findings::{self, Draft};
+use crate::returns::{Exchanged, is_from_other_bank};
 use crate::source::{Error, Result, Source, all_pages, found};
 use std::collections::BTreeMap;
 use syndic_api_schema::booking::BookingsQuery;
@@ -49,9 +50,10 @@ pub(super) async fn check(source: &dyn Source, plan: &Plan, findings: &mut Findi
     for (index, instruction) in plan.instructions.iter().enumerate() {
         if let Instruction::PaymentReturn(returned) = instruction
             && returned.action != Action::Recall
-            && let Some(draft) = check_pay_out(source, &returned.original).await?
         {
-            findings.add(Subject::Instruction(index), draft);
+            let mut drafts = check_failed_returns(source, &returned.original, returned.action).await?;
+            drafts.extend(check_pay_out(source, &returned.original).await?);
+            findings.add_some(Subject::Instruction(index), drafts);
         }
     }
     Ok(())
@@ -169,6 +171,27 @@ async fn credits_of(source: &dyn Source, payment: Payment) -> Result<Credits> {
             return Ok(gap.map_or(Credits::None, Credits::NoneSeen));
         }
     }
+}
+
+/// The earlier returns of a payment that came back from the other bank, and are still owed.
+async fn check_failed_returns(source: &dyn Source, original: &Original, action: Action) -> Result<Vec<Draft>> {
+    let (name, sequence) = match action {
+        Action::Return { sequence, .. } => (original.id.to_string(), sequence),
+        Action::ReturnPart { part, sequence, .. } => (format!("{}.{part}", original.id), sequence),
+        Action::Recall => return Ok(Vec::new()),
+    };
+    if sequence <= 1 || !is_from_other_bank(source, original).await? {
+        return Ok(Vec::new());
+    }
+    let exchanged = match Exchanged::since(source, original).await {
+        Err(error) if error.is_lasting() => {
+            let subject = "whether an earlier return of this payment failed";
+            return Ok(vec![findings::not_checked(Warning, "failed_returns", subject, error)]);
+        }
+        exchanged => exchanged?,
+    };
+    let returns = exchanged.returns_named(&name, original.asset, Some(&AccountText(original.payee)));
+    Ok(exchanged.open_refunds(&returns).into_iter().map(|refund| findings::earlier_return_failed(&refund.id)).collect())
 }
 
 /// Staff may have begun to pay out the debit that is to be returned, or to give it back under the case's own key.

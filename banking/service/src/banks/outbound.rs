@@ -6,6 +6,7 @@ use crate::Service;
 use crate::access::caller::{Caller, Scope};
 use crate::banks::gateways::{Forwarded, Gateways};
 use crate::failure::{Failure, parsed};
+use crate::history::bookings::BookingReader;
 use crate::limits::WAITS_MAX;
 use crate::statuses::other_banks::other_banks;
 use crate::statuses::outbound_deposits;
@@ -22,7 +23,8 @@ use syndic_api_schema::name::NAME_CHARACTERS_MAX;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes::path;
 use syndic_node_core::context::freshness::Stale;
-use syndic_types::instruction::Actor;
+use syndic_rules::findings;
+use syndic_types::instruction::{Actor, Instruction};
 use tokio_util::sync::CancellationToken;
 
 /// Lists the banks that this ledger's customers pay through a gateway.
@@ -64,7 +66,7 @@ pub async fn get_outbound(
     if service.gateways.is_none()
         && let Some(deposit) = outbound_deposits::awaited(&service, &caller.scope, vec![id], query.wait).await?.pop()
     {
-        return Ok(advised(deposit));
+        return advised(&service, deposit);
     }
     // The wait itself would reveal a payment outside the scope.
     if !caller.scope.is_all() {
@@ -90,7 +92,8 @@ pub async fn query_outbound(
         let ids = request.payments.iter().map(|payment| payment.0).collect();
         let deposits = outbound_deposits::awaited(&service, &caller.scope, ids, request.wait).await?;
         if !deposits.is_empty() {
-            return Ok(OutboundAnswer::new(deposits.into_iter().map(advised).collect()));
+            let deposits = deposits.into_iter().map(|deposit| advised(&service, deposit));
+            return Ok(OutboundAnswer::new(deposits.collect::<Result<_, _>>()?));
         }
     }
     if !caller.scope.is_all() {
@@ -111,11 +114,28 @@ pub async fn prove_outbound(service: Arc<Service>, caller: Caller, id: String) -
 }
 
 /// A payment with what its payer should do next.
-fn advised(mut payment: OutboundPayment) -> OutboundPayment {
+fn advised(service: &Service, mut payment: OutboundPayment) -> Result<OutboundPayment, Failure> {
     if payment.state == syndic_api_schema::gateway::OutboundState::Returned {
-        payment.findings = vec![syndic_rules::findings::after_return(payment.reason_code.as_deref())];
+        let is_return = service.gateways.is_some() && is_return(service, &payment)?;
+        let advise = if is_return { findings::after_failed_return } else { findings::after_return };
+        payment.findings = vec![advise(payment.reason_code.as_deref())];
     }
-    payment
+    Ok(payment)
+}
+
+/// Whether a payment to another bank is the return of one that came from there.
+fn is_return(service: &Service, payment: &OutboundPayment) -> Result<bool, Failure> {
+    let id = payment.payment.0.0.instruction;
+    let Some(at) = service.locate(&id.transaction)? else { return Ok(false) };
+    let found = BookingReader::new(service).at(
+        (at.height, at.position),
+        |account| account == payment.payer.0,
+        |posted| {
+            let instruction = posted.instructions.and_then(|all| all.get(usize::from(id.instruction)));
+            matches!(instruction, Some(Instruction::PaymentReturn(_)))
+        },
+    )?;
+    Ok(found == Some(true))
 }
 
 /// A payment whose payer is in the scope. Any other gets the same problem as an unknown id.
@@ -127,7 +147,7 @@ pub(crate) async fn visible(
 ) -> Result<OutboundPayment, Failure> {
     match forward::<OutboundPayment>(service, path(OUTBOUND, &id.to_string()), None, wait).await {
         Ok(payment) if payment.payment.0 != id => Err(Failure::failed("the gateway answered about another payment")),
-        Ok(payment) if scope.has(payment.payer.0) => Ok(advised(payment)),
+        Ok(payment) if scope.has(payment.payer.0) => advised(service, payment),
         Err(failure) if failure.0.code != ProblemKind::NotFound => Err(failure),
         _ => Err(Failure::not_found(format!("there is no payment {id} to another bank")).with_instance(id)),
     }
@@ -141,7 +161,7 @@ async fn all_visible(
 ) -> Result<OutboundAnswer, Failure> {
     let mut answer: OutboundAnswer = forward(service, OUTBOUND_QUERY.to_owned(), Some(json!(request)), wait).await?;
     answer.payments.retain(|payment| scope.has(payment.payer.0));
-    answer.payments = answer.payments.into_iter().map(advised).collect();
+    answer.payments = answer.payments.into_iter().map(|payment| advised(service, payment)).collect::<Result<_, _>>()?;
     Ok(answer)
 }
 
