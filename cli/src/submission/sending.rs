@@ -275,8 +275,8 @@ fn explain(error: SubmitError, node: &str, id: &str, reference: &str, is_once: b
         }
         other => Failure::from(other).hint_for(
             CONFLICT,
-            "look at that transaction with `syndic tx` before you choose another key. A repeat needs the same options \
-             and, for a link or code, the same keys",
+            "look at that transaction with `syndic tx` before you choose another key, which would pay again. A repeat \
+             needs the same options and, for a link, a code or a payee on a private ledger, the same signing keys",
         ),
     }
 }
