@@ -15,6 +15,7 @@ from itertools import groupby
 from pathlib import Path
 
 import banks
+import failed_returns
 import routes
 import rows
 from cast import Cast, let_keys_expire, on_dev_ledger, on_shared_ledger
@@ -135,7 +136,11 @@ def run(names: list[str], binaries: Path) -> bool:
             for name, first, second in zip(names, on_shared, on_dev, strict=True)
         ]
         results = concurrently(passes, trials)
-    if "http" in performers:
+        if "python" in names:
+            started = time.monotonic()
+            failures = failed_returns.run(http)
+            results.append(report(f"failed returns in {time.monotonic() - started:.0f} s", failures))
+    if "http" in performers or "python" in names:
         results.append(report("the OpenAPI description", [str(each) for each in sorted(http.violations)]))
     return all(results)
 
