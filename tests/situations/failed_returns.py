@@ -120,8 +120,8 @@ def http_sends_a_failed_return_again(sale: Sale) -> None:
     sale.expect_item(refund, has_command=True)
 
     problem = sale.problem_of_prepare("first")
-    answer = (problem["status"], problem.get("refusal", {}).get("code"))
-    sale.expect("`prepare` with the same key", answer, (422, "return_failed"))
+    answer = (problem["status"], problem.get("field"), refund in problem["hint"])
+    sale.expect("`prepare` with the same key", answer, (400, "idempotency_key", True))
 
     call = sale.call("return_payment", payment=sale.payment, amount=str(RETURNED), idempotency_key="again")
     sale.expect(

@@ -142,33 +142,28 @@ async fn key_is_used(
             .all(|check| check.status == KeyStatus::Same);
     if let Some(failed) = plan.failures.iter().find(|failed| is_repeat && failed.transaction == first) {
         let finding = findings::after_failed_return(failed.reason_code.as_deref());
-        let message = format!("transaction {first} made this return, but {}", finding.message);
+        let reason = format!("transaction {first} made this return under it, but {}", finding.message);
         let advice = finding.advice.unwrap_or_default();
         let hint = format!("the amount came back as the payment {}; {advice}", failed.refund);
-        return Ok(refusal(&finding.code, message, first).with_hint(hint));
+        return Ok(invalid("idempotency_key", reason).with_instance(first).with_hint(hint));
     }
     if is_repeat {
         let failure = Failure::new(ProblemKind::Duplicate, format!("transaction {first} has made this return"));
         return Ok(failure.with_instance(first).with_hint("nothing is left to do; do not repeat it under another key"));
     }
     let message = format!("transaction {first} has used this idempotency key for another request");
-    Ok(refusal(CONFLICT, message, first)
+    let mut failure = Failure::new(ProblemKind::RefusedDryRun, message.clone())
         .with_field("idempotency_key")
-        .with_hint("check that transaction; use a new key only for a further return"))
-}
-
-/// A refusal because of an earlier transaction.
-fn refusal(code: &str, message: String, first: TransactionId) -> Failure {
-    let mut failure = Failure::new(ProblemKind::RefusedDryRun, message.clone());
+        .with_hint("check that transaction; use a new key only for a further return");
     failure.0.refusal = Some(Refusal {
-        code: code.to_owned(),
+        code: CONFLICT.to_owned(),
         instruction: 0,
         message,
         payment_transaction: Some(first.to_string()),
         first_payment: None,
         differs: None,
     });
-    failure
+    Ok(failure)
 }
 
 /// Lists what about an account's or an institution's payments needs a person.
