@@ -24,6 +24,9 @@ use syndic_types::vote::{Start, StartRecord, Vote};
 
 /// A new start of one validator is recorded at most once in so many milliseconds: each costs a write.
 const RECORD_PAUSE: u64 = 1_000;
+/// A repeated start is answered at most once in so many milliseconds. Anybody can replay one, and the answers count towards this
+/// node's rate limit at the starter.
+const ANSWER_PAUSE: u64 = 20;
 /// Every peer verifies and answers a start that is passed on to it, so that is done only a few times.
 const RELAYS: u8 = 4;
 /// Views whose certificates are shown to a validator that starts.
@@ -34,6 +37,8 @@ const SHOWN_VIEWS: usize = 2;
 pub(super) struct Starts {
     newest: BTreeMap<ValidatorIndex, Verified<Start>>,
     recorded_at: BTreeMap<ValidatorIndex, Timestamp>,
+    /// When each validator was last answered for its newest start (`true`), and for another one.
+    answered_at: BTreeMap<(ValidatorIndex, bool), Timestamp>,
     /// How often a start that replaced another one of this epoch is still to be passed on to all.
     relays: BTreeMap<ValidatorIndex, u8>,
     /// The vote of each validator with the highest view, also if that view is final.
@@ -82,6 +87,15 @@ impl Starts {
         may
     }
 
+    /// Whether a start that is not new may be answered now.
+    fn may_answer(&mut self, starter: ValidatorIndex, is_newest: bool, now: Timestamp) -> bool {
+        let may = self.answered_at.get(&(starter, is_newest)).is_none_or(|at| is_over(*at, ANSWER_PAUSE, now));
+        if may {
+            self.answered_at.insert((starter, is_newest), now);
+        }
+        may
+    }
+
     fn record(&mut self, by: ValidatorIndex, set: &ValidatorSet) -> bool {
         self.recorded_by.insert(by);
         let was_confirmed = self.is_confirmed;
@@ -115,6 +129,9 @@ impl Simplex {
         match known {
             // Recorded before: a repetition costs no write.
             Some(known) if known.counter == start.counter && known.nonce == start.nonce => {
+                if !self.starts.may_answer(start.validator, true, now) {
+                    return;
+                }
                 if self.resending.may_help(start.validator, now) {
                     self.show(start.validator);
                 } else {
@@ -126,7 +143,9 @@ impl Simplex {
             }
             // Proves to the one who starts that something newer, or something else, is known.
             Some(known) if known.counter >= start.counter => {
-                self.out(Output::Send(To::One(start.validator), Message::Start(*known)));
+                if self.starts.may_answer(start.validator, false, now) {
+                    self.out(Output::Send(To::One(start.validator), Message::Start(*known)));
+                }
             }
             // It comes again until a quorum has recorded it. Others may be that quorum: what only we know is shown at once.
             _ if !self.starts.may_record(start.validator, now) => {
