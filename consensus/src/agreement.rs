@@ -10,7 +10,7 @@
 //! Where we deviate:
 //! - votes are weighted, and leaders follow the election's schedule instead of a random choice;
 //! - the leader's timer runs only while there is something to order or the idle interval is over;
-//! - a leader that missed its last turn gets a short timer, except at every fourth of its turns while it is heard;
+//! - a leader that missed its last turn gets a short timer, except at every fourth of its turns, and none while it is silent;
 //! - own votes are counted again after a restart, and resent with back-off while nothing moves;
 //! - agreement runs ahead of execution by a bounded number of heights, by attestations of results;
 //! - a validator votes only after a quorum has recorded its start, against a disk that was rolled back;
@@ -28,6 +28,7 @@ mod certificates;
 mod chain;
 mod journal;
 mod judging;
+mod listing;
 mod pool;
 mod proposing;
 mod recovery;
@@ -45,11 +46,13 @@ pub use interface::{
 };
 pub use sketch::Sketch;
 
+use crate::distance::Distance;
 use crate::leader_schedule::LeaderSchedule;
 use attesting::Attestations;
 use certificates::Certificates;
 use chain::Chain;
 use journal::Journal;
+use listing::OwnSlots;
 use pool::BatchPool;
 use proposing::Proposals;
 use resending::Resending;
@@ -87,6 +90,8 @@ pub struct Simplex {
     attestations: Attestations,
     starts: Starts,
     timing: Timing,
+    distance: Distance,
+    own_slots: OwnSlots,
     resending: Resending,
     stopped: Option<StopReason>,
     recent: VecDeque<RecentView>,
@@ -135,6 +140,12 @@ impl Simplex {
         }
         self.advance(now);
         std::mem::take(&mut self.outputs)
+    }
+
+    /// Takes the host's latest measurement of its links, which applies from the next step on.
+    pub fn set_distance(&mut self, distance: Distance) {
+        self.distance = distance;
+        self.pool.set_relayed(distance == Distance::RELAYED, &self.config.set);
     }
 
     /// Does what the state now allows: finalize (rule 7), announce, notarize (rule 3), propose (rule 2), start timers (rule 1).

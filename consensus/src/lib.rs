@@ -9,6 +9,7 @@
     warn(clippy::arithmetic_side_effects, clippy::float_arithmetic, clippy::wildcard_enum_match_arm)
 )]
 
+pub mod distance;
 pub mod election;
 pub mod leader_schedule;
 pub mod progress;

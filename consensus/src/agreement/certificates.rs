@@ -159,7 +159,7 @@ impl Simplex {
         let leader = self.schedule.leader(view);
         match certificate.subject {
             Subject::Nullify => {
-                self.timing.nullified(leader);
+                self.note_nullified(view, now);
                 self.remember_view(certificate, ViewEnd::Nullified);
             }
             Subject::Notarize(_) | Subject::Finalize(_) => {
@@ -289,6 +289,7 @@ impl Simplex {
             let finalization = self.certificates.finalization(block.view).cloned();
             block.batches.iter().for_each(|batch| self.pool.remove(batch));
             self.note_reveal(&block);
+            self.note_final_slot(&block);
             self.out(Output::Finalized { block, finalization });
         }
         let (view, timestamp) = (self.chain.final_view(), self.chain.last_final().timestamp);

@@ -41,7 +41,7 @@ impl Simplex {
     /// What to expect after a block that was notarized just now. Nothing if its batch had the network to itself, or if the
     /// links are slow, where blocks must overlap.
     pub(super) fn gathering_after(&self, now: Timestamp, block: &Digest) -> Option<Gathering> {
-        let block = self.chain.block(block)?;
+        let block = self.chain.block(block).filter(|_| !self.distance.is_long())?;
         let took = now.since(block.timestamp);
         let batches = block.batches.iter().filter_map(|digest| self.pool.held(digest));
         let authors: BTreeSet<_> =

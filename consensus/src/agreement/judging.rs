@@ -46,7 +46,10 @@ impl Simplex {
             Verdict::Later => {}
             Verdict::Early(at) => self.out(Output::SetTimer(Timer::Judge, at)),
             Verdict::Lacking(batches) => {
-                if self.resending.may_fetch(view, now) {
+                let due = self.resending.lacks_since(view, now).saturating_add(self.patience_for_gossip(&batches));
+                if now < due {
+                    self.out(Output::SetTimer(Timer::Judge, due));
+                } else if self.resending.may_fetch(view, now) {
                     let (vouched, proposed): (Vec<Digest>, Vec<Digest>) =
                         batches.into_iter().partition(|digest| self.pool.is_lacking(digest));
                     if !vouched.is_empty() {
@@ -58,6 +61,16 @@ impl Simplex {
                 }
             }
         }
+    }
+
+    /// How long to wait before fetching a proposal's batches, in milliseconds. On long links the leader lists batches that gossip
+    /// is still bringing. One that others have announced would have arrived by now.
+    fn patience_for_gossip(&self, lacking: &[Digest]) -> u64 {
+        if !self.distance.is_long() || lacking.iter().any(|digest| self.pool.is_lacking(digest)) {
+            return 0;
+        }
+        let one_way = self.distance.round_trip().unwrap_or(0) / 2;
+        one_way.min(self.config.parameters.leader_timeout / 8)
     }
 
     fn verdict(&mut self, now: Timestamp, proposal: &Proposal) -> Verdict {

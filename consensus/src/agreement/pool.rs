@@ -1,6 +1,7 @@
 //! The batches that could be ordered: which this node holds, and who else announced them.
 //!
-//! - a batch can be listed once this node holds it and validators of a quorum, itself counted, announced it;
+//! - a batch can be listed once this node holds it and validators of a quorum, itself counted, announced it. Announcements
+//!   are not relayed, so a node that has no direct link to a quorum needs them only from a third of the weight;
 //! - one that this node does not hold is lacking once there is no quorum without those who announced it: somebody honest is
 //!   among them, so it is there to be had, and others may count a leader's time because of it;
 //! - what is final, or too old to be listed again, is dropped;
@@ -45,6 +46,14 @@ pub(super) struct Room {
     pub(super) enough: u64,
 }
 
+/// Who must hold a batch for it to be chosen.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Holders {
+    /// This node, and enough validators that have announced it.
+    Announced,
+    ThisNode,
+}
+
 /// The batches of the last hour that are not final.
 #[derive(Debug, Clone, Default)]
 pub(super) struct BatchPool {
@@ -58,6 +67,8 @@ pub(super) struct BatchPool {
     lacking: BTreeSet<Digest>,
     /// How many announcements of each validator are of batches not held.
     not_held: BTreeMap<ValidatorIndex, u32>,
+    /// Whether this node cannot receive the announcements of a quorum.
+    is_relayed: bool,
 }
 
 /// Whether a batch may be listed by a block.
@@ -147,14 +158,24 @@ impl BatchPool {
     /// Notes what can be listed, and what is lacking; true if the latter is new.
     fn list(&mut self, digest: Digest, set: &ValidatorSet) -> bool {
         let Some(entry) = self.entries.get(&digest) else { return false };
+        let includes_honest = !set.total().saturating_sub(entry.weight.get()).is_quorum_of(set.total());
         let Some(info) = &entry.info else {
-            let others = set.total().saturating_sub(entry.weight.get());
-            return !others.is_quorum_of(set.total()) && self.lacking.insert(digest);
+            return includes_honest && self.lacking.insert(digest);
         };
-        if entry.weight.is_quorum_of(set.total()) {
+        if entry.weight.is_quorum_of(set.total()) || (self.is_relayed && includes_honest) {
             self.listable.entry(info.author).or_default().insert((info.created, digest));
         }
         false
+    }
+
+    /// Records whether this node lacks a direct link to a quorum, and decides anew what can be listed.
+    pub(super) fn set_relayed(&mut self, is_relayed: bool, set: &ValidatorSet) {
+        if std::mem::replace(&mut self.is_relayed, is_relayed) != is_relayed {
+            self.listable.clear();
+            for info in self.held_all() {
+                self.list(info.digest, set);
+            }
+        }
     }
 
     /// A batch is final, or can never be listed again.
@@ -196,6 +217,7 @@ impl BatchPool {
         timestamp: Timestamp,
         epoch: Epoch,
         room: Room,
+        holders: Holders,
         is_ordered: impl Fn(&Digest) -> bool,
     ) -> Vec<Digest> {
         let of_author = |batches: &BTreeSet<(Timestamp, Digest)>| {
@@ -207,7 +229,11 @@ impl BatchPool {
                 .copied()
                 .collect::<VecDeque<BatchInfo>>()
         };
-        let mut waiting: VecDeque<VecDeque<BatchInfo>> = self.listable.values().map(of_author).collect();
+        let eligible = match holders {
+            Holders::Announced => &self.listable,
+            Holders::ThisNode => &self.held,
+        };
+        let mut waiting: VecDeque<VecDeque<BatchInfo>> = eligible.values().map(of_author).collect();
         // Another one begins each time: where there is room for few, that is not always for the same.
         let authors = u64::try_from(waiting.len()).unwrap_or_default();
         let first = timestamp.get().checked_rem(authors).and_then(|first| usize::try_from(first).ok());

@@ -2,7 +2,7 @@
 //! others, the first of each view.
 
 use super::chain::Branch;
-use super::pool::Room;
+use super::pool::{Holders, Room};
 use super::timing::{BACKLOG_BLOCKS, FILLED_AFTER, PAUSE, PAUSE_SHORT, SLOW_AFTER};
 use super::votes::VIEWS_AHEAD;
 use super::{Output, Promise, Simplex, StopReason, Timer};
@@ -126,7 +126,7 @@ impl Simplex {
     }
 
     /// The batches that a block on a branch could list now.
-    fn content(&self, branch: &Branch, timestamp: Timestamp) -> Vec<Digest> {
+    fn content(&self, branch: &Branch, timestamp: Timestamp, holders: Holders) -> Vec<Digest> {
         if branch.is_over || !self.may_have_content(branch) {
             return Vec::new();
         }
@@ -135,14 +135,15 @@ impl Simplex {
         let enough = if self.much_waits(branch, timestamp) { FIRST_BYTES } else { bytes };
         let room = Room { batches, bytes, enough };
         let is_ordered = |digest: &Digest| branch.ordered.contains(digest) || self.chain.has_ordered(digest);
-        self.pool.choose(timestamp, self.config.set.epoch(), room, is_ordered)
+        self.pool.choose(timestamp, self.config.set.epoch(), room, holders, is_ordered)
     }
 
-    /// Whether a slow leader's turn is just over, and took little with it. Where all links are slow blocks are far from each other
-    /// too, but full; and if the last one is final already, nobody has waited for it.
+    /// Whether a slow leader's turn is just over, and took little with it. If its block is final already, nobody has waited for
+    /// it. On long links, every turn takes that long.
     fn much_waits(&self, branch: &Branch, timestamp: Timestamp) -> bool {
         // First what is cheap: this is asked at every step.
-        if branch.parent == self.chain.last_final_digest() || !is_slow(timestamp, branch.timestamp) {
+        let is_final = branch.parent == self.chain.last_final_digest();
+        if self.distance.is_long() || is_final || !is_slow(timestamp, branch.timestamp) {
             return false;
         }
         let below = self.chain.block(&branch.parent).map(|below| &*below.batches).unwrap_or_default();
@@ -152,7 +153,7 @@ impl Simplex {
 
     /// Whether leaders and timers have a reason to act: content, or content or the epoch's last block that is not final yet.
     pub(super) fn has_work(&self, branch: &Branch, now: Timestamp) -> bool {
-        branch.is_over || !branch.ordered.is_empty() || !self.content(branch, now).is_empty()
+        branch.is_over || !branch.ordered.is_empty() || !self.content(branch, now, Holders::Announced).is_empty()
     }
 
     /// Until when the leader waits before it proposes some batches, if it does.
@@ -178,7 +179,7 @@ impl Simplex {
             _ if backlog > BACKLOG_BLOCKS && long > PAUSE && !branch.is_over => (long, long.max(FILLED_AFTER)),
             // The last block is to become final first.
             [] => (PAUSE, SLOW_AFTER),
-            _ if !is_busy || left_much() => return None,
+            _ if self.distance.is_long() || !is_busy || left_much() => return None,
             some if some.iter().any(is_small) => (PAUSE_SHORT, FILLED_AFTER),
             _ => (PAUSE, FILLED_AFTER),
         };
@@ -201,7 +202,7 @@ impl Simplex {
             self.out(Output::SetTimer(Timer::Judge, earliest));
             return;
         }
-        let batches = self.content(&branch, timestamp);
+        let batches = self.content(&branch, timestamp, self.required_holders(&branch));
         if let Some(until) = self.paused_until(now, &branch, &batches) {
             self.out(Output::SetTimer(Timer::Judge, until));
             return;
@@ -228,6 +229,7 @@ impl Simplex {
         let attested = self.attestations.newest().map(|certificate| (**certificate).clone());
         let proposal = Proposal::sign(block.clone(), attested, me.index, &self.config.set, &me.vote_key);
         self.journal.record_proposal(&proposal);
+        self.note_own_proposal(&branch);
         self.out(Output::KeepBlock(block));
         self.out(Output::Promise(Promise::Proposal(proposal.clone())));
         self.on_proposal(proposal);

@@ -4,6 +4,7 @@ use super::attesting::Attestations;
 use super::certificates::Certificates;
 use super::chain::Chain;
 use super::journal::Journal;
+use super::listing::OwnSlots;
 use super::pool::BatchPool;
 use super::proposing::Proposals;
 use super::resending::Resending;
@@ -11,6 +12,7 @@ use super::starting::Starts;
 use super::timing::Timing;
 use super::votes::Tallies;
 use super::{BatchInfo, Config, Output, Promise, Recovered, Simplex};
+use crate::distance::Distance;
 use crate::leader_schedule::LeaderSchedule;
 use std::collections::{BTreeMap, VecDeque};
 use syndic_types::message::ANNOUNCED_MAX;
@@ -38,6 +40,8 @@ impl Simplex {
             attestations: Attestations::recover(recovered.attested.clone(), config.after),
             starts: Starts::default(),
             timing: Timing::default(),
+            distance: Distance::default(),
+            own_slots: OwnSlots::default(),
             resending: Resending::default(),
             stopped: None,
             recent: VecDeque::new(),

@@ -35,6 +35,8 @@ pub(super) struct Resending {
     due: Option<Timestamp>,
     helped: BTreeMap<ValidatorIndex, Timestamp>,
     fetched: Option<(View, Timestamp)>,
+    /// When a view's proposal was first found to lack batches.
+    lacking: Option<(View, Timestamp)>,
     /// Where the next turn of older certificates begins.
     turn: View,
     /// When all of this was last sent again, or began.
@@ -60,6 +62,7 @@ impl Default for Resending {
             due: None,
             helped: BTreeMap::new(),
             fetched: None,
+            lacking: None,
             turn: View::ZERO,
             resent: None,
             announced_again: LastChosen::new(),
@@ -89,6 +92,13 @@ impl Resending {
             self.helped.insert(peer, now);
         }
         is_due
+    }
+
+    /// Since when a view's proposal has lacked batches, which it does now.
+    pub(super) fn lacks_since(&mut self, view: View, now: Timestamp) -> Timestamp {
+        let since = self.lacking.filter(|(of, _)| *of == view).map_or(now, |(_, since)| since.min(now));
+        self.lacking = Some((view, since));
+        since
     }
 
     /// Whether the batches that a view's proposal lacks may be asked for again.

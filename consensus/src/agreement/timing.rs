@@ -3,14 +3,16 @@
 //!
 //! Timeouts double with each view in a row that was nullified, or whose block came after this validator had nullified it,
 //! up to a cap, and fall back after a finalization. While a quorum is heard, a leader that missed its last turn or contradicted
-//! itself gets a short one. Every fourth of its turns is whole, so that who is only far away leads again; but not if it has said
-//! nothing since it was waited for in vain.
+//! itself gets a short one. Every fourth of its turns is whole, so that who is only far away leads again.
+//!
+//! A leader that has been silent ever since the slot that it missed is skipped: its view is nullified at once, even on an idle
+//! chain. A vote, an announcement or a start of its own ends that.
 
 use super::chain::Branch;
 use super::gathering::Gathering;
 use super::{Output, Simplex, Timer};
 use std::collections::{BTreeMap, BTreeSet};
-use syndic_types::numbers::{Timestamp, Weight};
+use syndic_types::numbers::{Timestamp, View, Weight};
 use syndic_types::validator_set::ValidatorIndex;
 use syndic_types::vote::Subject;
 
@@ -51,6 +53,8 @@ pub(super) struct Timing {
     waiting_since: Timestamp,
     /// The leaders who missed their last turn, and from when on they were waited for.
     missed: BTreeMap<ValidatorIndex, Timestamp>,
+    /// The leaders that lost a slot although they proposed batches. The first time, an author may be to blame.
+    excused: BTreeSet<ValidatorIndex>,
     contradicted: BTreeSet<ValidatorIndex>,
     heard: BTreeMap<ValidatorIndex, Timestamp>,
     /// The clock at the last step.
@@ -67,16 +71,21 @@ impl Timing {
 
     /// Takes the time of a step; true if the clock was set back since the last one, so that deadlines mean nothing.
     pub(super) fn was_set_back(&mut self, now: Timestamp) -> bool {
-        std::mem::replace(&mut self.clock, now) > now
+        let was_set_back = std::mem::replace(&mut self.clock, now) > now;
+        if was_set_back {
+            // Otherwise no message of these leaders would count as later than their missed slots.
+            self.missed.values_mut().chain([&mut self.waiting_since]).for_each(|since| *since = now.min(*since));
+        }
+        was_set_back
     }
 
     pub(super) fn hear(&mut self, validator: ValidatorIndex, now: Timestamp) {
         self.heard.insert(validator, now);
     }
 
-    pub(super) fn nullified(&mut self, leader: ValidatorIndex) {
-        self.nullified_in_a_row = self.nullified_in_a_row.saturating_add(1);
-        self.missed.insert(leader, self.waiting_since);
+    /// Whether a view since the last finalization ran out of time.
+    pub(super) const fn follows_lost_view(&self) -> bool {
+        self.nullified_in_a_row > 0
     }
 
     /// Whether a leader missed its last turn, and has said nothing in it or since.
@@ -125,6 +134,31 @@ impl Simplex {
         (self.config.parameters.leader_timeout_short.saturating_mul(3) / 4).min(SLOW_AFTER)
     }
 
+    /// Whether a view is nullified without waiting for its leader.
+    fn is_skipped(&self, view: View, now: Timestamp) -> bool {
+        let leader = self.schedule.leader(view);
+        Some(leader) != self.own_index()
+            && self.timing.is_gone(leader)
+            && self.proposals.get(view).is_none()
+            && self.hears_quorum(now)
+    }
+
+    /// A view ended without a block. A skipped one took no time, so it is no sign that timeouts are too short.
+    pub(super) fn note_nullified(&mut self, view: View, now: Timestamp) {
+        if self.is_skipped(view, now) {
+            return;
+        }
+        let leader = self.schedule.leader(view);
+        let listed_batches = self.proposals.get(view).is_some_and(|stored| !stored.proposal.block.batches.is_empty());
+        let timing = &mut self.timing;
+        timing.nullified_in_a_row = timing.nullified_in_a_row.saturating_add(1);
+        // Otherwise the short timeout would cost a distant leader its next slots too.
+        let is_excused = listed_batches && timing.excused.insert(leader);
+        if !is_excused {
+            timing.missed.insert(leader, timing.waiting_since);
+        }
+    }
+
     /// How long the leader of the present view has, in milliseconds.
     fn leader_timeout(&self, now: Timestamp) -> u64 {
         let (timing, parameters) = (&self.timing, &self.config.parameters);
@@ -142,10 +176,13 @@ impl Simplex {
         doubled.unwrap_or(u64::MAX).min(parameters.leader_timeout_max)
     }
 
+    /// Whether a quorum was heard lately, not counting the leaders that are gone. So a validator never skips a third of the
+    /// slots, and an idle chain comes to rest.
     fn hears_quorum(&self, now: Timestamp) -> bool {
         let patience = self.config.parameters.leader_timeout_max.saturating_mul(HEARD_FOR_TIMEOUTS);
         let heard = self.timing.heard.iter().filter(|(_, at)| now.since(**at) <= patience).map(|(index, _)| *index);
-        let weight: Weight = self.config.set.weight_of(heard.chain(self.own_index()));
+        let present = heard.filter(|index| !self.timing.is_gone(*index));
+        let weight: Weight = self.config.set.weight_of(present.chain(self.own_index()));
         weight.is_quorum_of(self.config.set.total())
     }
 
@@ -158,6 +195,10 @@ impl Simplex {
     pub(super) fn start_timers(&mut self, now: Timestamp) {
         if self.timing.deadline.is_some() {
             return;
+        }
+        if self.is_skipped(self.view, now) {
+            self.timing.deadline = Some(now);
+            return self.out(Output::SetTimer(Timer::Leader, now));
         }
         // Without a branch to build on this node can't tell what there is to order, but the view must end all the
         // same: somebody nullified or notarized what it does not know yet.

@@ -12,6 +12,7 @@
 pub mod byzantine;
 pub mod checkers;
 pub mod disk;
+pub mod latency;
 pub mod ledger;
 pub mod members;
 pub mod node;

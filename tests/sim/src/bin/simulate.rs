@@ -5,6 +5,7 @@ use std::process::ExitCode;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
+use syndic_sim::simulation::latency::{Latency, Load, measure};
 use syndic_sim::simulation::members::LARGE_SET_MAX;
 use syndic_sim::simulation::random::Random;
 use syndic_sim::simulation::run::run;
@@ -30,6 +31,12 @@ struct Arguments {
     /// Runs no faults, and reports the traffic of one validator per block for sets of these sizes, such as 4,50,100.
     #[arg(long, value_delimiter = ',', value_parser = clap::value_parser!(u16).range(4..=LARGE_SET_MAX as i64))]
     traffic: Vec<u16>,
+    /// Runs no faults, and reports the latency of sets of these sizes that are 100 ms apart and all submit, such as 16,50,100.
+    #[arg(long, value_delimiter = ',', value_parser = clap::value_parser!(u16).range(4..=LARGE_SET_MAX as i64))]
+    latency: Vec<u16>,
+    /// The `block_batches_max` of `--latency`.
+    #[arg(long, default_value_t = 64, requires = "latency", value_parser = clap::value_parser!(u16).range(1..=256))]
+    block_batches_max: u16,
     /// How many threads.
     #[arg(long, default_value_t = 2)]
     threads: u64,
@@ -96,8 +103,25 @@ fn report_traffic(sizes: &[u16]) -> ExitCode {
     ExitCode::SUCCESS
 }
 
+fn report_latency(sizes: &[u16], block_batches_max: u16) -> ExitCode {
+    println!("validators  mean ms, from 1.5 to 3 s  from 3 to 4.5 s");
+    for validators in sizes {
+        match measure(Load { validators: usize::from(*validators), delay: 100, block_batches_max, duration: 4_500 }) {
+            Ok(Latency { middle, last }) => println!("{validators:10}{middle:26}{last:17}"),
+            Err(what) => {
+                eprintln!("FAILED: {validators} validators: {what}");
+                return ExitCode::FAILURE;
+            }
+        }
+    }
+    ExitCode::SUCCESS
+}
+
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
+    if !arguments.latency.is_empty() {
+        return report_latency(&arguments.latency, arguments.block_batches_max);
+    }
     if !arguments.traffic.is_empty() {
         return report_traffic(&arguments.traffic);
     }

@@ -3,6 +3,7 @@
 use super::byzantine::Kind;
 use super::members::{PARAMETERS, VALIDATORS_MAX};
 use super::random::Random;
+use syndic_consensus::distance::Distance;
 use syndic_types::genesis::{ElectionMethod, PROTOCOL_NEWEST, Parameters};
 use syndic_types::numbers::Epoch;
 
@@ -64,6 +65,10 @@ pub struct Plan {
     pub delay_max: u64,
     /// See above.
     pub slow_permille: u64,
+    /// How remote each node is, in milliseconds; 0 if it is not listed. A message takes longer by the greater figure of its ends.
+    pub remoteness: Vec<u64>,
+    /// The distance that each node believes to have from a quorum, whatever the true one is. Nodes that are not listed measure it.
+    pub believed_distances: Vec<Distance>,
     /// How many of a thousand messages are lost.
     pub loss_permille: u64,
     /// How many of a thousand arrive twice.
@@ -115,6 +120,8 @@ impl Plan {
             skews: vec![0; validators],
             delay_max: 5,
             slow_permille: 0,
+            remoteness: Vec::new(),
+            believed_distances: Vec::new(),
             loss_permille: 0,
             duplicate_permille: 0,
             partition_every: None,
@@ -170,7 +177,23 @@ impl Plan {
         plan.outage = random.permille(100).then(|| OUTAGES[random.below(OUTAGES.len())]);
         // By a copy of the luck, so that kept seeds stay the schedules that they were.
         plan.loses_quorum = plan.imaged.is_none() && random.clone().permille(150);
+        plan.draw_distances(random.clone());
         plan.draw_standbys(random.clone())
+    }
+
+    /// In half of the schedules, nodes have all kinds of beliefs about their links. Nothing that is checked may depend on them.
+    fn draw_distances(&mut self, mut random: Random) {
+        let mut random = Random::new(!random.next());
+        if random.permille(500) {
+            let kinds = [Distance::default(), Distance::direct(20), Distance::direct(120), Distance::RELAYED];
+            self.believed_distances = self.weights.iter().map(|_| kinds[random.below(kinds.len())]).collect();
+        }
+    }
+
+    /// How much longer than usual a message takes between two nodes, in milliseconds.
+    pub fn distance_between(&self, one: usize, other: usize) -> u64 {
+        let of = |node: usize| self.remoteness.get(node).copied().unwrap_or(0);
+        if one == other { 0 } else { of(one).max(of(other)) }
     }
 
     /// Gives one or two honest validators a standby, in some schedules that have epochs and no upgrade, image or recovery.
@@ -194,6 +217,12 @@ impl Plan {
     #[must_use]
     pub fn with_standbys(self, standbys: Vec<usize>) -> Self {
         Self { standbys, parameters: Parameters { protocol: PROTOCOL_NEWEST, ..self.parameters }, ..self }
+    }
+
+    /// Lets no node seal a batch by itself, except for one at the start.
+    #[must_use]
+    pub fn without_load(self) -> Self {
+        Self { batch_every: OUTAGES[OUTAGES.len() - 1], ..self }
     }
 
     /// The protocol of the first epoch.

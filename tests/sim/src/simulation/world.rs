@@ -103,6 +103,8 @@ pub struct World {
     events: u64,
     wire: Wire,
     batches: BTreeMap<Digest, BatchInfo>,
+    /// The batches that only one node accepts.
+    planted: BTreeMap<Digest, usize>,
     ledger: Ledger,
     /// The luck of those who decide about the consortium.
     decisions: Option<Random>,
@@ -161,6 +163,7 @@ impl World {
             events: 0,
             wire: Wire::default(),
             batches: BTreeMap::new(),
+            planted: BTreeMap::new(),
             ledger: Ledger::new(&genesis, &plan),
             decisions: plan.governance.map(Random::new),
             last_arrival: BTreeMap::new(),
@@ -255,6 +258,17 @@ impl World {
                 return Err(broken);
             }
         }
+        Ok(())
+    }
+
+    /// Lets so many milliseconds pass.
+    ///
+    /// # Errors
+    /// A promise of the protocol was broken.
+    pub fn pass(&mut self, milliseconds: u64) -> Result<(), Broken> {
+        let end = self.now + milliseconds;
+        self.run_until(end, |_| false)?;
+        self.now = end;
         Ok(())
     }
 
@@ -359,8 +373,9 @@ impl World {
         let height = recovered.last_final.height.get();
         let attested =
             recovered.attested.as_ref().map_or(config.after, |certificate| certificate.attestation.height).get();
-        let (core, outputs) = Simplex::new(config, recovered, now);
-        host.core = Some(core);
+        let (mut core, outputs) = Simplex::new(config, recovered, now);
+        core.set_distance(self.distance_of(node));
+        self.nodes[node].core = Some(core);
         if let Some(at) = self.standing(node).filter(|_| self.nodes[node].liar.is_none()) {
             self.checkers.booted(at, &self.nodes[node].disk);
         }

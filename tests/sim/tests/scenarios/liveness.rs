@@ -375,21 +375,26 @@ fn a_clock_that_is_set_back_an_hour_stalls_no_timer() {
     assert!(nearest <= PARAMETERS.leader_timeout_max, "the next timer is due in {nearest} ms");
 }
 
-/// All wait for a leader that is gone: it gets its whole time once. One that is heard, and only far away, gets it at every fourth turn.
+/// A leader that is gone gets its whole time once, and is then skipped. One that is heard, and only far away, gets it at every fourth turn.
 #[test]
 fn who_is_gone_for_good_gets_its_whole_time_once() {
     let gone = Stage::voting(0).leader(1);
     let own = (gone.0 + 1) % 4;
     let mut stage = Stage::voting(own);
     let others: Vec<u16> = (0..4).filter(|index| ![gone.0, own].contains(index)).collect();
-    let (mut parent, mut full_turns, mut turn) = (genesis(), Vec::new(), 0);
+    let (mut parent, mut full_turns, mut skipped_turns, mut turn) = (genesis(), Vec::new(), Vec::new(), 0);
     for view in 1..=4 * 72 {
+        let is_skipped = stage.timers.get(&Timer::Leader) == Some(&stage.now);
         stage.wait(1);
         let block = stage.block(view, &parent);
-        stage.step(Input::Proposal(stage.proposal(block.clone())));
+        if !is_skipped {
+            stage.step(Input::Proposal(stage.proposal(block.clone())));
+        }
         if stage.leader(view) == gone {
             turn += 1;
-            if stage.timers[&Timer::Leader].since(stage.now) == PARAMETERS.leader_timeout {
+            if is_skipped {
+                skipped_turns.push(turn);
+            } else if stage.timers[&Timer::Leader].since(stage.now) == PARAMETERS.leader_timeout {
                 full_turns.push(turn);
             }
             stage.step(Input::Certificate(stage.certificate(view, Subject::Nullify)));
@@ -404,6 +409,7 @@ fn who_is_gone_for_good_gets_its_whole_time_once() {
         parent = block;
     }
     assert_eq!(full_turns, [1, 68, 72]);
+    assert_eq!(skipped_turns, Vec::from_iter(2..=64));
 }
 
 /// Lets a core execute heights; gives those that it attests.

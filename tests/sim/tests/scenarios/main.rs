@@ -1,6 +1,7 @@
 //! Scripted scenarios and exhaustive search on the simulated network.
 
 mod batches;
+mod distance;
 mod epochs;
 mod exhaustive;
 mod gathering;

@@ -155,11 +155,13 @@ impl World {
         }
         let mut recovered = core.end();
         host.disk.recall(epoch, &mut recovered);
-        let (core, outputs) = Simplex::new(self.config(node, epoch), recovered, now);
+        let (mut core, outputs) = Simplex::new(self.config(node, epoch), recovered, now);
         let host = &mut self.nodes[node];
         host.timers.clear();
         host.fetching.clear();
-        (host.core, host.epoch) = (Some(core), epoch);
+        host.epoch = epoch;
+        core.set_distance(self.distance_of(node));
+        self.nodes[node].core = Some(core);
         self.obey(node, outputs);
         self.catch_up(node);
     }

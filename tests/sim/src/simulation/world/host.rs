@@ -22,17 +22,7 @@ impl World {
     pub(super) fn seal(&mut self) {
         let author = self.random.between(0, self.nodes.len() as u64 - 1) as usize;
         if self.nodes[author].is_up() && self.nodes[author].liar.is_none() {
-            let info = self.batch(author);
-            self.fill(author, &info);
-            self.batches.insert(info.digest, info);
-            self.hold(author, info);
-            for other in 0..self.nodes.len() {
-                let is_lost = self.is_faulty() && self.random.permille(self.plan.loss_permille);
-                if other != author && !is_lost && self.is_connected(author, other) {
-                    let delay = self.delay();
-                    self.after(delay, Event::Hold { node: other, info });
-                }
-            }
+            self.seal_by(author);
         }
         // Who can't reach the others soon pays by other means.
         let every = match self.cut_off_until.checked_sub(self.now) {
@@ -40,6 +30,30 @@ impl World {
             _ => self.plan.batch_every,
         };
         self.after(every, Event::Seal);
+    }
+
+    /// Lets a node seal a batch and gossip it.
+    pub fn seal_by(&mut self, author: usize) -> Digest {
+        let info = self.batch(author);
+        self.fill(author, &info);
+        self.batches.insert(info.digest, info);
+        self.hold(author, info);
+        for other in 0..self.nodes.len() {
+            let is_lost = self.is_faulty() && self.random.permille(self.plan.loss_permille);
+            if other != author && !is_lost && self.is_connected(author, other) {
+                let delay = self.delay() + self.plan.distance_between(author, other);
+                self.after(delay, Event::Hold { node: other, info });
+            }
+        }
+        info.digest
+    }
+
+    /// Lets a Byzantine author give one node a batch that all others refuse, as they do when it is over its quota with them.
+    pub fn plant_batch(&mut self, author: usize, victim: usize) {
+        let info = self.batch(author);
+        self.batches.insert(info.digest, info);
+        self.planted.insert(info.digest, victim);
+        self.hold(victim, info);
     }
 
     /// A batch of an author; a few are large, of another epoch, or of an author whose clock is wrong.
@@ -69,7 +83,8 @@ impl World {
     }
 
     pub(super) fn hold(&mut self, node: usize, info: BatchInfo) {
-        if self.nodes[node].is_up() && self.nodes[node].hold(info) {
+        let is_refused = self.planted.get(&info.digest).is_some_and(|victim| *victim != node);
+        if !is_refused && self.nodes[node].is_up() && self.nodes[node].hold(info) {
             self.step(node, Input::BatchHeld(info));
         }
     }
@@ -180,7 +195,7 @@ impl World {
         let blocks_max = if misleads { Answer::BLOCKS } else { ANSWER_BLOCKS };
         let may_answer = self.is_reachable(node, peer) && answers && !is_lost;
         let answer = if may_answer { self.answer(node, peer, &what, blocks_max) } else { None };
-        let delay = self.delay() + self.delay();
+        let delay = self.delay() + self.delay() + 2 * self.plan.distance_between(node, peer);
         match answer {
             Some(truth) if misleads => {
                 let Answer { says: input, is_true, later } = Answer::instead_of(truth, &mut self.random);

@@ -7,6 +7,7 @@ use crate::simulation::members;
 use crate::simulation::totals::Fault;
 use std::sync::Arc;
 use syndic_consensus::agreement::{Input, Promise, To};
+use syndic_consensus::distance::Distance;
 use syndic_types::message::Message;
 use syndic_types::validator_set::ValidatorIndex;
 
@@ -178,7 +179,7 @@ impl World {
             self.totals.count(Fault::Duplicate);
         }
         for _ in 0..copies {
-            let mut delay = self.delay();
+            let mut delay = self.delay() + self.plan.distance_between(from, to);
             let last = self.last_arrival.entry((from, to)).or_default();
             if self.plan.keeps_order(from, to) {
                 delay = delay.max(last.saturating_sub(self.now));
@@ -188,6 +189,17 @@ impl World {
             *last = self.now + delay;
             self.after(delay, Event::Deliver { from, to, epoch, input: input.clone() });
         }
+    }
+
+    /// How far a node finds itself from a quorum of its epoch.
+    pub fn distance_of(&self, node: usize) -> Distance {
+        let set = &self.sets[&(self.nodes[node].epoch as u64)];
+        let round_trip = |index: ValidatorIndex| {
+            let validator = members::validator_of(set.get(index).unwrap().institution);
+            (index, 2 * self.plan.distance_between(node, validator))
+        };
+        let measured = || Distance::measure(set, set.indices().map(round_trip)).unwrap();
+        self.plan.believed_distances.get(node).copied().unwrap_or_else(measured)
     }
 
     pub(super) fn delay(&mut self) -> u64 {
