@@ -137,6 +137,10 @@ pub(crate) const DIAL_WAIT_MAX: Duration = Duration::from_secs(15);
 pub(crate) const DIAL_YIELD: Duration = Duration::from_millis(400);
 /// A connection that lived this long was a good one: the next wait starts small.
 pub(crate) const GOOD_CONNECTION: Duration = Duration::from_secs(10);
+/// From this size on, peers tell each other that they have a batch, and wait for that before they forward it. A smaller one is cheap to
+/// duplicate, and a payer may be waiting for it.
+pub(crate) const LARGE_BATCH_BYTES: usize = 16 * 1024;
+
 /// A name must resolve within this.
 pub(crate) const RESOLVE_TIMEOUT: Duration = Duration::from_secs(5);
 
@@ -156,9 +160,11 @@ pub(crate) const BAN_FORGOTTEN: Duration = Duration::from_secs(1800);
 /// is noticed within 15 s.
 pub(crate) const UNACKNOWLEDGED_MAX: Duration = Duration::from_secs(10);
 /// How often a connection is probed. Two probes in a row without an answer end it.
-pub(crate) const PING_INTERVAL: Duration = Duration::from_secs(5);
+pub(crate) const PING_INTERVAL: Duration = Duration::from_secs(1);
 /// How long a probe may take.
-pub(crate) const PING_TIMEOUT: Duration = Duration::from_secs(10);
+pub(crate) const PING_TIMEOUT: Duration = Duration::from_secs(14);
+/// The shortest of so many probes counts as a link's round trip. A longer one may have waited for a busy processor.
+pub(crate) const PROBES_KEPT: usize = 3;
 
 /// Log lines about one source a minute; more are summed up in the next one.
 pub(crate) const LOG_LINES_PER_SOURCE: u64 = 6;

@@ -3,12 +3,12 @@
 //! - a message is named by the hash of its bytes and carries neither source nor signature: the batch inside is
 //!   signed by its author, and whoever repeats its bytes repeats the same message
 //! - a batch is forwarded only after the node found it valid
-//! - the author sends to everybody who is connected; in a small consortium the mesh is everybody too, and
-//!   receivers tell each other what they have, so that mostly a batch crosses each link once
+//! - the author sends to everybody who is connected, and the node has a batch forwarded only if that may not be everybody;
+//!   receivers tell each other which large batches they have, so that those are seldom forwarded in vain
 //! - the protocol keeps the library's names, since under a name of its own it would leave that out; the chain is in
 //!   the handshake and in the topic
 
-use crate::bounds::{GOSSIP_CONTROL_BYTES_MAX, GOSSIP_FRAME_BYTES_MAX, GOSSIP_QUEUED_MAX};
+use crate::bounds::{GOSSIP_CONTROL_BYTES_MAX, GOSSIP_FRAME_BYTES_MAX, GOSSIP_QUEUED_MAX, LARGE_BATCH_BYTES};
 use libp2p::core::ConnectedPoint;
 use libp2p::gossipsub::{
     self, ConfigBuilder, DataTransform, IdentTopic, IdentityTransform, Message, MessageAuthenticity, MessageId,
@@ -72,6 +72,7 @@ pub(crate) fn behaviour(chain: ChainId) -> Result<Behaviour, String> {
         .max_publish_messages(64)
         .max_control_messages_sent(1000)
         .flood_publish(true)
+        .idontwant_message_size_threshold(LARGE_BATCH_BYTES)
         .mesh_n_low(6)
         .mesh_n(12)
         .mesh_n_high(24)

@@ -148,7 +148,7 @@ pub struct ResponseToken {
 pub enum Verdict {
     /// Valid: forward it.
     Accept,
-    /// Not useful here and nobody's fault (known, stale, of an epoch not known here): do not forward it.
+    /// Not useful to others and nobody's fault (known, stale, of an epoch not known here, sent to all by its author): do not forward it.
     Ignore,
     /// Invalid by its bytes alone, so no honest peer can have forwarded it: the peer it came from is disconnected.
     Reject,
@@ -436,6 +436,12 @@ impl NetworkHandle {
     #[doc(hidden)]
     pub fn connected_for(&self, key: &PublicKey) -> Option<Duration> {
         self.link().shared.peers.get(key)?.connected_for()
+    }
+
+    /// The shortest round trip of the last few probes of a peer. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn shortest_round_trip(&self, key: &PublicKey) -> Option<Duration> {
+        self.link().shared.peers.get(key)?.shortest_round_trip()
     }
 
     /// What a peer is called on the list.

@@ -1,11 +1,11 @@
 //! What handle, swarm and stream tasks share of each peer. There is one record for each key of the list, and none
 //! for anybody else: so nothing here grows with who tries to connect.
 
-use crate::bounds::DUPLICATE_REMEMBERED;
+use crate::bounds::{DUPLICATE_REMEMBERED, PROBES_KEPT};
 use crate::config::Peer;
 use crate::outbox::Outbox;
 use crate::quota::{Charge, Quotas};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
 use std::time::{Duration, SystemTime};
@@ -70,7 +70,8 @@ struct Link {
     connected: Option<Instant>,
     address: Option<String>,
     since: Option<SystemTime>,
-    round_trip: Option<Duration>,
+    /// Those of the last probes on this connection, newest first.
+    round_trips: VecDeque<Duration>,
     /// What it last published of itself on this connection.
     presence: Option<Vec<u8>>,
     /// Where and when a second process last came with its key.
@@ -91,7 +92,7 @@ impl PeerRecord {
                 connected: None,
                 address: None,
                 since: None,
-                round_trip: None,
+                round_trips: VecDeque::new(),
                 presence: None,
                 duplicate: None,
             }),
@@ -122,7 +123,7 @@ impl PeerRecord {
         let mut link = self.link();
         link.connected = None;
         link.since = Some(SystemTime::now());
-        link.round_trip = None;
+        link.round_trips.clear();
         link.presence = None;
     }
 
@@ -143,7 +144,13 @@ impl PeerRecord {
     }
 
     pub(crate) fn probed(&self, round_trip: Duration) {
-        self.link().round_trip = Some(round_trip);
+        let mut link = self.link();
+        link.round_trips.push_front(round_trip);
+        link.round_trips.truncate(PROBES_KEPT);
+    }
+
+    pub(crate) fn shortest_round_trip(&self) -> Option<Duration> {
+        self.link().round_trips.iter().min().copied()
     }
 
     /// Charges one of the peer's quotas with one thing of so many bytes.
@@ -160,7 +167,7 @@ impl PeerRecord {
             connected: link.connected.is_some(),
             address: link.address.clone(),
             since: link.since,
-            round_trip: link.round_trip,
+            round_trip: link.round_trips.front().copied(),
             bytes_in: self.bytes_in.get(),
             bytes_out: self.bytes_out.get(),
             dropped_messages: self.outbox.dropped(),
