@@ -285,6 +285,7 @@ impl Api {
         deadline: Instant,
     ) -> Result<Option<AttestationCertificate>, Failure> {
         loop {
+            let next_attested = self.shared.board.next_attested();
             let newest = self.newest_attested();
             if let Some(attested) = self.shared.store.attested(height)? {
                 return Ok(Some(attested));
@@ -293,7 +294,8 @@ impl Api {
             if is_passed || Instant::now() >= deadline || *self.shared.stopping.borrow() {
                 return Ok(None);
             }
-            tokio::time::sleep(LOOK_AGAIN).await;
+            // The timeout covers the deadline, a shutdown and the certificates that a backfill stores.
+            let _ = tokio::time::timeout(LOOK_AGAIN, next_attested).await;
         }
     }
 

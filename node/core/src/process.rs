@@ -19,3 +19,5 @@ pub mod run_error;
 pub mod signals;
 pub mod status;
 pub mod supervisor;
+#[doc(hidden)]
+pub mod topology;

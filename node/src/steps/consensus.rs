@@ -3,7 +3,8 @@
 //! - The vote journal is write-ahead: a signed message (`Promise`) is fsynced before it is sent. Several steps of the
 //!   core share one write, and if they signed a vote or proposal, all their messages wait for it.
 //! - Output that is off the critical path (attestations, finalizations for lagging peers, certificates to store) is
-//!   deferred. It shares the write and the packets of the next vote, or is flushed after `WAIT_MAX`.
+//!   deferred. It shares the write and the packets of the next vote, or is flushed after `WAIT_MAX`. On long links the next vote
+//!   is far off, and proofs wait for attestations, so those are not deferred.
 //! - Only this thread has the vote key, inside the journal.
 //! - In read-only mode nothing is signed, sent or fetched. Input is dropped; peers resend it after the node resumes.
 //! - Once a quorum is known to have attested a different execution result, nothing more is sent, not even messages
@@ -20,6 +21,7 @@ use std::sync::Arc;
 use std::sync::mpsc::{Receiver, Sender};
 use std::time::Duration;
 use syndic_consensus::agreement::{Config, Fetch, Input, Output, Promise, Recovered, Simplex, Timer, To};
+use syndic_consensus::distance::Distance;
 use syndic_network::NetworkHandle;
 use syndic_node_core::chain::certificate_cache::KnownCertificates;
 use syndic_node_core::chain::epochs::{self, EpochInForce, Epochs};
@@ -115,6 +117,8 @@ pub struct Host {
     protocol: u32,
     /// Certificates that need not be verified when peers send them.
     known: Arc<KnownCertificates>,
+    /// As last given to the core.
+    distance: Distance,
 }
 
 /// An output that may have to wait for the journal write.
@@ -186,7 +190,8 @@ impl Host {
         let mut coming = Coming::default();
         // The epoch certificate may have arrived before the epoch's last block.
         recovered.attested.iter().for_each(|attested| coming.hear(attested));
-        let (core, first) = start_core(voter.config(&shared.epoch()), recovered, &open);
+        let epoch = shared.epoch();
+        let (core, first) = start_core(voter.config(&epoch), recovered, &open);
         let host = Self {
             core,
             journal,
@@ -210,6 +215,7 @@ impl Host {
             reported: None,
             protocol: shared.protocol,
             known: shared.known.clone(),
+            distance: Distance::default(),
         };
         (host, first)
     }
@@ -287,6 +293,7 @@ impl Host {
         self.last_vote = None;
         let (core, first) = start_core(config, recovered, &self.open);
         self.core = core;
+        self.core.set_distance(self.distance);
         Ok(first)
     }
 
@@ -314,7 +321,7 @@ impl Host {
                 Output::Promise(promise) => {
                     self.note_vote(&promise);
                     departures.push(Departure::Promise);
-                    is_urgent |= !matches!(promise, Promise::Attestation(_));
+                    is_urgent |= self.distance.is_long() || !matches!(promise, Promise::Attestation(_));
                     JournalRecord::Promise(promise)
                 }
                 Output::KeepBlock(block) => {
@@ -340,6 +347,7 @@ impl Host {
                 }
                 other => {
                     is_urgent |= self.ends_epoch(&other);
+                    is_urgent |= self.distance.is_long() && matches!(other, Output::NewAttested(_));
                     departures.push(Departure::of(other));
                     continue;
                 }
@@ -425,6 +433,8 @@ impl Host {
             }
             Departure::Message(To::One(index), message) => self.send_to(index, &message),
             Departure::Fetch(fetch) => {
+                let leader = self.core.leader_of(self.core.view());
+                self.board.post_leader(self.epochs.present().set.get(leader).map(|seat| seat.institution));
                 // If the fetcher's queue is full, the core's resend timer repeats the request.
                 let _ = self.fetcher.try_send(Wanted::Fetch(fetch));
             }
@@ -437,7 +447,13 @@ impl Host {
         let Some(code) = epoch.set.get(index).map(|validator| validator.institution) else { return };
         // During a key rotation, a node may be connected with either key until the epoch ends.
         let keys = [self.members.node_key_of(&code), epoch.terms.node_key_of(&code)];
-        let _ = keys.into_iter().flatten().any(|key| self.network.send(&key, message));
+        let is_sent = keys.into_iter().flatten().any(|key| self.network.send(&key, message));
+        // These answer a start, without which that validator cannot vote.
+        let is_relayed =
+            matches!(message, Message::Proposal(_) | Message::Vote(_) | Message::Start(_) | Message::StartRecord(_));
+        if is_relayed && !is_sent {
+            self.board.topology().detours_to(code).iter().for_each(|relay| _ = self.network.send(relay, message));
+        }
         // Either machine of an institution may have the seat.
         if let Some(standby) = self.members.standbys().of(&code) {
             self.network.send(&standby.link_key, message);
@@ -492,6 +508,15 @@ impl Host {
         if let Err(error) = pruned {
             self.stopper.meet_journal(&error);
         }
+    }
+
+    /// Takes over the latest measurement of the links, and sets the pace of sealing by it.
+    fn follow_distance(&mut self) {
+        self.distance = self.board.topology().distance();
+        self.core.set_distance(self.distance);
+        let parameters = self.epochs.present().terms.parameters;
+        let interval = self.distance.seal_interval(self.outstanding.active_authors(), &parameters);
+        self.board.post_seal_interval(interval.map(Duration::from_millis));
     }
 
     fn report(&self) {

@@ -191,7 +191,7 @@ impl Executor {
             Some(ForChain::Voted(block)) => self.ahead.voted(block),
             Some(ForChain::Attested(certificate)) => {
                 self.store.save_attested(&certificate)?;
-                self.board.attested.fetch_max(certificate.attestation.height.get(), Ordering::Release);
+                self.board.post_attested(certificate.attestation.height);
             }
             // Finalized blocks that are left unexecuted are recovered from the vote journal at the next start.
             Some(ForChain::Block(_)) if *self.stopping.borrow() => return Ok(Progress::Stopped),

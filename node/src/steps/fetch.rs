@@ -24,6 +24,7 @@ use syndic_types::block::Block;
 use syndic_types::certificate::Finality;
 use syndic_types::codec::List;
 use syndic_types::hash::Digest;
+use syndic_types::institution::InstitutionCode;
 use syndic_types::message::{ANSWER_BLOCKS_MAX, ASKED_BATCHES_MAX, Request, Response};
 use syndic_types::numbers::{Epoch, Height};
 use syndic_types::signature::PublicKey;
@@ -75,6 +76,8 @@ pub struct Fetcher {
     /// Set in a clone that fetches batches known only from a leader's proposal. They get the same age, membership and
     /// quota checks as gossiped batches.
     is_unvouched: bool,
+    /// Set in a clone that fetches batches for a vote. An honest leader has them all, whereas their author chose who else does.
+    leader: Option<InstitutionCode>,
 }
 
 impl Fetcher {
@@ -95,6 +98,7 @@ impl Fetcher {
             asked: Asked::default(),
             catching_up: Arc::new(Semaphore::new(1)),
             is_unvouched: false,
+            leader: None,
         }
     }
 
@@ -171,7 +175,8 @@ impl Fetcher {
         }
     }
 
-    fn begin_batches(self, digests: Vec<Digest>) {
+    fn begin_batches(mut self, digests: Vec<Digest>) {
+        self.leader = self.shared.board.leader();
         let (held, missing) = digests.into_iter().partition(|digest| self.is_held(digest));
         tokio::spawn(async move {
             self.tell_held(held).await;
@@ -207,7 +212,8 @@ impl Fetcher {
         let turn =
             usize::from(self.shared.institution.as_str().bytes().fold(0u8, u8::wrapping_add)) % keys.len().max(1);
         keys.rotate_left(turn);
-        keys.sort_by_key(|key| self.asked.is_shunned(key, now));
+        let is_leader = |key: &PublicKey| self.leader.is_some() && self.shared.institution_of(key) == self.leader;
+        keys.sort_by_cached_key(|key| (self.asked.is_shunned(key, now), !is_leader(key)));
         keys
     }
 

@@ -1,11 +1,13 @@
 //! Verifies the messages and batches that peers send, and passes them to the consensus thread, the `BatchWriter` or the
 //! `StatusBoard`. Nothing unverified gets past this step.
 
+mod relay;
 mod replays;
 
 use super::consensus::Event;
 use super::fetch::Wanted;
 use super::persist::{Keep, Origin};
+use relay::Relay;
 use replays::Replays;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,6 +21,7 @@ use syndic_node_core::process::clock;
 use syndic_node_core::process::status::{PeerReport, add};
 use syndic_types::batch::Batch;
 use syndic_types::hash::Digest;
+use syndic_types::institution::InstitutionCode;
 use syndic_types::message::Message;
 use syndic_types::numbers::{Epoch, Timestamp};
 use syndic_types::recovery::Recovery;
@@ -66,6 +69,7 @@ pub(crate) struct Verifier {
     has_warned: bool,
     votes: Replays<Vote>,
     attestations: Replays<AttestationVote>,
+    relay: Relay,
 }
 
 impl Verifier {
@@ -178,7 +182,7 @@ impl Verifier {
                 shared.network.report_forgery(&from);
             }
         }
-        input.ok()
+        input.ok().inspect(|input| self.relay.offer(shared, set, &from, input))
     }
 }
 
@@ -276,6 +280,7 @@ async fn judge(
     };
     let Ok(_own) = lane.verifying.acquire().await else { return Verdict::Ignore };
     let Ok(_permit) = permits.acquire().await else { return Verdict::Ignore };
+    let author = batch.content.author;
     let verifying = shared.clone();
     let Ok(Some(verified)) = tokio::task::spawn_blocking(move || verifying.verify(batch)).await else {
         // This node does not know the batch's epoch yet. The batch is fetched when a peer announces it.
@@ -285,8 +290,8 @@ async fn judge(
     match verified {
         // The send fails in read-only mode. A batch that is not stored is not relayed either.
         Ok(batch) => match keep.send(Keep { batch, origin: Origin::Peer }).await {
-            Ok(()) => Verdict::Accept,
-            Err(_) => Verdict::Ignore,
+            Ok(()) if needs_forwarding(shared, &from, author) => Verdict::Accept,
+            Ok(()) | Err(_) => Verdict::Ignore,
         },
         Err(invalid) => {
             shared.arriving.end(&digest);
@@ -294,6 +299,11 @@ async fn judge(
             Verdict::Reject
         }
     }
+}
+
+/// Whether some peer may not get a batch from its author. One that misses it all the same fetches it when it is announced.
+fn needs_forwarding(shared: &NodeContext, from: &PublicKey, author: InstitutionCode) -> bool {
+    shared.institution_of(from) != Some(author) || !shared.board.topology().reaches_everybody(author)
 }
 
 /// Decodes a batch and runs the cheap checks. If it needs verifying, marks it as in flight and returns it.

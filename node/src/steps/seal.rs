@@ -3,6 +3,8 @@
 //! A batch is sealed when it is full, or when it holds every accepted transaction. As in Nagle's algorithm, a batch that
 //! is not full waits until the previous one is executed. Each batch has a fixed cost on every node, so batches must become
 //! fewer and fuller as the network slows down. A lone payment on an idle node does not wait.
+//!
+//! On long links, the longest wait follows from the round trip: see [`syndic_consensus::distance`].
 
 use super::persist::{Keep, Origin};
 use std::sync::Arc;
@@ -112,7 +114,8 @@ impl Sealer {
             let batch = seal(label, transactions, &node_key)?;
             add(&self.board.tallies.batches_sealed, 1);
             let is_large = carried.is_some() || count >= LARGE_TRANSACTIONS;
-            next_at = Instant::now() + if is_large { PAUSE_AFTER_LARGE } else { PAUSE_MAX };
+            let on_short_links = if is_large { PAUSE_AFTER_LARGE } else { PAUSE_MAX };
+            next_at = Instant::now() + self.board.seal_interval().unwrap_or(on_short_links);
             if self.keep.send(Keep { batch, origin: Origin::Own }).await.is_err() {
                 return Ok(());
             }

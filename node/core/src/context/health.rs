@@ -118,6 +118,7 @@ impl Monitor {
         published
             .extend(shared.members.standbys().of(&shared.institution).map(|_| shared.board.machines().holding as u8));
         shared.network.set_presence(published);
+        shared.board.post_topology(presence::topology(&shared, &peers, now));
 
         let mut found = Warnings::new();
         found.extend(shared.board.access_warnings());

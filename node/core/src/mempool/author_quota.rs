@@ -78,6 +78,12 @@ impl AuthorQuota {
         self.table().bytes_of(own, now).saturating_add(waiting) < OWN_BYTES_MAX
     }
 
+    /// Internal: how many institutions have unexecuted batches.
+    #[doc(hidden)]
+    pub fn active_authors(&self) -> usize {
+        self.table().bytes.values().filter(|bytes| **bytes > 0).count()
+    }
+
     /// Charges a batch to its author's quota. Charging the same batch again has no effect.
     pub fn keep(&self, batch: &CheckedBatch) {
         let mut table = self.table();

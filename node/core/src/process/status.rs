@@ -2,18 +2,22 @@
 //! the publishing thread to respond.
 
 use super::machines::Machines;
+use super::topology::Topology;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
-use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use syndic_consensus::agreement::{RecentView, VotingState};
 use syndic_consensus::turns::Turns;
 use syndic_types::evidence::Evidence;
+use syndic_types::institution::InstitutionCode;
 use syndic_types::message::NodeStatus;
 use syndic_types::numbers::{Epoch, Height, Timestamp, View};
 use syndic_types::signature::PublicKey;
 use syndic_types::validator_set::ValidatorIndex;
+use tokio::sync::Notify;
+use tokio::sync::futures::Notified;
 use tokio::time::Instant;
 
 /// The node's progress, as the health monitor publishes it.
@@ -157,6 +161,10 @@ pub struct StatusBoard {
     journal_directory: Mutex<Option<PathBuf>>,
     access_warnings: Mutex<Vec<(String, String)>>,
     findings: Mutex<Vec<(String, String)>>,
+    topology: Mutex<Arc<Topology>>,
+    seal_interval: Mutex<Option<Duration>>,
+    leader: Mutex<Option<InstitutionCode>>,
+    attested_stored: Notify,
     is_resting: AtomicBool,
     /// The newest attested height.
     pub attested: AtomicU64,
@@ -251,6 +259,53 @@ impl StatusBoard {
     #[doc(hidden)]
     pub fn counts(&self, height: Height) -> Option<(usize, usize)> {
         self.counts.lock().ok()?.get(&height).copied()
+    }
+
+    pub(crate) fn post_topology(&self, topology: Topology) {
+        write(&self.topology, |place| *place = Arc::new(topology));
+    }
+
+    /// Internal: this node's place in the network, as the health monitor last saw it.
+    #[doc(hidden)]
+    pub fn topology(&self) -> Arc<Topology> {
+        read(&self.topology).unwrap_or_default()
+    }
+
+    /// Internal: publishes the interval between this node's batches on long links.
+    #[doc(hidden)]
+    pub fn post_seal_interval(&self, interval: Option<Duration>) {
+        write(&self.seal_interval, |place| *place = interval);
+    }
+
+    /// Internal: that interval; `None` on short links.
+    #[doc(hidden)]
+    pub fn seal_interval(&self) -> Option<Duration> {
+        read(&self.seal_interval).flatten()
+    }
+
+    /// Internal: publishes the leader of the view in which consensus asks for something.
+    #[doc(hidden)]
+    pub fn post_leader(&self, leader: Option<InstitutionCode>) {
+        write(&self.leader, |place| *place = leader);
+    }
+
+    /// Internal: that leader.
+    #[doc(hidden)]
+    pub fn leader(&self) -> Option<InstitutionCode> {
+        read(&self.leader).flatten()
+    }
+
+    /// Internal: records that the attestation certificate of a height is stored.
+    #[doc(hidden)]
+    pub fn post_attested(&self, height: Height) {
+        self.attested.fetch_max(height.get(), Ordering::Release);
+        self.attested_stored.notify_waiters();
+    }
+
+    /// Internal: completes at the first `post_attested` after this call.
+    #[doc(hidden)]
+    pub fn next_attested(&self) -> Notified<'_> {
+        self.attested_stored.notified()
     }
 
     /// Records a peer's status. Only members' nodes are peers, which bounds the map.

@@ -54,6 +54,7 @@ impl Host {
             }
         }
         if self.reported.is_none_or(|reported| reported.elapsed() >= REPORT_EVERY) {
+            self.follow_distance();
             self.report();
             self.reported = Some(Instant::now());
         }

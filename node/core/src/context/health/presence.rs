@@ -2,6 +2,7 @@
 
 use crate::context::NodeContext;
 use crate::process::machines::Holding;
+use crate::process::topology::{Peer, Topology};
 use std::collections::BTreeMap;
 use syndic_types::codec::{self, List};
 use syndic_types::institution::{INSTITUTIONS_MAX, InstitutionCode};
@@ -12,7 +13,7 @@ pub(crate) const SILENCE_MAX: u64 = 8_000;
 
 type Codes = List<InstitutionCode, INSTITUTIONS_MAX>;
 
-/// What a node says of itself. It is a hint for operators, and decides nothing about votes or money.
+/// What a node says of itself. It is a hint for operators and for relaying, and decides nothing about votes or money.
 #[derive(Debug, Clone)]
 pub struct Presence {
     pub is_voting: bool,
@@ -77,6 +78,22 @@ pub fn neighbours(shared: &NodeContext, now: Timestamp) -> BTreeMap<InstitutionC
         Some((shared.institution_of(&peer.key)?, neighbour))
     });
     neighbours.collect()
+}
+
+/// This node's place among its connected peers.
+pub(super) fn topology(
+    shared: &NodeContext,
+    neighbours: &BTreeMap<InstitutionCode, Neighbour>,
+    now: Timestamp,
+) -> Topology {
+    let peers = shared.peers().into_values().filter_map(|state| {
+        let code = shared.institution_of(&state.key).filter(|code| *code != shared.institution)?;
+        let neighbour = neighbours.get(&code).filter(|neighbour| !neighbour.is_silent)?;
+        let round_trip = shared.network.shortest_round_trip(&state.key).unwrap_or_default().as_millis() as u64;
+        let links = neighbour.presence.as_ref().map(|presence| presence.links.iter().copied().collect());
+        Some((code, Peer { key: state.key, round_trip, links }))
+    });
+    shared.board.topology().next(shared.institution, &shared.epoch().set, &peers.collect(), now)
 }
 
 #[cfg(test)]

@@ -100,8 +100,8 @@ pub(super) fn of_peers(shared: &NodeContext, peers: &BTreeMap<InstitutionCode, N
     if !missing.is_empty() {
         let pairs: Vec<String> = missing.iter().take(10).map(|(one, other)| format!("{one} and {other}")).collect();
         let text = format!(
-            "validators are running but not connected to each other ({}): the chain may halt if another validator \
-             stops; check their `peers` settings and firewalls",
+            "validators are running but not connected to each other ({}): other validators must relay their votes, \
+             which is slower; check their `peers` settings and firewalls",
             pairs.join(", ")
         );
         warnings.insert("links".to_owned(), text);
