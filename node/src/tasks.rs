@@ -7,3 +7,4 @@ pub(crate) mod duties;
 pub(crate) mod expiry;
 pub(crate) mod peer_admission;
 pub(crate) mod pruning;
+pub(crate) mod rebatching;

@@ -13,7 +13,7 @@ use crate::sync::backfill;
 use crate::sync::divergence;
 use crate::sync::resync;
 use crate::tasks::expiry;
-use crate::tasks::{backup, batch_gc, disk_monitor, duties, pruning};
+use crate::tasks::{backup, batch_gc, disk_monitor, duties, pruning, rebatching};
 use crate::{pipeline, replica};
 use std::sync::Arc;
 use std::sync::mpsc::TrySendError;
@@ -192,6 +192,7 @@ pub(super) fn wire(
 
     if !config.is_replica() {
         pipeline::seal(sealer, waiting, stopper);
+        tokio::spawn(rebatching::run(shared.clone(), stopper.clone()));
     }
     pipeline::gossip(shared.clone(), incoming.batches, keep, stopper);
     let mut threads = vec![backfill::start(shared.clone(), config, identity.terms.clone(), stopper).map_err(said)?];

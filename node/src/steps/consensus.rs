@@ -31,6 +31,7 @@ use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::protocol;
 use syndic_node_core::keys::next_vote_key::NextKey;
 use syndic_node_core::mempool::author_quota::AuthorQuota;
+use syndic_node_core::mempool::submit::Submitter;
 use syndic_node_core::process::alarm::Alarm;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::entropy;
@@ -39,6 +40,7 @@ use syndic_node_core::process::supervisor::Supervisor;
 use syndic_storage::{ChainStore, DurableHead, JournalError, JournalRecord, Journaled, VoteJournal};
 use syndic_types::certificate::AttestationCertificate;
 use syndic_types::hash::Digest;
+use syndic_types::institution::InstitutionCode;
 use syndic_types::message::Message;
 use syndic_types::numbers::{Timestamp, View};
 use syndic_types::validator_set::ValidatorIndex;
@@ -117,6 +119,9 @@ pub struct Host {
     protocol: u32,
     /// Certificates that need not be verified when peers send them.
     known: Arc<KnownCertificates>,
+    institution: InstitutionCode,
+    /// Told of this institution's batches that expire.
+    submitter: Submitter,
     /// As last given to the core.
     distance: Distance,
 }
@@ -191,6 +196,7 @@ impl Host {
         // The epoch certificate may have arrived before the epoch's last block.
         recovered.attested.iter().for_each(|attested| coming.hear(attested));
         let epoch = shared.epoch();
+        shared.submitter.report_expired(restart::expired_batches(&recovered, shared.institution, epoch.terms.epoch()));
         let (core, first) = start_core(voter.config(&epoch), recovered, &open);
         let host = Self {
             core,
@@ -215,6 +221,8 @@ impl Host {
             reported: None,
             protocol: shared.protocol,
             known: shared.known.clone(),
+            institution: shared.institution,
+            submitter: shared.submitter.clone(),
             distance: Distance::default(),
         };
         (host, first)
@@ -288,7 +296,9 @@ impl Host {
             "new epoch started"
         );
         self.outstanding.begin(next.terms.epoch());
+        let expired = restart::expired_batches(&recovered, self.institution, next.terms.epoch());
         self.epochs.enter(next);
+        self.submitter.report_expired(expired);
         self.timers.clear();
         self.last_vote = None;
         let (core, first) = start_core(config, recovered, &self.open);

@@ -7,6 +7,7 @@ mod cluster {
     mod virtual_time;
 
     mod faults {
+        mod distance;
         mod health;
         mod links;
         mod restarts;

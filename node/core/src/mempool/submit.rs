@@ -14,6 +14,7 @@
 
 mod grouped;
 mod open_items;
+mod rebatching;
 mod replica;
 
 use crate::chain::epochs::Epochs;
@@ -236,6 +237,7 @@ pub struct Submitter {
     pending: Arc<Pending>,
     references: Arc<References>,
     groups: Arc<grouped::Groups>,
+    expired: Arc<rebatching::Expired>,
     judged_again: Arc<Semaphore>,
     /// When this process started after a crash. Cleared once the chain has caught up with that time.
     resumed: Arc<Mutex<Option<Timestamp>>>,
@@ -273,9 +275,21 @@ impl Submitter {
     pub fn new(chain: ChainId, view: StateAndWork) -> (Self, mpsc::Receiver<Waiting>) {
         let (queue, waiting) = mpsc::channel(QUEUE_MAX);
         let judged_again = Arc::new(Semaphore::new(JUDGED_AGAIN_MAX));
-        let (pending, references, groups, resumed, share) = Default::default();
+        let (pending, references, groups, expired, resumed, share) = Default::default();
         (
-            Self { chain, view, queue, pending, references, groups, judged_again, resumed, share, forwarding: None },
+            Self {
+                chain,
+                view,
+                queue,
+                pending,
+                references,
+                groups,
+                expired,
+                judged_again,
+                resumed,
+                share,
+                forwarding: None,
+            },
             waiting,
         )
     }

@@ -1,5 +1,6 @@
 //! Startup recovery: reads and verifies the consensus state on disk, for the `Simplex` core to resume from.
 
+use std::collections::BTreeMap;
 use syndic_consensus::agreement::{BatchInfo, Recovered};
 use syndic_node_core::process::clock;
 use syndic_storage::{BatchStore, ChainStore, JournalContent, JournalError, RecoveredPromises, StorageError};
@@ -7,13 +8,25 @@ use syndic_types::batch::BATCH_WINDOW_MILLISECONDS;
 use syndic_types::block::Block;
 use syndic_types::genesis::Genesis;
 use syndic_types::hash::Digest;
-use syndic_types::numbers::Height;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::numbers::{Epoch, Height, Timestamp};
 use syndic_types::validator_set::ValidatorSet;
 
 /// Converts a stored batch's metadata to the form that the core takes.
 pub fn known_batch(digest: Digest, info: &syndic_storage::BatchInfo) -> BatchInfo {
     let syndic_storage::BatchInfo { author, created, epoch, bytes } = *info;
     BatchInfo { digest, author, created, epoch, bytes }
+}
+
+/// An author's batches that no block has listed, and that none can list from `epoch` on, oldest first.
+pub(super) fn expired_batches(recovered: &Recovered, author: InstitutionCode, epoch: Epoch) -> Vec<Digest> {
+    let is_expired = |batch: &&BatchInfo| batch.author == author && epoch.since(batch.epoch) > 1;
+    let mut expired: BTreeMap<Digest, Timestamp> =
+        recovered.batches.iter().filter(is_expired).map(|batch| (batch.digest, batch.created)).collect();
+    recovered.ordered.iter().for_each(|(digest, _)| _ = expired.remove(digest));
+    let mut oldest_first: Vec<(Digest, Timestamp)> = expired.into_iter().collect();
+    oldest_first.sort_by_key(|(_, created)| *created);
+    oldest_first.into_iter().map(|(digest, _)| digest).collect()
 }
 
 /// Why the state on disk cannot be used.

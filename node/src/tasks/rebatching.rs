@@ -1,0 +1,31 @@
+//! Puts the transactions of this institution's expired batches into new ones.
+
+use std::sync::Arc;
+use syndic_node_core::context::NodeContext;
+use syndic_node_core::process::supervisor::Supervisor;
+
+/// Runs until the node ends.
+pub(crate) async fn run(shared: Arc<NodeContext>, stopper: Supervisor) {
+    let mut stopping = shared.stopping.clone();
+    loop {
+        let expired = tokio::select! {
+            expired = shared.submitter.next_expired() => expired,
+            _ = stopping.wait_for(|stops| *stops) => return,
+        };
+        let mut transactions = 0;
+        for digest in expired {
+            let reading = shared.clone();
+            match tokio::task::spawn_blocking(move || reading.submitter.still_valid(&reading.batches, &digest)).await {
+                Ok(Ok(valid)) => transactions += shared.submitter.queue_again(valid).await,
+                Ok(Err(error)) => stopper.meet(&error),
+                Err(_) => return,
+            }
+        }
+        if transactions > 0 {
+            tracing::info!(
+                transactions,
+                "queued transactions again, because no block listed their batches within two epochs"
+            );
+        }
+    }
+}

@@ -1,0 +1,119 @@
+//! Long links, a broken link, and batches that outlive their epochs. Time is virtual, so the figures count message delays.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "tests stop where an expectation breaks")]
+
+use std::time::Duration;
+use syndic_tests::byzantine::payments::Payments;
+use syndic_tests::faults::links::Links;
+use syndic_tests::network::cluster::Cluster;
+use syndic_tests::network::members::epoch;
+use syndic_tests::network::processes::{Network, Node};
+use syndic_tests::network::time;
+use syndic_types::codec::encode;
+
+const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
+const DELAY: Duration = Duration::from_millis(200);
+/// Longer than a node needs to notice a cut link, or to measure a slow one.
+const SETTLING: Duration = Duration::from_secs(15);
+
+fn start(parameters: &str) -> (Network, Links, Payments) {
+    let mut network = Cluster::always_virtual(&CODES, parameters);
+    let links = Links::between(&network);
+    network.start_all();
+    let payments = Payments::prepare(&network);
+    (network, links, payments)
+}
+
+/// Submits a payment, and gives its id once the node has accepted it or, with `wait`, applied it.
+fn submit(payments: &mut Payments, node: &Node, wait: u32) -> String {
+    let signed = payments.unsigned().sign(std::slice::from_ref(&payments.key));
+    let path = format!("/v1/transactions?wait={wait}");
+    let (status, body) = node.post(&path, "application/octet-stream", &encode(&signed)).unwrap();
+    assert_eq!(status, if wait == 0 { 202 } else { 200 }, "{body}");
+    payments.note_paid();
+    signed.content.id().to_string()
+}
+
+/// How long a lone payment takes, and how much longer its proof does.
+fn pay_and_prove(payments: &mut Payments, node: &Node) -> (Duration, Duration) {
+    time::sleep(Duration::from_secs(2));
+    let begun = time::instant();
+    let id = submit(payments, node, 20_000);
+    let answered = time::instant();
+    let (status, body) = node.get(&format!("/v1/proofs/receipt?transaction={id}")).unwrap();
+    assert_eq!(status, 200, "{body}");
+    (answered - begun, time::instant() - answered)
+}
+
+fn is_applied(node: &Node, id: &str) -> bool {
+    node.get(&format!("/v1/transactions/{id}")).is_ok_and(|(_, body)| body.contains("\"applied\""))
+}
+
+fn metric(node: &Node, name: &str) -> u64 {
+    let (_, text) = node.get("/metrics").unwrap();
+    text.lines().find_map(|line| line.strip_prefix(name)?.trim().parse().ok()).unwrap()
+}
+
+#[test]
+fn over_long_links_a_payment_takes_four_delays_and_its_proof_one_more_also_with_a_dead_validator() {
+    let (mut network, links, mut payments) = start("epoch_length = 0\nidle_interval = 60000");
+    links.set_all(|link| link.delay = DELAY);
+    time::sleep(SETTLING);
+    let check = |payments: &mut Payments, network: &Network| {
+        for turn in 0..8 {
+            let (answer, proof) = pay_and_prove(payments, &network.nodes[turn / 3]);
+            assert!(answer < DELAY * 5 && proof <= DELAY + Duration::from_millis(30), "{answer:?}, then {proof:?}");
+        }
+    };
+    check(&mut payments, &network);
+    assert_eq!(metric(&network.nodes[0], "syndic_batches_fetched_total"), 0);
+    network.nodes[3].kill();
+    // Its first slot takes the whole timeout.
+    (0..4).for_each(|_| _ = pay_and_prove(&mut payments, &network.nodes[0]));
+    check(&mut payments, &network);
+    payments.check(&network, &network.nodes[..3]);
+}
+
+#[test]
+fn three_validators_of_which_two_have_no_link_pay_and_prove_through_the_third() {
+    let (mut network, links, mut payments) = start("epoch_length = 30000\nidle_interval = 15000");
+    network.nodes[3].kill();
+    [(0, 1), (1, 0)].into_iter().for_each(|(from, to)| links.set(from, to, |link| link.is_cut = true));
+    time::sleep(SETTLING);
+    // Its start needs the record of the validator that it cannot reach.
+    network.nodes[0].kill();
+    network.nodes[0].start();
+    time::sleep(SETTLING);
+    let (first_epoch, mut times) = (epoch(&network.nodes[0]), Vec::new());
+    while epoch(&network.nodes[0]) < first_epoch + 2 {
+        let node = &network.nodes[times.len() % 3];
+        times.push(pay_and_prove(&mut payments, node).0);
+    }
+    times.sort();
+    // The dead validator's first slot in each epoch takes the whole timeout.
+    assert!(times[times.len() * 3 / 4] < Duration::from_millis(300), "{times:?}");
+    assert!(times[times.len() - 1] < Duration::from_secs(3), "{times:?}");
+    for node in &network.nodes[..3] {
+        let warnings = node.status().unwrap()["warnings"].to_string();
+        assert!(warnings.contains("(AB and CD)") || warnings.contains("(CD and AB)"), "{}: {warnings}", node.code);
+    }
+    payments.check(&network, &network.nodes[..3]);
+}
+
+#[test]
+fn an_accepted_payment_is_executed_although_its_batch_has_outlived_two_epochs() {
+    let (mut network, links, mut payments) = start("epoch_length = 4000\nidle_interval = 1000");
+    for restarts in [false, true] {
+        links.set_of(0, |link| link.is_cut = true);
+        let (id, sealed_in) = (submit(&mut payments, &network.nodes[0], 0), epoch(&network.nodes[0]));
+        network.wait("two epochs pass", || (epoch(&network.nodes[1]) >= sealed_in + 3).then_some(()));
+        if restarts {
+            network.nodes[0].kill();
+            network.nodes[0].start();
+        }
+        links.mend();
+        network.wait("the payment is applied", || is_applied(&network.nodes[1], &id).then_some(()));
+        network.wait_ready();
+    }
+    assert!(network.nodes[0].log().contains("queued transactions again"));
+    payments.check(&network, &network.nodes);
+}
