@@ -12,6 +12,8 @@ pub mod events;
 pub mod outbound;
 pub mod profile;
 pub mod signer;
+#[doc(hidden)]
+pub mod sizing;
 pub mod submission;
 pub mod tasks;
 pub mod test_network;

@@ -6,7 +6,7 @@
 
 mod channel;
 
-use super::genesis::volume::{Sizes, Volume};
+use super::genesis::volume::Volume;
 use super::genesis::{check_founding, describe, make};
 use crate::context::GlobalArguments;
 use crate::signing::key_file;
@@ -24,6 +24,7 @@ use std::time::Duration;
 use syndic_back_office::failure::Failure;
 use syndic_back_office::reading;
 use syndic_client::genesis_file::{self, GenesisFile, InstitutionEntry};
+use syndic_client::sizing::Sizes;
 use syndic_types::genesis::Genesis;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::scheme::Scheme;

@@ -22,6 +22,7 @@ use syndic_client::genesis_file::{
     self, AccountEntry, AssetEntry, CandidateEntry, GENESIS_FORMAT, GenesisFile, HoldingEntry, InstitutionEntry,
     KeysEntry, ParametersEntry,
 };
+use syndic_client::sizing::Sizes;
 use syndic_client::submission::now;
 use syndic_types::asset::DECIMALS_MAX;
 use syndic_types::genesis::{Candidate, Genesis as TypesGenesis, Parameters};
@@ -54,6 +55,12 @@ pub(crate) enum Genesis {
         /// The network's order_retention in days, if it is not the default
         #[arg(long, value_name = "DAYS", value_parser = clap::value_parser!(u16).range(1..))]
         retention_days: Option<u16>,
+        /// How many members submit payments; needs --round-trip
+        #[arg(long, value_name = "COUNT", requires = "round_trip", value_parser = clap::value_parser!(u16).range(1..))]
+        members: Option<u16>,
+        /// Milliseconds that a ping takes between two distant members; needs --members
+        #[arg(long, value_name = "MS", requires = "members", value_parser = clap::value_parser!(u16).range(..=2000))]
+        round_trip: Option<u16>,
     },
     /// Show the contents of a genesis file
     Show {
@@ -158,10 +165,13 @@ pub(crate) fn run(global: &GlobalArguments, command: &Genesis) -> Result<(), Fai
             report(global, &genesis, validators, out);
             Ok(())
         }
-        Genesis::Size { payments_per_second, retention_days } => {
+        Genesis::Size { payments_per_second, retention_days, members, round_trip } => {
             let retention = retention_days
                 .map_or(Parameters::DEFAULT.order_retention, |days| u64::from(days) * 24 * 60 * 60 * 1000);
-            let sizes = volume::Sizes::of(*payments_per_second, retention);
+            let mut sizes = Sizes::of(*payments_per_second, retention);
+            if let Some((members, round_trip)) = members.zip(*round_trip) {
+                sizes = sizes.with_members(members, round_trip);
+            }
             global.answer(&sizes, || sizes.to_string());
             Ok(())
         }

@@ -7,29 +7,11 @@ use super::{Description, changed_parameters};
 use crate::context::GlobalArguments;
 use crate::terminal::output;
 use clap::Args;
-use serde::Serialize;
-use std::fmt;
 use std::io::{IsTerminal, stderr, stdin, stdout};
 use syndic_back_office::failure::Failure;
 use syndic_client::genesis_file::ParametersEntry;
+use syndic_client::sizing::{PROTOCOL_MIN, RATE_MAX, Sizes};
 use syndic_types::genesis::Parameters;
-
-const RATE_MAX: u64 = 100_000;
-const MEASURED_RATE_MAX: u64 = 10_000;
-const HOUR_SECONDS: u64 = 60 * 60;
-const DAY_SECONDS: u64 = 24 * HOUR_SECONDS;
-/// The busiest day and the busiest hour, as multiples of the average.
-const PEAK_DAY: u64 = 2;
-const PEAK_HOUR: u64 = 4;
-/// What a used key takes on the disk and in a Bloom filter, and a payment in the history.
-const KEY_BYTES: u64 = 200;
-const FILTER_BYTES: u64 = 2;
-const HISTORY_BYTES: u64 = 300;
-/// The default of the node's `key_cache`.
-const KEY_CACHE_MIB_MIN: u64 = 256;
-const GB: u64 = 1_000_000_000;
-/// The first protocol whose used keys are outside the state tree.
-const PROTOCOL_MIN: u32 = 4;
 
 #[derive(Debug, Args)]
 pub(crate) struct Volume {
@@ -37,17 +19,6 @@ pub(crate) struct Volume {
     /// needed. Without it, a terminal is asked, and a script keeps the default quotas
     #[arg(long, value_name = "RATE", value_parser = rate)]
     payments_per_second: Option<u64>,
-}
-
-/// What a volume needs.
-#[derive(Debug, Serialize)]
-pub(crate) struct Sizes {
-    payments_per_second: u64,
-    state_entries_max: u64,
-    ids_per_institution_max: u64,
-    key_disk_gb: u64,
-    key_cache_mib: u64,
-    history_gb_per_day: u64,
 }
 
 pub(super) fn rate(text: &str) -> Result<u64, String> {
@@ -105,65 +76,9 @@ pub(super) fn sized(description: &str, rate: u64) -> Result<(String, Sizes), Fai
     Ok((toml::to_string(&table).map_err(Failure::usage)?, sizes))
 }
 
-impl Sizes {
-    /// Those of the volume for which a genesis has raised the state quota, if it has.
-    pub(crate) fn implied_by(parameters: &Parameters) -> Option<Self> {
-        let rate = parameters.state_entries_max / (DAY_SECONDS * PEAK_DAY);
-        let is_raised = parameters.state_entries_max > Parameters::DEFAULT.state_entries_max;
-        (is_raised && rate <= RATE_MAX && parameters.protocol >= PROTOCOL_MIN)
-            .then(|| Self::of(rate, parameters.order_retention))
-    }
-
-    /// Each payment has one key, and any institution may send all of them. The retention is in milliseconds.
-    pub(super) fn of(rate: u64, retention: u64) -> Self {
-        // A generation is dropped whole, so keys are stored for up to 1.5 times their retention.
-        let keys = rate.saturating_mul(retention / 1000 * 3 / 2);
-        Self {
-            payments_per_second: rate,
-            state_entries_max: rate * DAY_SECONDS * PEAK_DAY,
-            ids_per_institution_max: rate * HOUR_SECONDS * PEAK_HOUR,
-            // As much again for compaction and snapshots.
-            key_disk_gb: keys.saturating_mul(2 * KEY_BYTES).div_ceil(GB),
-            key_cache_mib: keys.saturating_mul(FILTER_BYTES).div_ceil(1 << 20).max(KEY_CACHE_MIB_MIN),
-            history_gb_per_day: (rate * DAY_SECONDS * HISTORY_BYTES).div_ceil(GB),
-        }
-    }
-}
-
-impl fmt::Display for Sizes {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let plural = if self.payments_per_second == 1 { "" } else { "s" };
-        writeln!(formatter, "For {} payment{plural} a second, the quotas must be at least:", self.payments_per_second)?;
-        writeln!(formatter, "  state_entries_max        {}", self.state_entries_max)?;
-        writeln!(formatter, "  ids_per_institution_max  {}", self.ids_per_institution_max)?;
-        writeln!(formatter, "Each node grows to need about:")?;
-        writeln!(formatter, "  disk for used keys       {} GB", self.key_disk_gb)?;
-        writeln!(formatter, "  memory for `key_cache`   {} MiB", self.key_cache_mib)?;
-        writeln!(formatter, "  disk for history         {} GB a day", self.history_gb_per_day)?;
-        if self.payments_per_second > MEASURED_RATE_MAX {
-            writeln!(formatter, "One ledger may not sustain this rate: see docs/operate/capacity.md.")?;
-        }
-        write!(formatter, "Each operator sets `key_cache` in node.toml, within the machine's memory.")
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn the_manual_has_the_same_figures() {
-        let sizes = Sizes::of(1000, Parameters::DEFAULT.order_retention).to_string();
-        assert!(include_str!("../../../../docs/operate/capacity.md").contains(&sizes), "{sizes}");
-    }
-
-    #[test]
-    fn a_joining_member_gets_the_figures_from_the_genesis() {
-        let sizes = Sizes::of(1000, Parameters::DEFAULT.order_retention);
-        let raised = Parameters { state_entries_max: sizes.state_entries_max, ..Parameters::DEFAULT };
-        assert_eq!(Sizes::implied_by(&raised).unwrap().to_string(), sizes.to_string());
-        assert!(Sizes::implied_by(&Parameters::DEFAULT).is_none());
-    }
 
     #[test]
     fn bad_rates_and_contradicting_descriptions_are_refused() {
