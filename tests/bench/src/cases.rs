@@ -183,7 +183,7 @@ impl Running {
         Arc::new(Client::of_nodes(&running.map(Node::url).collect::<Vec<_>>()).unwrap())
     }
 
-    fn prepare(&mut self, count: u32, payees: Payees) -> Vec<Prepared> {
+    pub(super) fn prepare(&mut self, count: u32, payees: Payees) -> Vec<Prepared> {
         self.series += 1;
         prepare(&self.founded, count, payees, self.series)
     }

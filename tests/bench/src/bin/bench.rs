@@ -58,6 +58,8 @@ enum Case {
     Replica,
     /// Four nodes with 50 and 150 ms between them
     Distant,
+    /// The answer to a payer over long links: alone, under load, with a dead or a distant validator, and in three regions
+    Distance,
     /// A node without a chain: by the genesis, and by a snapshot
     Join,
     /// Memory and look-ups after millions of transfers
@@ -156,8 +158,9 @@ fn main() -> ExitCode {
     }
     let mut report = Report::default();
     for case in Case::value_variants() {
-        // A short chain is not worth a snapshot.
-        let is_left_out = arguments.only.is_empty() && (*case == Case::Scale || arguments.quick && *case == Case::Join);
+        // A short chain is not worth a snapshot, and long links take long whatever the extent.
+        let is_slow = matches!(case, Case::Join | Case::Distance);
+        let is_left_out = arguments.only.is_empty() && (*case == Case::Scale || arguments.quick && is_slow);
         if is_left_out || !arguments.only.is_empty() && !arguments.only.contains(case) {
             continue;
         }
@@ -182,6 +185,7 @@ fn main() -> ExitCode {
             Case::Nodes => cases::nodes(&extent, &mut report),
             Case::File => file::pay(&extent, &mut report),
             Case::Distant => links::distant(&extent, &mut report),
+            Case::Distance => syndic_bench::distance::distance(&extent, &mut report),
             Case::Links => links::links(&extent, &mut report),
             Case::Replica => replica::stalled(&extent, &mut report),
             Case::Join => join::join(&extent, &mut report),
