@@ -168,7 +168,7 @@ impl BatchPool {
         false
     }
 
-    /// Records whether this node lacks a direct link to a quorum, and decides anew what can be listed.
+    /// Records whether this node lacks a direct link to a quorum, and recomputes what can be listed.
     pub(super) fn set_relayed(&mut self, is_relayed: bool, set: &ValidatorSet) {
         if std::mem::replace(&mut self.is_relayed, is_relayed) != is_relayed {
             self.listable.clear();
