@@ -13,6 +13,7 @@
 pub mod outstanding;
 mod sandbox;
 
+mod admission;
 mod audit;
 mod block;
 mod genesis;
@@ -42,6 +43,8 @@ mod combinations;
 #[cfg(test)]
 mod testing;
 
+#[doc(hidden)]
+pub use admission::is_acceptable_chunk;
 pub use audit::{AssetAudit, AuditReport, HistoryAudit, VIOLATIONS_LISTED_MAX, audit};
 #[doc(hidden)]
 pub use audit::{Redemptions, StateAudit};

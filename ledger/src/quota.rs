@@ -53,6 +53,18 @@ pub(crate) fn growth_at(
     Ok(Growth::at(now, overlay.chain()?.ok_or(Unreadable)?, &parameters, config))
 }
 
+/// Whether any account of an institution can add so many entries, whatever it has added before.
+pub(crate) fn has_ample_room(
+    overlay: &mut Overlay<'_>,
+    moment: BlockContext,
+    institution: InstitutionCode,
+    entries: u64,
+) -> Result<bool, Unreadable> {
+    let used = growth_at(overlay, moment.now, ProtocolConfig::for_version(moment.protocol))?.used(institution);
+    let quota = overlay.parameters()?.ok_or(Unreadable)?.parameters.state_entries_max;
+    Ok(used.saturating_add(entries) <= quota / UNCOUNTED_DIVISOR)
+}
+
 /// Charges what the present transaction added. Returns false if it must be refused, and has then charged nothing. `growth` is
 /// read from the state if it is needed and not given. `delegate` is the restricted key that signed for the payer, if one did.
 pub(crate) fn charge(

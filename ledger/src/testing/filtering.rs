@@ -12,9 +12,9 @@ use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
 
 /// A state that knows exactly which groups have keys, as after a restart.
-struct Exact<'a, S> {
-    state: &'a S,
-    groups: BTreeSet<KeyGroup>,
+pub(super) struct Exact<'a, S> {
+    pub(super) state: &'a S,
+    pub(super) groups: BTreeSet<KeyGroup>,
 }
 
 impl<S: StateRead> StateRead for Exact<'_, S> {

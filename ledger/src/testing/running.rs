@@ -1,13 +1,17 @@
 //! The ways to run a program of the test language.
 
 use super::World;
+use super::filtering::Exact;
 use crate::audit::{HistoryAudit, Redemptions, audit};
+use crate::context::BlockContext;
 use crate::partition::Partition;
+use crate::state::KeyGroup;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::codec;
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Height;
+use syndic_types::numbers::Timestamp;
 use syndic_types::protocol::PROTOCOL_NEWEST;
 use syndic_types::receipt::{Outcome, Receipt};
 use syndic_types::signature::PublicKey;
@@ -77,6 +81,23 @@ impl Script {
         transaction.instructions = codec::decode(&bytes, bytes.len()).unwrap();
         assert_eq!(transaction.check_protocol(self.protocol), Ok(()));
         world.send(transaction)
+    }
+
+    /// Whether admission's shortcut accepts the last step of a program under a state quota, and what that step then prints.
+    pub(crate) fn admit_last(self, program: &str, quota: u64) -> (bool, String) {
+        let (start, last) = program.rsplit_once('|').unwrap();
+        let mut world = self.run(start, false).0;
+        let Some(StateValue::Parameters(state)) = world.values.get_mut(&StateKey::Parameters) else { panic!() };
+        state.parameters.state_entries_max = quota;
+        world.now += 1000;
+        let transaction = world.transaction(last.trim(), None);
+        let moment = BlockContext {
+            now: Timestamp::new(world.now),
+            ..BlockContext::of(&world.block, self.protocol, Digest::ZERO)
+        };
+        let state = Exact { state: &world, groups: world.values.keys().filter_map(KeyGroup::of).collect() };
+        let is_acceptable = crate::is_acceptable_chunk(&state, moment, transaction.id(), &transaction).unwrap();
+        (is_acceptable, world.send(transaction))
     }
 
     /// The receipts of a program, a block each, and the state that it leaves.

@@ -11,18 +11,22 @@ use meter::{Sample, measure};
 use rustix::thread::{CpuSet, sched_getaffinity, sched_setaffinity};
 use serde_json::json;
 use std::process::ExitCode;
+use syndic_ledger::BlockContext;
 use syndic_storage::{ChainStore, Commit};
 use syndic_types::batch::{Batch, CheckedBatch};
 use syndic_types::block::Block;
 use syndic_types::genesis::PROTOCOL_NEWEST;
+use syndic_types::hash::Digest;
 use syndic_types::receipt::Outcome;
 use syndic_types::signature::{Claim, verify_bulk};
+use syndic_types::transaction::{IdentifiedTransaction, Transaction, TransactionId};
 use workload::{BLOCK_PAYMENTS, Payment, Workload, list, node_key};
 
 /// Under Callgrind, the last of so many blocks counts.
 const CALLGRIND_BLOCKS: usize = 3;
 
-/// Measures decoding, verifying, executing and committing, per payment. "signatures" is a part of "verify".
+/// Measures decoding, verifying, admitting, executing and committing, per payment. "signatures" is a part of "verify". Only the
+/// node that takes a payment from a client admits it.
 #[derive(Parser)]
 struct Arguments {
     /// The numbers of accounts, separated by commas
@@ -56,24 +60,57 @@ fn claims(batch: &CheckedBatch) -> Vec<Claim<'_>> {
     claims.collect()
 }
 
+fn next_block(store: &ChainStore, workload: &Workload, batches: &[CheckedBatch]) -> Block {
+    let head = store.head();
+    Block {
+        height: head.height.next().unwrap(),
+        parent: head.block,
+        batches: list(batches.iter().map(|batch| batch.digest)),
+        ..Block::genesis(workload.chain, head.timestamp.saturating_add(20))
+    }
+}
+
+/// Stands in for the ledger's function in the releases that lack it.
+#[allow(dead_code, reason = "the ledger's own shadows it from release 0.5.0 on")]
+const fn is_acceptable_chunk<S>(_: &S, _: BlockContext, _: TransactionId, _: &Transaction) -> Result<bool, ()> {
+    Ok(false)
+}
+
+/// The checks of the mempool that read the state.
+fn admit(store: &ChainStore, block: &Block, protocol: u32, transaction: &IdentifiedTransaction) {
+    use syndic_ledger::*;
+    let moment = BlockContext { now: block.timestamp, epoch: block.epoch, protocol, randomness: Digest::ZERO };
+    store.with_state(|state| {
+        assert_eq!(skip_reason(state, block.chain, moment.now, transaction), Ok(None));
+        assert!(
+            is_acceptable_chunk(state, moment, transaction.id, &transaction.signed.content).unwrap()
+                || matches!(dry_run(state, moment, transaction), Ok(Outcome::Applied { .. }))
+        );
+    });
+}
+
 /// Takes one block through all stages.
 fn run_block(store: &ChainStore, workload: &mut Workload, payment: Payment) -> Vec<Sample> {
-    let (encoded, chain, author) = (workload.next_block(payment), workload.chain, node_key().public());
+    let ((opening, encoded), chain, author) = (workload.next_blocks(payment), workload.chain, node_key().public());
     let mut samples = Vec::with_capacity(8);
     let decode = |bytes: &Vec<u8>| Batch::decode(bytes).unwrap();
-    let decoded: Vec<_> = measure(&mut samples, "decode", || encoded.iter().map(decode).collect());
     let verify = |batch: Batch| batch.verify(chain, |_| Some(author)).unwrap().into_inner();
+    for batch in opening.iter().map(decode).map(verify) {
+        let block = next_block(store, workload, std::slice::from_ref(&batch));
+        let effects = store.with_state(|state| syndic_ledger::execute(state, &block, workload.protocol, &[&batch]));
+        store.commit(&Commit { block: &block, finalization: None, effects: &effects.unwrap() }).unwrap();
+    }
+    let decoded: Vec<_> = measure(&mut samples, "decode", || encoded.iter().map(decode).collect());
     let batches: Vec<_> = measure(&mut samples, "verify", || decoded.into_iter().map(verify).collect());
     let claims: Vec<_> = batches.iter().map(claims).collect();
     measure(&mut samples, "signatures", || claims.iter().for_each(|claims| verify_bulk(claims).unwrap()));
 
-    let head = store.head();
-    let block = Block {
-        height: head.height.next().unwrap(),
-        parent: head.block,
-        batches: list(batches.iter().map(|batch| batch.digest)),
-        ..Block::genesis(chain, head.timestamp.saturating_add(20))
-    };
+    let block = next_block(store, workload, &batches);
+    let transactions = batches.iter().flat_map(|batch| batch.batch.content.transactions.iter().zip(&batch.ids));
+    let identified = transactions.map(|(signed, id)| IdentifiedTransaction { id: *id, signed: signed.clone() });
+    let identified: Vec<_> = identified.collect();
+    measure(&mut samples, "admit", || identified.iter().for_each(|each| admit(store, &block, workload.protocol, each)));
+
     let batches: Vec<_> = batches.iter().collect();
     let execute = || store.with_state(|state| syndic_ledger::execute(state, &block, workload.protocol, &batches));
     let effects = measure(&mut samples, "execute", execute).unwrap();

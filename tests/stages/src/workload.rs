@@ -108,14 +108,19 @@ impl Workload {
         (Self { accounts, keys, chain: genesis.chain(), protocol, payments: 0 }, genesis)
     }
 
-    /// The encoded batches of the next block.
-    pub(crate) fn next_block(&mut self, payment: Payment) -> Vec<Vec<u8>> {
+    /// The encoded batches of a block that opens a file's payout, if any, and those of the block that pays.
+    pub(crate) fn next_blocks(&mut self, payment: Payment) -> (Vec<Vec<u8>>, Vec<Vec<u8>>) {
         let first = self.payments;
         self.payments += BLOCK_PAYMENTS;
-        let transactions = match payment {
-            Payment::Line => self.file(first),
-            _ => (first..self.payments).map(|number| self.transfer(number, payment == Payment::Keyed)).collect(),
-        };
+        if payment == Payment::Line {
+            let (open, chunks) = self.file(first);
+            return (self.batches(first, &[open]), self.batches(first + 1, &chunks));
+        }
+        let transfers = (first..self.payments).map(|number| self.transfer(number, payment == Payment::Keyed));
+        (Vec::new(), self.batches(first, &Vec::from_iter(transfers)))
+    }
+
+    fn batches(&self, first: u64, transactions: &[SignedTransaction]) -> Vec<Vec<u8>> {
         let batch = |(sequence, transactions): (u64, &[SignedTransaction])| {
             let content = BatchContent {
                 version: Version,
@@ -151,7 +156,7 @@ impl Workload {
     }
 
     /// A payout and its chunks.
-    fn file(&self, first: u64) -> Vec<SignedTransaction> {
+    fn file(&self, first: u64) -> (SignedTransaction, Vec<SignedTransaction>) {
         let (payer, salt, run) = (account(0), [7; 16], "2026-11");
         let lines = Vec::from_iter((first..first + BLOCK_PAYMENTS).map(|number| Line {
             payer,
@@ -186,7 +191,7 @@ impl Workload {
                 [chunk].into_iter().chain(lines.iter().cloned().map(payout::Instruction::Line)).map(wrap),
             )
         });
-        [open].into_iter().chain(chunks).collect()
+        (open, chunks.collect())
     }
 
     fn signed(

@@ -58,6 +58,22 @@ const fn key_of(chunk: &Chunk) -> Key {
 
 impl Execution<'_, '_> {
     pub(super) fn payout_chunk(&mut self, chunk: &Chunk) -> Result<(), Stop> {
+        self.run_chunk(chunk, Self::pay_lines)
+    }
+
+    /// Makes the checks of a chunk's step `Pay`, and leaves its lines unpaid. The overlay must be discarded.
+    pub(crate) fn check_chunk(&mut self, chunk: &Chunk) -> Result<(), Stop> {
+        self.run_chunk(chunk, |execution, mut payout, chunk, lines, _| {
+            execution.accept_chunk(&mut payout, chunk, lines).map(drop)
+        })
+    }
+
+    /// `pay` takes the step `Pay` of an open payout, and gets the root of the lines.
+    fn run_chunk(
+        &mut self,
+        chunk: &Chunk,
+        pay: fn(&mut Self, Payout, &Chunk, &[&Line], Digest) -> Result<(), Stop>,
+    ) -> Result<(), Stop> {
         let lines = lines_of(self.instructions).filter(|_| self.instruction == 0);
         let lines = lines.ok_or(refused(Refusal::ChunkMalformed))?;
         let Some(payout) = stored(self.overlay, chunk.payout)? else {
@@ -91,7 +107,7 @@ impl Execution<'_, '_> {
             (Status::Open, _) if is_staged && is_expired => self.discard(chunk, &lines),
             (Status::Cancelled, _) => Err(refused(Refusal::Cancelled)),
             _ if is_expired => Err(refused(Refusal::Expired(payout.header.until))),
-            (Status::Open, Step::Pay) => self.pay_lines(payout, chunk, &lines, root),
+            (Status::Open, Step::Pay) => pay(self, payout, chunk, &lines, root),
             (Status::Open, Step::Stage) => self.stage(payout, chunk, &lines),
             _ => Err(refused(Refusal::NotCommitted)),
         }

@@ -213,3 +213,23 @@ fn a_restricted_key_is_charged_with_the_whole_payout_when_it_opens_it() {
     }
     Script { protocol: 4, ..SCRIPT }.check("grant A app payout 75CZK until 60000", "refused 0 protocol_not_active");
 }
+
+#[test]
+fn admission_accepts_a_chunk_without_its_lines_only_if_it_is_then_applied() {
+    let check = |program: &str, quota: u64, expected: (bool, &str)| {
+        for protocol in 3..=syndic_types::protocol::PROTOCOL_NEWEST {
+            let program = format!("unlimited | {}", expanded(program));
+            let (is_acceptable, printed) = Script { protocol, ..SCRIPT }.admit_last(&program, quota);
+            let outcome = printed.split(" but ").next().unwrap();
+            assert_eq!((is_acceptable, outcome), expected, "protocol {protocol}: {program}");
+        }
+    };
+    let ample = 1_000_000;
+    check("payout each | pay0", ample, (true, "applied"));
+    check("payout each | pay A B 100 CZK | pay0", ample, (true, "applied"));
+    check("payout each | pay0 | pay0", ample, (false, "refused 0 payout_chunk_repeated"));
+    check("payout each | chunk 1 1 pay; line 64 6; line 65", ample, (false, "refused 0 payout_lines_not_signed"));
+    check("payout each total 69 | pay0 | pay1", ample, (false, "refused 0 payout_totals_differ"));
+    check("payout all | stage0", ample, (false, "applied"));
+    check("payout each | pay0", 50, (false, "refused 64 state_full"));
+}

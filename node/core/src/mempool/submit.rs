@@ -495,7 +495,11 @@ impl Submitter {
             {
                 return Err(SubmitError::Skipped(SkipReason::IdTableFull));
             }
-            match syndic_ledger::dry_run(state, epoch.moment(judged_at), transaction)? {
+            let moment = epoch.moment(judged_at);
+            if syndic_ledger::is_acceptable_chunk(state, moment, id, content)? {
+                return Ok(());
+            }
+            match syndic_ledger::dry_run(state, moment, transaction)? {
                 Outcome::Applied { .. } => Ok(()),
                 Outcome::Refused(refusal) => Err(dry_run_error(state, content, refusal)),
             }
