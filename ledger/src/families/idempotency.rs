@@ -257,6 +257,14 @@ impl Execution<'_, '_> {
 /// The digest of instructions without the fields that can change with each attempt: the providers and the limit of a
 /// conversion, and the refund deadline of a transfer. It does not matter whether an approval request runs them.
 fn details_digest(instructions: &[AnyInstruction]) -> Digest {
+    let digest = |details: &[AnyInstruction]| hash::hash_of(Context::Name, &("payment details", details));
+    let is_fixed = |instruction: &AnyInstruction| {
+        matches!(instruction, AnyInstruction::Idempotency(_))
+            || matches!(instruction, AnyInstruction::Transfer(transfer) if transfer.refundable_until.is_none())
+    };
+    if instructions.iter().all(is_fixed) {
+        return digest(instructions);
+    }
     let mut details = instructions.to_vec();
     details.retain(|instruction| {
         !matches!(instruction, AnyInstruction::Approvals(own) if matches!(**own, approvals::Instruction::Execute { .. }))
@@ -275,7 +283,7 @@ fn details_digest(instructions: &[AnyInstruction]) -> Digest {
             _ => {}
         }
     }
-    hash::hash_of(Context::Name, &("payment details", details))
+    digest(&details)
 }
 
 fn stored(overlay: &mut Overlay<'_>, key: StateKey) -> Result<Option<State>, Unreadable> {

@@ -323,9 +323,15 @@ impl<'a> StateSnapshot<'a> {
     /// The disk fails.
     pub fn get(&self, key: &StateKey) -> Result<Option<StateValue>, StorageError> {
         if let Some(store) = self.store
-            && let Some(published) = store.try_read_published().filter(|now| now.head.height == self.head.height)
+            && let Some(published) = store.try_read_published()
         {
-            return StateView::new(store, &published).value(key);
+            // Groups are only ever added, so this also holds for the state of an earlier block.
+            if KeyGroup::of(key).is_some_and(|group| !published.groups.may_have(group)) {
+                return Ok(None);
+            }
+            if published.head.height == self.head.height {
+                return StateView::new(store, &published).value(key);
+            }
         }
         let key = State::encode_key(key);
         if is_used_key(&key) {
