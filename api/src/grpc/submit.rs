@@ -14,6 +14,7 @@ use syndic_service::admission::Candidate;
 use syndic_service::admission::paid_orders::{OrderReader, Orders, needs_comparison};
 use syndic_service::failure::Failure;
 use syndic_service::history::bookings::BookingReader;
+use syndic_service::history::outcome::Postings;
 use syndic_service::history::outcome::{Asked, Found};
 use syndic_types::numbers::Height;
 use syndic_types::transaction::{SignedTransaction, TransactionId};
@@ -125,7 +126,7 @@ pub(super) async fn outcomes(
     submitted: Vec<Submitted>,
 ) -> Result<Vec<SubmitResult>, Failure> {
     let asked: Vec<Asked> = submitted.iter().flatten().copied().collect();
-    let mut statuses = api.await_outcomes(&caller.scope, asked.clone(), OUTCOME_WAIT).await?;
+    let mut statuses = api.await_outcomes(&caller.scope, asked.clone(), OUTCOME_WAIT, Postings::Omitted).await?;
     // An answer with very many postings leaves the later outcomes unknown.
     loop {
         let is_unknown = |(status, _): &(&mut TransactionStatus, _)| status.state == TransactionState::Unknown;
@@ -134,7 +135,7 @@ pub(super) async fn outcomes(
         let found = if again.is_empty() {
             Vec::new()
         } else {
-            api.await_outcomes(&caller.scope, again, Duration::ZERO).await?
+            api.await_outcomes(&caller.scope, again, Duration::ZERO, Postings::Omitted).await?
         };
         if found.iter().all(|status| status.state == TransactionState::Unknown) {
             break;

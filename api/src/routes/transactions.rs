@@ -40,6 +40,7 @@ use syndic_service::admission::paid_orders::{OrderReader, Orders};
 use syndic_service::admission::{Candidate, NotAdmitted, needs_history};
 use syndic_service::failure::{Failure, parsed};
 use syndic_service::history::content::BatchReader;
+use syndic_service::history::outcome::Postings;
 use syndic_service::history::outcome::{Asked, Found, wait_of};
 use syndic_service::review::{Plan, review_if_possible};
 use syndic_types::codec::{self, DecodeError, List, Version};
@@ -376,6 +377,15 @@ fn check_count(field: &'static str, count: usize) -> Result<(), Failure> {
     Err(Failure::malformed(format!("{field}: at most {BATCH_SUBMIT_MAX} are allowed per request")).with_field(field))
 }
 
+/// Options for a query of many outcomes. Other parameters are ignored, as they were before this route had any.
+#[derive(Debug, Default, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams), into_params(parameter_in = Query))]
+pub(crate) struct OutcomesQuery {
+    /// With `false`, the outcomes have no postings, which makes the response much shorter.
+    #[cfg_attr(feature = "openapi", param(nullable = false))]
+    postings: Option<bool>,
+}
+
 /// Returns the outcomes of many transactions.
 ///
 /// A response holds about 20,000 postings at most. Outcomes that do not fit are reported as `unknown`, like those that
@@ -384,18 +394,21 @@ fn check_count(field: &'static str, count: usize) -> Result<(), Failure> {
     post,
     path = routes::TRANSACTIONS_QUERY,
     tag = "transactions",
+    params(OutcomesQuery),
     request_body = StatusesRequest,
     responses((status = 200, description = "The outcomes, in request order.", body = StatusesAnswer), Problems)
 ))]
 pub(crate) async fn query_transactions(
     State(api): State<Arc<Api>>,
     caller: Caller,
+    Arguments(query): Arguments<OutcomesQuery>,
     JsonBody(request): JsonBody<StatusesRequest>,
 ) -> Result<Json<StatusesAnswer>, Failure> {
     check_count("ids", request.ids.len())?;
     let ids: Result<Vec<TransactionId>, Failure> = request.ids.iter().map(|id| parsed("ids", id)).collect();
     let asked: Vec<_> = ids?.into_iter().map(|id| (id, None)).collect();
-    let transactions = api.await_outcomes(&caller.scope, asked, wait_of(request.wait)).await?;
+    let postings = if query.postings == Some(false) { Postings::Omitted } else { Postings::Listed };
+    let transactions = api.await_outcomes(&caller.scope, asked, wait_of(request.wait), postings).await?;
     Ok(Json(StatusesAnswer { transactions }))
 }
 

@@ -319,7 +319,7 @@ impl Sender<'_> {
         let ids: Vec<String> =
             asked.iter().filter_map(|place| Some(items.get(*place)?.signed.as_ref()?.1.clone())).collect();
         if !ids.is_empty() {
-            let answer = self.client.transactions_of(node, ids, WAIT).await?;
+            let answer = self.client.outcomes_of(node, ids, WAIT).await?;
             let mut by_id: BTreeMap<String, TransactionStatus> =
                 answer.transactions.into_iter().map(|status| (status.id.clone(), status)).collect();
             for place in asked {

@@ -35,6 +35,13 @@ pub(crate) const POSTINGS_MAX: usize = 20_000;
 /// The ends of validity that are remembered; beyond that the half goes that came first, whatever times it names.
 const VALIDITIES_MAX: usize = 200_000;
 
+/// Whether outcomes list their postings, which are most of the answer about a file's chunk.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Postings {
+    Listed,
+    Omitted,
+}
+
 /// Ends of validity of transactions that were handed in here, so that `expired` can be told without being given
 /// them. An id fixes its `valid_until`, so nothing here can be wrong.
 #[derive(Default)]
@@ -149,7 +156,7 @@ impl Api {
     /// An outcome without the postings, events and balances of those outside a scope.
     fn executed_outcome(
         &self,
-        scope: &Scope,
+        (scope, postings): (&Scope, Postings),
         id: TransactionId,
         executed: &ExecutedBlock,
         position: u32,
@@ -163,13 +170,14 @@ impl Api {
                 Some(Refusal::in_words(refusal, message))
             }
         };
+        let postings = if postings == Postings::Listed { postings_of(receipt) } else { &[] };
         Ok(TransactionStatus {
             height: Some(Whole(executed.block.height.get())),
             position: Some(position),
             block: Some(executed.digest.to_string()),
             time: Some(Whole(executed.block.timestamp.get())),
             refusal,
-            postings: postings_of(receipt).iter().filter(|each| scope.sees_posting(each)).map(Posting::from).collect(),
+            postings: postings.iter().filter(|each| scope.sees_posting(each)).map(Posting::from).collect(),
             events: scope.events(receipt),
             ..without_receipt(id, state_of(receipt))
         })
@@ -177,7 +185,7 @@ impl Api {
 
     /// What is known of transactions now, in their order, without their content. Each block is read once. What would
     /// make the answer too long is left `unknown`: whoever asks again for the rest gets it.
-    pub fn outcomes(&self, scope: &Scope, asked: &[Asked]) -> Result<Vec<TransactionStatus>, Failure> {
+    fn outcomes(&self, shown: (&Scope, Postings), asked: &[Asked]) -> Result<Vec<TransactionStatus>, Failure> {
         let mut found = Vec::with_capacity(asked.len());
         for (place, asked) in asked.iter().enumerate() {
             found.push((place, asked.0, self.find(*asked)?));
@@ -197,7 +205,7 @@ impl Api {
                 Found::Executed(location) => {
                     let executed = self.executed_after(&mut last, location.height)?;
                     left = left.saturating_sub(postings_of(executed.receipt(location.position)?).len());
-                    self.executed_outcome(scope, id, executed, location.position)?
+                    self.executed_outcome(shown, id, executed, location.position)?
                 }
             };
             statuses.push((place, status));
@@ -207,12 +215,12 @@ impl Api {
     }
 
     /// The outcome of one transaction, if nothing has to be read from the disk for it but where it is.
-    fn outcome_at_hand(&self, scope: &Scope, asked: Asked) -> Result<Option<TransactionStatus>, Failure> {
+    fn outcome_at_hand(&self, shown: (&Scope, Postings), asked: Asked) -> Result<Option<TransactionStatus>, Failure> {
         Ok(match self.find(asked)? {
             Found::Nothing => Some(without_receipt(asked.0, TransactionState::Unknown)),
             Found::Expired => Some(without_receipt(asked.0, TransactionState::Expired)),
             Found::Executed(location) => match self.kept_block(location.height) {
-                Some(executed) => Some(self.executed_outcome(scope, asked.0, &executed, location.position)?),
+                Some(executed) => Some(self.executed_outcome(shown, asked.0, &executed, location.position)?),
                 None => None,
             },
         })
@@ -225,17 +233,18 @@ impl Api {
         scope: &Scope,
         asked: Vec<Asked>,
         wait: Duration,
+        postings: Postings,
     ) -> Result<Vec<TransactionStatus>, Failure> {
         if !wait.is_zero() {
             self.wait_for(&asked, wait).await?;
         }
         if let [one] = *asked
-            && let Some(status) = self.outcome_at_hand(scope, one)?
+            && let Some(status) = self.outcome_at_hand((scope, postings), one)?
         {
             return Ok(vec![status]);
         }
         let scope = scope.clone();
-        self.long_read(move |api| api.outcomes(&scope, &asked)).await
+        self.long_read(move |api| api.outcomes((&scope, postings), &asked)).await
     }
 
     async fn wait_for(&self, asked: &[Asked], wait: Duration) -> Result<(), Failure> {
@@ -273,7 +282,7 @@ impl Api {
         asked: Asked,
         wait: Duration,
     ) -> Result<TransactionStatus, Failure> {
-        let mut statuses = self.await_outcomes(scope, vec![asked], wait).await?;
+        let mut statuses = self.await_outcomes(scope, vec![asked], wait, Postings::Listed).await?;
         statuses.pop().ok_or_else(|| Failure::failed("the outcome query produced no result"))
     }
 }
