@@ -56,6 +56,13 @@ impl Distance {
         self.round_trip >= LONG_ROUND_TRIP
     }
 
+    /// Whether a validator at this distance should decline to lead, given the distances that the others report for themselves.
+    /// It should if a quorum is less than half as far from its own quorums: its slots would hold everybody up.
+    pub fn is_outlying(self, set: &ValidatorSet, reported: impl IntoIterator<Item = (ValidatorIndex, u64)>) -> bool {
+        Self::measure(set, reported)
+            .is_some_and(|usual| self.round_trip > usual.round_trip.saturating_mul(2).saturating_add(LONG_ROUND_TRIP))
+    }
+
     /// The milliseconds between a node's batches while so many authors are submitting; `None` on short links.
     pub fn seal_interval(self, authors: usize, parameters: &Parameters) -> Option<u64> {
         let batches = u64::try_from(authors).unwrap_or(u64::MAX).saturating_mul(SPARE_FACTOR);
@@ -115,6 +122,16 @@ mod tests {
         assert_eq!(measure(&[1; 4], &[0, 220, 80, 0]), Some(80));
         assert_eq!(measure(&[3, 3, 3, 1, 1], &[0, 50, 200, 1, 1]), Some(50));
         assert_eq!(measure(&[1; 4], &[0, 1]), None);
+    }
+
+    #[test]
+    fn a_validator_is_outlying_only_by_the_reports_of_a_quorum() {
+        let is_outlying = |own: u64, reported: &[u64]| {
+            Distance::direct(own).is_outlying(&set(&[1; 4]), (0..).map(ValidatorIndex).zip(reported.iter().copied()))
+        };
+        assert!(is_outlying(600, &[0, 0, 0]) && is_outlying(220, &[80, 80, 80]));
+        assert!(!is_outlying(20, &[0, 0, 0]) && !is_outlying(180, &[80, 80, 80]));
+        assert!(!is_outlying(200, &[0, 200, 200]) && !is_outlying(600, &[0, 0]));
     }
 
     #[test]

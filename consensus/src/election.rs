@@ -16,9 +16,12 @@
 //! Electable is whose node said in the ending epoch that it is ready, and who is neither jailed (`jail.rs`) nor barred by
 //! evidence: so whoever is elected is there. Where an election finds too few validators the sitting ones go on; and where the
 //! chain stood still at the epoch's end, for then the seats would go to those whose word came first.
+//!
+//! From protocol 6 on, a validator can decline its leader slots (`leaders.rs`).
 
 mod exact;
 mod jail;
+mod leaders;
 mod phragmen;
 
 use crate::turns::Turns;
@@ -239,7 +242,7 @@ pub fn explained_terms(
     };
     let terms = EpochTerms {
         version: Version,
-        validators: with_opened(validators, before, turns),
+        validators: with_opened(leaders::choose(validators, before, parameters), before, turns),
         authors: authors(&electors),
         jailed: List::try_from(jailed.into_iter().collect::<Vec<_>>()).unwrap_or_default(),
         parameters: Parameters { protocol, ..*parameters },
@@ -264,7 +267,7 @@ pub(crate) fn recovered_terms(
     let set = elect(before.validators.chain, recovery.epoch(), &parameters, &electors)?;
     Ok(EpochTerms {
         version: Version,
-        validators: with_opened(set.content().clone(), before, turns),
+        validators: with_opened(leaders::everybody(set.content().clone()), before, turns),
         authors: authors(&electors),
         jailed: List::new(),
         parameters,
@@ -364,7 +367,7 @@ fn with_opened(mut validators: ValidatorSetContent, before: &EpochTerms, turns: 
     let opened = opened(before, turns);
     let mut elected = validators.validators.into_vec();
     for validator in &mut elected {
-        validator.opened = opened.get(&validator.reveal).copied().unwrap_or_default();
+        validator.opened = opened.get(&validator.reveal.declining(false)).copied().unwrap_or_default();
     }
     validators.validators = List::try_from(elected).unwrap_or_default();
     validators
@@ -375,7 +378,7 @@ fn opened(before: &EpochTerms, turns: &Turns) -> BTreeMap<RevealAnchor, u32> {
     let through = turns.through(turns.last().saturating_add(CLOSING_VIEWS));
     let opened = before.validators.validators.iter().zip(through).map(|(validator, turns)| {
         let turns = u32::try_from(turns).unwrap_or(u32::MAX);
-        (validator.reveal, validator.opened.saturating_add(turns))
+        (validator.reveal.declining(false), validator.opened.saturating_add(turns))
     });
     opened.collect()
 }

@@ -3,6 +3,7 @@
 //! In every view each validator gains its weight in credit; the one with the most credit (ties: lowest index)
 //! leads and pays the total. Over a period of `W / g` views (`g` the greatest common divisor of the weights)
 //! each leads `weight / g` of them, spread as evenly as whole turns allow, and the credits are back at zero.
+//! A validator that has declined to lead counts with weight zero.
 //! Source: the load-balancing algorithm of nginx (2012).
 //!
 //! Queries within the window are look-ups; others are computed from the nearest of window and period start, so
@@ -81,7 +82,7 @@ fn greatest_common_divisor(left: u64, right: u64) -> u64 {
 impl LeaderSchedule {
     /// The schedule of a set, with its window at the first views.
     pub fn new(set: &ValidatorSet) -> Self {
-        let all = || set.validators().iter().map(|validator| validator.weight.get());
+        let all = || set.validators().iter().map(|validator| validator.leader_weight().get());
         let divisor = all().fold(0, greatest_common_divisor).max(1);
         let weights: Vec<u64> = all().filter_map(|weight| weight.checked_div(divisor)).collect();
         // No more than the total of the set, which fits.

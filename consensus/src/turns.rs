@@ -84,7 +84,7 @@ impl Turns {
     /// How many turns each validator's reveal chain has links for after the last block, in the order of the set.
     pub fn links_left(&self, set: &ValidatorSet) -> Vec<u64> {
         let left = |(validator, turns): (&Validator, u64)| {
-            u64::from(validator.reveal.links.saturating_sub(validator.opened)).saturating_sub(turns)
+            u64::from(validator.reveal.length().saturating_sub(validator.opened)).saturating_sub(turns)
         };
         set.validators().iter().zip(self.through(self.last)).map(left).collect()
     }

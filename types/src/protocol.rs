@@ -114,6 +114,8 @@ pub struct ProtocolConfig {
     /// Whether a payment that a settlement account carries for a bank's customer meets no `paid` condition, and pays no request
     /// that is addressed to the bank. Fees then count it as the customer's too.
     pub customer_payments_are_not_the_banks: bool,
+    /// Whether a validator can decline its leader slots when it declares its readiness.
+    pub validators_can_decline_to_lead: bool,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -166,6 +168,7 @@ const V1: ProtocolConfig = ProtocolConfig {
     direct_payments: false,
     unpaid_bundles_restore_limits: false,
     customer_payments_are_not_the_banks: false,
+    validators_can_decline_to_lead: false,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -232,7 +235,12 @@ const V5: ProtocolConfig = ProtocolConfig {
 };
 
 /// Not released: every new or corrected rule belongs here.
-const V6: ProtocolConfig = ProtocolConfig { version: 6, customer_payments_are_not_the_banks: true, ..V5 };
+const V6: ProtocolConfig = ProtocolConfig {
+    version: 6,
+    customer_payments_are_not_the_banks: true,
+    validators_can_decline_to_lead: true,
+    ..V5
+};
 
 const NEWEST: ProtocolConfig = V6;
 

@@ -14,15 +14,37 @@ use crate::signature::SecretKey;
 /// The most links of a chain: bounds what checking one reveal can cost.
 pub const REVEAL_LINKS_MAX: u32 = 1 << 24;
 
+/// The bit of [`RevealAnchor::links`] by which a validator declines its leader slots, from protocol 6 on. It is there because
+/// validator sets are part of every proof, so their encoding cannot gain a field.
+const DECLINES: u32 = 1 << 31;
+
 /// The end of a leader's reveal chain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct RevealAnchor {
     /// `x[links]`.
     pub anchor: Digest,
-    /// How many turns the chain lasts.
+    /// How many turns the chain lasts, and one flag: see [`Self::length`] and [`Self::declines_to_lead`].
     pub links: u32,
     /// The epoch in which it was registered: which of its key's chains it is.
     pub epoch: Epoch,
+}
+
+impl RevealAnchor {
+    /// How many turns the chain lasts.
+    pub const fn length(&self) -> u32 {
+        self.links & !DECLINES
+    }
+
+    /// In a readiness declaration, whether the validator asks for no leader slots. In a validator set, whether it has none.
+    pub const fn declines_to_lead(&self) -> bool {
+        self.links & DECLINES != 0
+    }
+
+    /// The same chain, of a validator that does or does not decline to lead.
+    #[must_use]
+    pub const fn declining(self, declines: bool) -> Self {
+        Self { links: if declines { self.links | DECLINES } else { self.length() }, ..self }
+    }
 }
 
 /// One hash step of the chain.
@@ -45,7 +67,7 @@ pub struct RevealCursor {
 impl RevealCursor {
     /// Starts at the anchor.
     pub const fn new(anchor: RevealAnchor) -> Self {
-        Self { turn: 0, link: anchor.anchor, links: anchor.links }
+        Self { turn: 0, link: anchor.anchor, links: anchor.length() }
     }
 
     /// The turn of the last checked link.

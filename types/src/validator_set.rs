@@ -35,6 +35,13 @@ pub struct Validator {
     pub opened: u32,
 }
 
+impl Validator {
+    /// Its weight in the leader schedule: zero if it has declined to lead.
+    pub const fn leader_weight(&self) -> Weight {
+        if self.reveal.declines_to_lead() { Weight::ZERO } else { self.weight }
+    }
+}
+
 /// What a set's digest covers.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct ValidatorSetContent {

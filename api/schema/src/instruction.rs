@@ -263,7 +263,7 @@ fields! {
     protocol: u32,
     /// The anchor (last hash) of a new reveal chain.
     reveal_anchor: String,
-    /// The number of links in the reveal chain.
+    /// The number of links in the reveal chain, plus 2^31 if the validator declines its leader slots.
     reveal_links: u32,
     /// The epoch in which the reveal chain is registered.
     reveal_epoch: Whole,

@@ -78,6 +78,26 @@ impl ValidatorList {
     }
 }
 
+/// The answer of [`crate::routes::VALIDATORS`], with the field that the released struct cannot take.
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[non_exhaustive]
+pub struct Seats {
+    /// The validators.
+    #[serde(flatten)]
+    pub list: ValidatorList,
+    /// The validators that have declined their leader slots in this epoch. They still vote.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub not_leading: Vec<String>,
+}
+
+impl Seats {
+    /// Adds to the list of a set.
+    pub fn of(list: ValidatorList, set: &ValidatorSet) -> Self {
+        let declined = set.validators().iter().filter(|seat| seat.reveal.declines_to_lead());
+        Self { list, not_leading: declined.map(|seat| seat.institution.to_string()).collect() }
+    }
+}
+
 /// A validator.
 #[json]
 pub struct Validator {

@@ -121,7 +121,7 @@ pub(crate) async fn get_metrics(State(api): State<Arc<Api>>) -> impl IntoRespons
     let standing = Standing::of(shared, now);
     let health = Health::of(shared);
     let voting = super::status::voting(shared, &health, &presence::neighbours(shared, now));
-    let validators = super::validators::list(&api).validators.into_iter();
+    let validators = super::validators::seats(&api).list.validators.into_iter();
     let service = metrics::Service {
         weight: (
             (super::node::role(shared) != NodeRole::Replica).then_some(voting.weight_heard.0),

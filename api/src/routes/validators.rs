@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::routes;
-use syndic_api_schema::validator::ValidatorList;
+use syndic_api_schema::validator::{Seats, ValidatorList};
 use syndic_consensus::turns::Missed;
 use syndic_service::failure::Failure;
 use syndic_types::institution::InstitutionCode;
@@ -22,19 +22,20 @@ const LEADERS_AHEAD: u64 = 8;
 
 /// Lists the validators.
 ///
-/// Leader slots are counted up to the last executed block, in the same way as for jailing.
+/// Leader slots are counted up to the last executed block, in the same way as for jailing. If validators have declined their
+/// leader slots, the answer also has `not_leading`, the list of their institution codes.
 #[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::VALIDATORS,
     tag = "institutions",
     responses((status = 200, description = "The validators, by index.", body = ValidatorList), Problems)
 ))]
-pub(crate) async fn list_validators(State(api): State<Arc<Api>>) -> Result<Json<ValidatorList>, Failure> {
+pub(crate) async fn list_validators(State(api): State<Arc<Api>>) -> Result<Json<Seats>, Failure> {
     // Many institutions make many shares.
-    api.long_read(|api| Ok(list(api))).await.map(Json)
+    api.long_read(|api| Ok(seats(api))).await.map(Json)
 }
 
-pub(super) fn list(api: &Api) -> ValidatorList {
+pub(super) fn seats(api: &Api) -> Seats {
     let epoch = api.shared.epoch();
     let set = &epoch.set;
     // The set was elected by the rules of the epoch before its own.
@@ -53,7 +54,7 @@ pub(super) fn list(api: &Api) -> ValidatorList {
             shown.recent_missed = Some(Whole(of(&recent).missed));
         }
     }
-    list
+    Seats::of(list, set)
 }
 
 /// Who leads the present view and those after it.

@@ -7,12 +7,12 @@ use syndic_client::api::number::Whole;
 use syndic_client::api::validator::{StakeShare, Validator, ValidatorList};
 
 pub(crate) async fn run(global: &GlobalArguments) -> Result<(), Failure> {
-    let list = global.client()?.validators().await?;
-    global.answer(&list, || describe(&list));
+    let seats = global.client()?.seats().await?;
+    global.answer(&seats, || describe(&seats.list, &seats.not_leading));
     Ok(())
 }
 
-fn describe(list: &ValidatorList) -> String {
+fn describe(list: &ValidatorList, not_leading: &[String]) -> String {
     let mut rows = table([
         "index",
         "institution",
@@ -54,6 +54,9 @@ fn describe(list: &ValidatorList) -> String {
         lines.push(format!("current leader {now}, followed by {}", next.join(", ")));
     }
     lines.push(text(&rows));
+    if !not_leading.is_empty() {
+        lines.push(format!("far from the others, so voting but not leading in this epoch: {}", not_leading.join(", ")));
+    }
     if !list.is_explained {
         lines.push(
             "the weights differ from the stakes shown: stakes or delegations have changed since the last election, \
@@ -101,11 +104,12 @@ mod tests {
                 recent_missed: Some(Whole(2)),
             }],
         };
-        let said = describe(&list);
+        let said = describe(&list, &["GH".to_owned()]);
+        assert!(said.contains("not leading in this epoch: GH"), "{said}");
         assert!(said.contains("current leader CD, followed by EF, AB") && said.contains("are capped"), "{said}");
         let row: Vec<&str> = said.lines().find(|line| line.contains("key")).unwrap().split_whitespace().collect();
         assert_eq!(row, ["0", "AB", "10", "AB", "8,", "GH", "7", "40", "5", "2", "key"]);
         list.is_explained = false;
-        assert!(describe(&list).contains("have changed since"));
+        assert!(describe(&list, &[]).contains("have changed since"));
     }
 }

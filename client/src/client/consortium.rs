@@ -7,7 +7,7 @@ use syndic_api_schema::genesis_file::ParametersEntry;
 use syndic_api_schema::governance::{Proposal, TrialAnswer, TrialRequest};
 use syndic_api_schema::institution::InstitutionList;
 use syndic_api_schema::routes::{self, path};
-use syndic_api_schema::validator::ValidatorList;
+use syndic_api_schema::validator::{Seats, ValidatorList};
 
 impl Client {
     /// All institutions.
@@ -47,6 +47,14 @@ impl Client {
     /// # Errors
     /// No answer.
     pub async fn validators(&self) -> Result<ValidatorList, ClientError> {
+        self.get(routes::VALIDATORS).await
+    }
+
+    /// The same, and which of them have declined to lead.
+    ///
+    /// # Errors
+    /// No answer.
+    pub async fn seats(&self) -> Result<Seats, ClientError> {
         self.get(routes::VALIDATORS).await
     }
 

@@ -176,8 +176,8 @@ impl Simplex {
         doubled.unwrap_or(u64::MAX).min(parameters.leader_timeout_max)
     }
 
-    /// Whether a quorum was heard lately, not counting the leaders that are gone. So a validator never skips a third of the
-    /// slots, and an idle chain comes to rest.
+    /// Whether a quorum was heard lately, not counting the leaders that are gone. So a validator skips leaders with less than
+    /// a third of the weight, and an idle chain comes to rest.
     fn hears_quorum(&self, now: Timestamp) -> bool {
         let patience = self.config.parameters.leader_timeout_max.saturating_mul(HEARD_FOR_TIMEOUTS);
         let heard = self.timing.heard.iter().filter(|(_, at)| now.since(**at) <= patience).map(|(index, _)| *index);

@@ -3,7 +3,7 @@
 //! - who missed more than the set share of its turns in an epoch, and of the newest of them, and says all the same that it is
 //!   ready, is out from the next election on, until its operator asks it back in; but who has a new vote key could not lead
 //!   with it;
-//! - where validators with more than half of the weight missed that much it says nothing of any of them, and nobody is jailed;
+//! - where validators with more than half of the slots missed that much it says nothing of any of them, and nobody is jailed;
 //! - nobody is jailed if too few would be left to elect, the worst ones first as long as there are enough: so an outage of
 //!   many jails nobody who is needed.
 
@@ -65,11 +65,11 @@ pub(super) fn jailed(
     jailed
 }
 
-/// Whether some validators have more than half of an epoch's weight: more than liars can muster, to hide among them.
+/// Whether some validators have more than half of the leaders' weight: more than liars can muster, to hide among them.
 fn weigh_most(terms: &EpochTerms, some: &BTreeSet<InstitutionCode>) -> bool {
     let weight = |are_among: bool| -> u128 {
         let seats = terms.validators.validators.iter().filter(|seat| some.contains(&seat.institution) == are_among);
-        seats.map(|seat| u128::from(seat.weight.get())).sum()
+        seats.map(|seat| u128::from(seat.leader_weight().get())).sum()
     };
     weight(true) > weight(false)
 }

@@ -295,6 +295,45 @@ fn who_is_away_just_as_an_epoch_ends_is_not_jailed() {
 }
 
 /// As where timeouts are too short for the links: a quorum nullifies view after view.
+/// The terms after an epoch in which these candidates declined to lead, and the first 80 views of the new epoch by leader.
+fn after_declining(genesis: &Genesis, terms: &EpochTerms, declining: &[usize]) -> (EpochTerms, Vec<u64>) {
+    let mut electors = founders(genesis);
+    for (place, elector) in electors.iter_mut().enumerate() {
+        let candidate = elector.candidate.as_mut().unwrap();
+        candidate.reveal.anchor = syndic_types::hash::Digest::from_bytes([place as u8; 32]);
+        candidate.reveal = candidate.reveal.declining(declining.contains(&place));
+    }
+    let (last, turns) = end_of_epoch(genesis, terms, None);
+    let next = next_terms(terms, &last, &genesis.parameters, electors, &turns);
+    let slots = Turns::new(&next.set().unwrap()).through(View::new(80));
+    (EpochTerms { ends: terms.ends, ..next }, slots)
+}
+
+#[test]
+fn validators_decline_to_lead_while_the_others_have_over_two_thirds_of_the_weight() {
+    let mut genesis = genesis("AA 2 AA; BB 2 BB; CC 2 CC; DD 2 DD; EE 1 EE", 5);
+    let first = genesis_terms(&genesis).unwrap();
+    let (second, slots) = after_declining(&genesis, &first, &[1]);
+    assert_eq!((slots, second.set().unwrap().total()), (vec![23, 0, 23, 23, 11], Weight::new(9)));
+    // Exactly two thirds are too little, and whoever has no slots already goes first.
+    assert_eq!(after_declining(&genesis, &first, &[0, 4]).1, [0, 23, 23, 23, 11]);
+    assert_eq!(after_declining(&genesis, &second, &[0, 1, 2, 3, 4]).1, [23, 0, 23, 23, 11]);
+    assert_eq!(after_declining(&genesis, &second, &[]).1, [18, 18, 18, 17, 9]);
+    genesis.parameters.epoch_length = 0;
+    assert_eq!(after_declining(&genesis, &second, &[1]).1, [18, 18, 18, 17, 9]);
+}
+
+#[test]
+fn declining_to_lead_does_not_rewind_a_reveal_chain() {
+    let genesis = genesis("AA 1 AA; BB 1 BB; CC 1 CC; DD 1 DD", 4);
+    let mut terms = genesis_terms(&genesis).unwrap();
+    let opened = [&[][..], &[1], &[], &[]].map(|declining| {
+        terms = after_declining(&genesis, &terms, declining).0;
+        terms.validators.validators[1].opened
+    });
+    assert_eq!(opened, [0, 36, 36, 72]);
+}
+
 #[test]
 fn an_outage_of_most_validators_jails_nobody() {
     let genesis = genesis("AA 10 AA; BB 10 BB; CC 10 CC; DD 10 DD; EE 10 EE; FF 10 FF", 6);

@@ -16,6 +16,7 @@ use crate::families::validator::check_reveal;
 use crate::state::Unreadable;
 use syndic_types::codec::Version;
 use syndic_types::families::standby::{Instruction, Key, Refusal, Registration, State};
+use syndic_types::genesis::Candidate;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Epoch;
@@ -110,6 +111,9 @@ fn take_over(execution: &mut Execution<'_, '_>, by: InstitutionCode, named: Epoc
     let former = execution.overlay.institution(by)?.and_then(|member| member.candidate);
     let former = former.ok_or(RefusalReason::NoCandidate(by))?;
     execution.replace_candidate(by, Some(standby.candidate))?;
+    // Declining belongs to a readiness declaration, which the take-over has ended.
+    let reveal = former.reveal.declining(false);
+    let former = if execution.config.validators_can_decline_to_lead { Candidate { reveal, ..former } } else { former };
     Ok(State { candidate: former, is_swapped: !standby.is_swapped, took_over: Some(epoch), ..standby })
 }
 

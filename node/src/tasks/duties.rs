@@ -1,7 +1,7 @@
 //! Duties: what a validator's node itself says on the ledger, signed with its vote key.
 //!
 //! - in the second half of each epoch, that it is ready for the next one, with a new reveal chain: without that it is not
-//!   elected;
+//!   elected. If it is far from the others, it declines its leader slots with that;
 //! - who contradicted itself, with the evidence;
 //! - on a standby, that it takes over. Only the candidate says that it is ready, so a former validator takes nothing back that way.
 
@@ -12,6 +12,7 @@ use std::time::Duration;
 use syndic_consensus::agreement::VotingState;
 use syndic_consensus::election;
 use syndic_node_core::context::NodeContext;
+use syndic_node_core::context::health::seats;
 use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::keys::next_vote_key::NextKey;
 use syndic_node_core::process::clock;
@@ -124,7 +125,14 @@ async fn readiness(
     let (key, epoch, links) = (vote_key.clone(), terms.epoch(), election::reveal_links(&terms.parameters));
     // Many hashes: not for the threads that wait on sockets.
     let reveal = tokio::task::spawn_blocking(move || next_reveal(&key, registered, epoch, links)).await.ok()?;
-    Some(Instruction::Ready { by: shared.institution, protocol: shared.protocol, reveal })
+    let declines = seats::should_decline(shared, clock::now());
+    if declines {
+        tracing::info!(
+            "this validator is far from the others, so it declines its leader slots in epoch {}; it still votes",
+            epoch.saturating_add(1)
+        );
+    }
+    Some(Instruction::Ready { by: shared.institution, protocol: shared.protocol, reveal: reveal.declining(declines) })
 }
 
 /// Whether what the ledger has of this node's readiness still holds. A newer program says it again: where a new version of the

@@ -2,6 +2,7 @@
 //! has executed it. Delays are one-way.
 #![allow(clippy::unwrap_used, reason = "what this can't do ends the measurement that asked for it")]
 
+use super::accounts::found_with;
 use super::cases::{ACCOUNTS, Extent, Running};
 use super::load::{Payees, Prepared};
 use super::report::{Report, quantile, rounded};
@@ -9,6 +10,8 @@ use serde_json::{Value, json};
 use std::time::Duration;
 use syndic_client::api::transaction::TransactionState;
 use syndic_client::client::Client;
+use syndic_tests::faults::links::Links;
+use syndic_tests::network::members::epoch;
 use tokio::time::Instant;
 
 const VALIDATORS: usize = 4;
@@ -18,23 +21,19 @@ const DISTANT: Duration = Duration::from_millis(300);
 const REGIONS: [u64; 3] = [40, 110, 80];
 /// Nodes take the shortest of their last three probes, one a second, as a link's round trip.
 const SETTLING: Duration = Duration::from_secs(4);
+/// An epoch outlasts a measurement by so much.
+const EPOCH_SPARE_SECONDS: u64 = 4;
 /// Between two lone payments, so that the chain comes to rest.
 const LONE_PAUSE: Duration = Duration::from_millis(800);
 /// Payments in a request at the high rate.
 const GROUP: usize = 10;
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// Measures each case on one network.
+/// Measures each case.
 pub fn distance(extent: &Extent, report: &mut Report) {
-    let mut running = Running::start_with_links(VALIDATORS, ACCOUNTS);
     let seconds = extent.steady_seconds * 3 / 2;
-    running.asks_only(VALIDATORS - 1);
-    let local = steady(&mut running, "on loopback", 20, seconds);
-    connect(&running, |one, other| if one.max(other) == VALIDATORS - 1 { DISTANT } else { Duration::ZERO });
-    let one_distant = steady(&mut running, "with one validator 300 ms away", 20, seconds);
-    running.asks_only(VALIDATORS);
-    connect(&running, between_regions);
-    let regions = steady(&mut running, "in three regions", 20, seconds);
+    let [local, one_distant, regions] = uneven(seconds);
+    let mut running = Running::start_with_links(VALIDATORS, ACCOUNTS);
     connect(&running, |_, _| DELAY);
     let lone = lone(&mut running, seconds);
     let low_rate = steady(&mut running, "100 ms apart", 20, seconds);
@@ -48,6 +47,34 @@ pub fn distance(extent: &Extent, report: &mut Report) {
     });
     report.set("distance", all);
     running.founded.network.check_logs();
+}
+
+/// The cases in which one validator is farther than the others, and the same network on loopback. A validator declines to lead
+/// from the next epoch on, so epochs are short, and each case is measured in one of its own.
+fn uneven(seconds: u32) -> [Value; 3] {
+    let epoch_length = (u64::from(seconds) + EPOCH_SPARE_SECONDS) * 1000;
+    let founded = found_with(VALIDATORS, ACCOUNTS, |genesis| genesis.parameters.epoch_length = epoch_length);
+    let links = Links::between(&founded.network);
+    let mut running = Running::start_founded(founded, Payees::Everybody, Some(links));
+    let mut measure = |what: &str, asked: usize, delay: fn(usize, usize) -> Duration| {
+        running.asks_only(asked);
+        connect(&running, delay);
+        // Readiness in the present epoch may have been declared already.
+        let network = &running.founded.network;
+        let present = || epoch(network.nodes.first().unwrap());
+        let wanted = present() + 2;
+        network.wait("two epochs end", || (present() >= wanted).then_some(()));
+        std::thread::sleep(LONE_PAUSE);
+        steady(&mut running, what, 20, seconds)
+    };
+    let last_is_distant = |one: usize, other| if one.max(other) == VALIDATORS - 1 { DISTANT } else { Duration::ZERO };
+    let figures = [
+        measure("on loopback", VALIDATORS - 1, |_, _| Duration::ZERO),
+        measure("with one validator 300 ms away", VALIDATORS - 1, last_is_distant),
+        measure("in three regions", VALIDATORS, between_regions),
+    ];
+    running.founded.network.check_logs();
+    figures
 }
 
 fn between_regions(one: usize, other: usize) -> Duration {

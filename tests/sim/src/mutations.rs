@@ -472,6 +472,11 @@ pub const MUTATIONS: &[Mutation] = &[
         &[("consensus/src/election.rs", "weights.values_mut().for_each(|weight| *weight = (*weight).min(low));", "")],
     ),
     mutation(
+        "too-many-decline-to-lead",
+        "the leaders keep more than two thirds of the weight",
+        &[("consensus/src/election/leaders.rs", "without.is_quorum_of(total)", "without > Weight::ZERO")],
+    ),
+    mutation(
         "jail-ends-by-itself",
         "who is jailed stays out until its operator asks",
         &[("consensus/src/election/jail.rs", "!asked_back(*code, *since)", "asked_back(*code, *since)")],

@@ -43,7 +43,7 @@ fn lead(
 ) -> Attack {
     let (liar, links, set) = (liar.clone(), Arc::clone(links), liar.set());
     let anchor = set.get(liar.index).unwrap().reveal;
-    let reveals = RevealChain::of_vote_key(&liar.vote_key, anchor.epoch, anchor.links);
+    let reveals = RevealChain::of_vote_key(&liar.vote_key, anchor.epoch, anchor.length());
     Attack::of([runtime.spawn(async move {
         let mut voices = futures::future::join_all(links.iter().map(Link::agreement)).await;
         let (schedule, mut branch) = (LeaderSchedule::new(&set), Branch::default());

@@ -100,8 +100,9 @@ pub fn describe(instruction: &Instruction, money: &Money<'_>) -> String {
             format!("{by} registers as a candidate with the vote key {}", candidate.vote_key)
         }
         Instruction::Stand { by, candidate: None } => format!("{by} withdraws its candidacy"),
-        Instruction::Ready { by, protocol, .. } => {
-            format!("{by}'s node is ready for the next epoch, with protocol {protocol}")
+        Instruction::Ready { by, protocol, reveal } => {
+            let declines = if reveal.declines_to_lead() { ", and declines its leader slots" } else { "" };
+            format!("{by}'s node is ready for the next epoch, with protocol {protocol}{declines}")
         }
         Instruction::Unjail { by } => format!("{by} unjails its validator"),
         Instruction::Accuse(accusation) => accusation_meaning(accusation),

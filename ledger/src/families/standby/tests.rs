@@ -37,6 +37,7 @@ fn verbs(words: &[&str]) -> Option<Instruction> {
             match *options {
                 ["unproved"] => registration.link_proof = None,
                 ["empty"] => registration.candidate.reveal.links = 0,
+                ["declining"] => registration.candidate.reveal = registration.candidate.reveal.declining(true),
                 _ => {}
             }
             Own::Set { by: by.parse().unwrap(), standby: Some(registration) }.into()
@@ -44,8 +45,10 @@ fn verbs(words: &[&str]) -> Option<Instruction> {
         ["unstandby", by] => Own::Set { by: by.parse().unwrap(), standby: None }.into(),
         ["takeover", by, number] => Own::TakeOver { by: by.parse().unwrap(), epoch: epoch(number) }.into(),
         ["candidate", by, vote] => Instruction::Stand { by: by.parse().unwrap(), candidate: Some(candidate(vote)) },
-        ["ready", by, "in", number] => {
-            let reveal = RevealAnchor { epoch: epoch(number), ..candidate("any").reveal };
+        ["ready", by, "in", number, ref options @ ..] => {
+            let links = u32::from(!options.contains(&"empty"));
+            let reveal = RevealAnchor { epoch: epoch(number), links, ..candidate("any").reveal };
+            let reveal = reveal.declining(options.contains(&"declining"));
             Instruction::Ready { by: by.parse().unwrap(), protocol: 4, reveal }
         }
         _ => return None,
@@ -64,6 +67,16 @@ fn the_machines_swap_at_most_once_in_an_epoch_and_only_the_candidate_declares_re
     );
     Script { protocol: 3, verbs }
         .play("standby YZ link two => protocol_not_active | takeover YZ 0 => protocol_not_active");
+}
+
+#[test]
+fn only_a_readiness_declaration_of_protocol_6_declines_to_lead_and_its_machine_can_take_over_again() {
+    Script { protocol: 5, verbs }.play(PAIR).play("by one ready YZ in 0 declining => reveal_malformed");
+    Script { protocol: 6, verbs }.play(PAIR).play(
+        "standby YZ link three declining => reveal_malformed | by one ready YZ in 0 declining empty => reveal_malformed
+         by one ready YZ in 0 declining | show YZ => Active 1 stands ready
+         by two takeover YZ 0 | epoch 1 => begun | by one takeover YZ 1",
+    );
 }
 
 #[test]

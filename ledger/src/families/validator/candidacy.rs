@@ -58,7 +58,7 @@ impl Execution<'_, '_> {
     }
 
     pub(crate) fn ready(&mut self, by: InstitutionCode, protocol: u32, reveal: RevealAnchor) -> Result<(), Stop> {
-        check_reveal(&reveal)?;
+        check_reveal(&if self.config.validators_can_decline_to_lead { reveal.declining(false) } else { reveal })?;
         let epoch = self.moment.epoch;
         if reveal.epoch != epoch {
             return Err(RefusalReason::RevealMalformed.into());

@@ -56,7 +56,7 @@ impl Voter {
         let index = epoch.set.index_of_key(vote_key.public())?;
         let anchor = epoch.set.get(index)?.reveal;
         if self.reveal.as_ref().is_none_or(|(known, _)| *known != anchor) {
-            self.reveal = Some((anchor, RevealChain::of_vote_key(&vote_key, anchor.epoch, anchor.links)));
+            self.reveal = Some((anchor, RevealChain::of_vote_key(&vote_key, anchor.epoch, anchor.length())));
         }
         let (_, reveal) = self.reveal.clone()?;
         Some(Me { index, vote_key, reveal })

@@ -3,6 +3,8 @@
 #[doc(hidden)]
 pub mod membership;
 pub mod presence;
+#[doc(hidden)]
+pub mod seats;
 mod warnings;
 
 use crate::context::NodeContext;
@@ -18,6 +20,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use syndic_api_schema::time_text::ChainTime;
 use syndic_consensus::agreement::VotingState;
+use syndic_types::codec;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Epoch, Height, Timestamp};
 use tokio::time::Instant;
@@ -114,11 +117,12 @@ impl Monitor {
         let is_voting = is_signing && shared.board.fault().is_none() && silence < STALLED && !is_far_behind;
         let links = peers.keys().copied().filter(|code| epoch.set.index_of(*code).is_some()).collect();
         let duplicates = peers.iter().filter(|(_, peer)| peer.duplicate.is_some()).map(|(code, _)| *code).collect();
+        shared.board.post_topology(presence::topology(&shared, &peers, now));
         let mut published = Presence { is_voting, links, duplicates }.encode();
+        published.extend(seats::own_report(&shared, &peers).iter().flat_map(codec::encode));
         published
             .extend(shared.members.standbys().of(&shared.institution).map(|_| shared.board.machines().holding as u8));
         shared.network.set_presence(published);
-        shared.board.post_topology(presence::topology(&shared, &peers, now));
 
         let mut found = Warnings::new();
         found.extend(shared.board.access_warnings());

@@ -11,7 +11,7 @@ use std::time::Duration;
 use syndic_consensus::agreement::VotingState;
 use syndic_consensus::progress::is_readiness_due;
 use syndic_node_core::context::NodeContext;
-use syndic_node_core::context::health::presence;
+use syndic_node_core::context::health::{presence, seats};
 use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::keys::next_vote_key::NextKey;
 use syndic_node_core::process::clock;
@@ -36,6 +36,8 @@ struct Task {
     own: SecretKey,
     next: Arc<NextKey>,
     in_sync_since: Option<Instant>,
+    /// Since when a quorum has reported the institution's seat as silent.
+    silent_since: Option<Instant>,
     sent: Timestamp,
     /// Why the last transaction was not accepted.
     refusal: Option<String>,
@@ -46,7 +48,8 @@ pub(super) async fn run(shared: Arc<NodeContext>, own: SecretKey, next: Arc<Next
     let mut tick = tokio::time::interval(LOOK_EVERY);
     tick.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
     let mut stopping = shared.stopping.clone();
-    let mut task = Task { shared, own, next, in_sync_since: None, sent: Timestamp::ZERO, refusal: None };
+    let mut task =
+        Task { shared, own, next, in_sync_since: None, silent_since: None, sent: Timestamp::ZERO, refusal: None };
     loop {
         tokio::select! {
             _ = tick.tick() => {}
@@ -73,7 +76,7 @@ impl Task {
             (false, false) => Holding::Neither,
         });
         let Some((standby, vote_key)) = standby.zip(vote_key) else {
-            self.in_sync_since = None;
+            (self.in_sync_since, self.silent_since) = (None, None);
             if waited.is_some() {
                 request::answer(&shared.data, &self.outcome(&epoch.terms).await);
             }
@@ -81,6 +84,8 @@ impl Task {
         };
         let trouble = trouble(&shared, now);
         self.in_sync_since = trouble.is_none().then(|| self.in_sync_since.unwrap_or_else(Instant::now));
+        let is_silent = seats::is_own_seat_silent(&shared, now);
+        self.silent_since = is_silent.then(|| self.silent_since.unwrap_or_else(Instant::now));
         let members = shared.members.present();
         let Some(member) = members.get(&code) else { return };
         let facts = Facts {
@@ -89,6 +94,7 @@ impl Task {
             member,
             standby: &standby,
             missed_in_a_row: shared.board.turns(epoch.terms.epoch()).map_or(0, |turns| turns.missed_in_a_row(&code)),
+            silent_for: self.silent_since.map_or(Duration::ZERO, |since| since.elapsed()),
             last_block: shared.store.head().timestamp,
             now,
             is_partner_voting: presence::neighbours(&shared, now)

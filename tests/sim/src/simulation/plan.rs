@@ -4,8 +4,10 @@ use super::byzantine::Kind;
 use super::members::{PARAMETERS, VALIDATORS_MAX};
 use super::random::Random;
 use syndic_consensus::distance::Distance;
+use syndic_types::epoch::EpochTerms;
 use syndic_types::genesis::{ElectionMethod, PROTOCOL_NEWEST, Parameters};
 use syndic_types::numbers::Epoch;
+use syndic_types::protocol::ProtocolConfig;
 
 /// The longest that executing a block takes as a rule, in milliseconds.
 pub const EXECUTION_MAX: u64 = 12;
@@ -69,6 +71,9 @@ pub struct Plan {
     pub remoteness: Vec<u64>,
     /// The distance that each node believes to have from a quorum, whatever the true one is. Nodes that are not listed measure it.
     pub believed_distances: Vec<Distance>,
+    /// The validators that decline to lead from protocol 6 on, one bit each. The lowest byte is for the first epoch, and so on in a
+    /// circle.
+    pub declining: u64,
     /// How many of a thousand messages are lost.
     pub loss_permille: u64,
     /// How many of a thousand arrive twice.
@@ -122,6 +127,7 @@ impl Plan {
             slow_permille: 0,
             remoteness: Vec::new(),
             believed_distances: Vec::new(),
+            declining: 0,
             loss_permille: 0,
             duplicate_permille: 0,
             partition_every: None,
@@ -181,13 +187,24 @@ impl Plan {
         plan.draw_standbys(random.clone())
     }
 
-    /// In half of the schedules, nodes have all kinds of beliefs about their links. Nothing that is checked may depend on them.
+    /// In half of the schedules, nodes have all kinds of beliefs about their links, and in some any of them decline to lead. Nothing
+    /// that is checked may depend on that.
     fn draw_distances(&mut self, mut random: Random) {
         let mut random = Random::new(!random.next());
         if random.permille(500) {
             let kinds = [Distance::default(), Distance::direct(20), Distance::direct(120), Distance::RELAYED];
             self.believed_distances = self.weights.iter().map(|_| kinds[random.below(kinds.len())]).collect();
         }
+        if random.permille(600) {
+            self.declining = random.next();
+        }
+    }
+
+    /// Whether a validator declines to lead when it declares its readiness in an epoch.
+    pub fn declines(&self, validator: usize, terms: &EpochTerms) -> bool {
+        let bit = terms.epoch().get() % 8 * 8 + validator as u64 % 8;
+        ProtocolConfig::for_version(terms.parameters.protocol).validators_can_decline_to_lead
+            && self.declining >> bit & 1 == 1
     }
 
     /// How much longer than usual a message takes between two nodes, in milliseconds.

@@ -14,7 +14,7 @@ use syndic_sim::simulation::stage::{Stage, genesis};
 use syndic_sim::simulation::world::World;
 use syndic_types::block::Block;
 use syndic_types::codec::List;
-use syndic_types::genesis::Parameters;
+use syndic_types::genesis::{PROTOCOL_NEWEST, Parameters};
 use syndic_types::numbers::Epoch;
 use syndic_types::validator_set::ValidatorIndex;
 use syndic_types::vote::{Start, Subject};
@@ -247,4 +247,44 @@ fn sixteen_distant_authors_build_no_backlog() {
             measure(Load { validators: 16, delay: DELAY, block_batches_max, duration: 4_500 }).unwrap();
         assert!(last <= delays_max * DELAY && last <= middle + DELAY / 2, "{middle} ms, then {last} ms");
     }
+}
+
+/// Five validators in epochs of 20 seconds, of which these decline to lead in every epoch. The last one is 300 ms away.
+fn with_a_distant_validator(declining: &[usize]) -> World {
+    let parameters = Parameters { epoch_length: 20_000, protocol: PROTOCOL_NEWEST, ..Parameters::DEFAULT };
+    let declining = u64::from_le_bytes([declining.iter().map(|validator| 1 << validator).sum(); 8]);
+    let plan = Plan { parameters, declining, remoteness: vec![0, 0, 0, 0, 300], batch_every: 200, ..Plan::calm(5) };
+    World::new(plan, Random::new(1))
+}
+
+/// Runs until the next epoch begins, and gives the validators that lead in it and those that have a seat.
+fn next_epoch(world: &mut World) -> (Vec<usize>, usize) {
+    let epoch = world.nodes[0].epoch + 1;
+    world.run_until(world.now + 40_000, |world| world.nodes[0].epoch == epoch).unwrap();
+    let terms = &world.nodes[0].disk.terms[epoch];
+    assert!(terms.jailed.is_empty(), "{:?}", terms.jailed);
+    let leaders = terms.validators.validators.iter().filter(|seat| !seat.reveal.declines_to_lead());
+    (leaders.map(|seat| members::validator_of(seat.institution)).collect(), terms.validators.validators.len())
+}
+
+#[test]
+fn a_distant_validator_that_declines_to_lead_delays_nobody_and_loses_its_seat_only_when_it_dies() {
+    let mut world = with_a_distant_validator(&[4]);
+    let slowest = |world: &mut World| (0..12).map(|turn| pay(world, turn % 4)).max().unwrap();
+    next_epoch(&mut world);
+    assert!(slowest(&mut world) > 300);
+    // The upgrade to protocol 6 takes some epochs.
+    assert!((0..3).any(|_| next_epoch(&mut world) == (vec![0, 1, 2, 3], 5)));
+    assert_eq!(next_epoch(&mut world), (vec![0, 1, 2, 3], 5));
+    assert!(slowest(&mut world) < 100);
+    pay(&mut world, 4);
+    world.crash(4, None);
+    assert_eq!(next_epoch(&mut world), (vec![0, 1, 2, 3], 4));
+}
+
+#[test]
+fn when_all_decline_to_lead_more_than_two_thirds_still_do() {
+    let mut world = with_a_distant_validator(&[0, 1, 2, 3, 4]);
+    let leaders: Vec<usize> = (0..5).map(|_| next_epoch(&mut world).0.len()).collect();
+    assert_eq!(leaders[3..], [4, 4]);
 }

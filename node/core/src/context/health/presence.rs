@@ -30,21 +30,34 @@ impl Presence {
     }
 
     fn decode(bytes: &[u8]) -> Option<Self> {
-        Self::decode_exact(bytes).or_else(|| Self::decode_exact(bytes.split_last()?.1))
-    }
-
-    fn decode_exact(bytes: &[u8]) -> Option<Self> {
-        let (is_voting, links, duplicates): (bool, Codes, Codes) = codec::decode(bytes, bytes.len()).ok()?;
-        Some(Self { is_voting, links: links.into_vec(), duplicates: duplicates.into_vec() })
+        decode_parts(bytes).map(|(presence, ..)| presence)
     }
 }
 
-/// The byte that a machine appends to its presence while its institution has a standby. Standbys need protocol 4, so no
-/// older node receives it.
+/// A presence, its seat report from protocol 6 on, and the byte that a machine appends while its institution has a standby.
+/// Standbys need protocol 4, so no node receives a part that it does not know.
+fn decode_parts(bytes: &[u8]) -> Option<(Presence, Option<SeatReport>, Option<u8>)> {
+    type Base = (bool, Codes, Codes);
+    let decode = |bytes: &[u8], last: Option<u8>| {
+        let with_report = codec::decode::<(Base, SeatReport)>(bytes, bytes.len()).map(|(base, it)| (base, Some(it)));
+        let ((is_voting, links, duplicates), report) =
+            with_report.or_else(|_| codec::decode(bytes, bytes.len()).map(|base| (base, None))).ok()?;
+        Some((Presence { is_voting, links: links.into_vec(), duplicates: duplicates.into_vec() }, report, last))
+    };
+    decode(bytes, None).or_else(|| bytes.split_last().and_then(|(last, rest)| decode(rest, Some(*last))))
+}
+
+/// The vote key that a machine says it has.
 pub(crate) fn holding_in(bytes: &[u8]) -> Option<Holding> {
-    let (last, presence) = bytes.split_last()?;
-    Presence::decode_exact(presence)?;
-    [Holding::Neither, Holding::Standby, Holding::Candidate].into_iter().find(|holding| *holding as u8 == *last)
+    let last = decode_parts(bytes)?.2?;
+    [Holding::Neither, Holding::Standby, Holding::Candidate].into_iter().find(|holding| *holding as u8 == last)
+}
+
+/// A node's round trip to its nearest quorum in milliseconds, and the validators without leader slots that it does not hear.
+pub(super) type SeatReport = (u64, Codes);
+
+pub(super) fn seat_report_in(bytes: &[u8]) -> Option<SeatReport> {
+    decode_parts(bytes)?.1
 }
 
 /// A connected peer.
@@ -101,12 +114,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_presence_is_read_with_and_without_the_held_key() {
-        let mut bytes = Presence { is_voting: true, links: Vec::new(), duplicates: Vec::new() }.encode();
-        assert!(Presence::decode(&bytes).unwrap().is_voting);
-        assert_eq!(holding_in(&bytes), None);
-        bytes.push(Holding::Standby as u8);
-        assert!(Presence::decode(&bytes).unwrap().is_voting);
-        assert_eq!(holding_in(&bytes), Some(Holding::Standby));
+    fn a_presence_is_read_with_and_without_its_optional_parts() {
+        for report in [None, Some((0, Codes::new())), Some((80, vec!["AB".parse().unwrap()].try_into().unwrap()))] {
+            for holding in [None, Some(Holding::Neither), Some(Holding::Standby)] {
+                let mut bytes = Presence { is_voting: true, links: Vec::new(), duplicates: Vec::new() }.encode();
+                report.iter().for_each(|report| codec::append(report, &mut bytes));
+                bytes.extend(holding.map(|holding| holding as u8));
+                assert!(Presence::decode(&bytes).unwrap().is_voting);
+                assert_eq!((seat_report_in(&bytes), holding_in(&bytes)), (report.clone(), holding));
+            }
+        }
     }
 }

@@ -129,7 +129,7 @@ pub(super) fn of_reveals(shared: &NodeContext, warnings: &mut Warnings) -> Optio
     let left = shared.board.turns(epoch.terms.epoch()).or_else(before_first_block)?.links_left(&epoch.set);
     let is_endless = epoch.terms.parameters.epoch_length == 0;
     for (validator, left) in epoch.set.validators().iter().zip(&left) {
-        if is_endless && *left <= u64::from(validator.reveal.links / 4).max(LINKS_LEFT_MIN) {
+        if is_endless && *left <= u64::from(validator.reveal.length() / 4).max(LINKS_LEFT_MIN) {
             let code = validator.institution;
             let text = format!(
                 "{code} has only {left} leader slots left, because `epoch_length` is 0 and its reveal chain is never \

@@ -1,5 +1,6 @@
 //! Whether a standby may take over, and whether it should do so by itself.
 
+use std::time::Duration;
 use syndic_types::epoch::EpochTerms;
 use syndic_types::families::standby::State;
 use syndic_types::institution::InstitutionCode;
@@ -8,11 +9,13 @@ use syndic_types::state::{InstitutionState, InstitutionStatus};
 
 /// So many missed leader slots in a row show that a validator has failed.
 const MISSED_IN_A_ROW: u32 = 3;
+/// So long a silence shows the same of a validator that has no leader slots.
+const SILENT_FOR: Duration = Duration::from_secs(5);
 /// For so many epochs after a take-over, the standby leaves a partner alone that is connected and votes. If both machines miss
 /// slots, the cause is a common one, and swapping them does not help.
 const HOLD_DOWN_EPOCHS: u64 = 6;
 
-/// What the standby knows from final blocks, and from its partner.
+/// What the standby knows from final blocks, from its partner and from the other validators.
 pub(super) struct Facts<'a> {
     pub(super) code: InstitutionCode,
     pub(super) terms: &'a EpochTerms,
@@ -20,6 +23,8 @@ pub(super) struct Facts<'a> {
     pub(super) standby: &'a State,
     /// Of the institution's seat, in this epoch.
     pub(super) missed_in_a_row: u32,
+    /// How long a quorum has reported that the seat, which has no leader slots, does not vote.
+    pub(super) silent_for: Duration,
     /// The time of the last executed block.
     pub(super) last_block: Timestamp,
     pub(super) now: Timestamp,
@@ -58,6 +63,9 @@ impl Facts<'_> {
         if has_seat && self.missed_in_a_row >= MISSED_IN_A_ROW {
             return Some("the validator missed three leader slots in a row");
         }
+        if has_seat && self.silent_for >= SILENT_FOR && !self.is_partner_voting {
+            return Some("the validator has no leader slots, and a quorum reports that it does not vote");
+        }
         // An idle chain may have no block in the last quarter, but the others' readiness gives it some in the second half.
         let is_late = self.now >= terms.ends.saturating_sub(terms.parameters.epoch_length / 4)
             && self.last_block >= terms.second_half();
@@ -83,6 +91,7 @@ mod tests {
         member: InstitutionState,
         standby: State,
         is_partner_voting: bool,
+        silent_for: Duration,
     }
 
     impl Case {
@@ -95,7 +104,7 @@ mod tests {
             let candidate = Candidate { vote_key: key(20).public(), ..member.candidate.unwrap() };
             let standby =
                 State { version: Version, link_key: key(21).public(), candidate, is_swapped: false, took_over: None };
-            Self { terms, member, standby, is_partner_voting: false }
+            Self { terms, member, standby, is_partner_voting: false, silent_for: Duration::ZERO }
         }
 
         fn takes_over(&self, missed_in_a_row: u32, last_block: u64, now: u64) -> bool {
@@ -105,6 +114,7 @@ mod tests {
                 member: &self.member,
                 standby: &self.standby,
                 missed_in_a_row,
+                silent_for: self.silent_for,
                 last_block: Timestamp::new(last_block),
                 now: Timestamp::new(now),
                 is_partner_voting: self.is_partner_voting,
@@ -121,6 +131,16 @@ mod tests {
         let former = case.member.candidate.replace(case.standby.candidate);
         case.standby.candidate = former.unwrap();
         assert!(!case.takes_over(9, 100, 100));
+    }
+
+    #[tokio::test]
+    async fn a_reported_silence_counts_if_it_lasts_and_the_partner_does_not_contradict_it() {
+        let mut case = Case::new().await;
+        let found = [(4, false), (5, false), (5, true)].map(|(seconds, is_partner_voting)| {
+            (case.silent_for, case.is_partner_voting) = (Duration::from_secs(seconds), is_partner_voting);
+            case.takes_over(0, 100, 100)
+        });
+        assert_eq!(found, [false, true, false]);
     }
 
     #[tokio::test]

@@ -33,6 +33,8 @@ struct Members {
     validators: Vec<usize>,
     /// By validator; 0 for who has no seat.
     weights: Vec<u64>,
+    /// The same, with 0 also for who has declined to lead.
+    leader_weights: Vec<u64>,
     /// The end of each validator's reveal chain.
     anchors: BTreeMap<usize, Digest>,
     /// The epoch of the block that its first one follows.
@@ -71,12 +73,13 @@ impl Ballots {
 
     /// The validators of an epoch are known, who go on after another one.
     pub(super) fn begins(&mut self, elected: &ValidatorSetContent, before: Option<u64>) {
-        let mut next =
-            Members { validators: Vec::new(), weights: vec![0; self.count], anchors: BTreeMap::new(), before };
+        let (weights, leader_weights) = (vec![0; self.count], vec![0; self.count]);
+        let mut next = Members { validators: Vec::new(), weights, leader_weights, anchors: BTreeMap::new(), before };
         for seat in &elected.validators {
             let validator = members::validator_of(seat.institution);
             next.validators.push(validator);
             next.weights[validator] = seat.weight.get();
+            next.leader_weights[validator] = if seat.reveal.declines_to_lead() { 0 } else { seat.weight.get() };
             next.anchors.insert(validator, seat.reveal.anchor);
         }
         self.epochs.entry(elected.epoch.get()).or_insert(next);
@@ -113,6 +116,11 @@ impl Ballots {
     /// The weights in an epoch, by validator.
     pub(super) fn weights(&self, epoch: u64) -> &[u64] {
         &self.epochs[&epoch].weights
+    }
+
+    /// The weights by which validators lead in an epoch.
+    pub(super) fn leader_weights(&self, epoch: u64) -> &[u64] {
+        &self.epochs[&epoch].leader_weights
     }
 
     /// Whether a validator lies.

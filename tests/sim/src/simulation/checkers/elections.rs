@@ -12,6 +12,7 @@
 //! - who is suspended or removed makes no batches, and its stake elects nobody; it keeps no seat where four others sit, nor does who
 //!   is barred;
 //! - who is ready votes with the key that it registered last;
+//! - only who asked for it has no leader slots, and the leaders have more than two thirds of the weight;
 //! - a new protocol begins only as governance wants it, and only with validators that know it;
 //! - every node elects the same, and an epoch ends by one certificate.
 
@@ -52,6 +53,8 @@ struct Member {
     /// The newest version that its node knows.
     protocol: u32,
     ready: Option<u64>,
+    /// The last epoch in which it asked for no leader slots.
+    declined: Option<u64>,
     asked_back: Option<u64>,
     is_barred: bool,
 }
@@ -86,6 +89,7 @@ impl ElectionsChecker {
             standby: None,
             protocol: plan.first_protocol(),
             ready: None,
+            declined: None,
             asked_back: None,
             is_barred: false,
         };
@@ -113,8 +117,9 @@ impl ElectionsChecker {
                 let member = self.member(*by);
                 (member.vote_key, member.ready) = (candidate.map(|candidate| candidate.vote_key), None);
             }
-            Instruction::Ready { by, protocol, .. } => {
+            Instruction::Ready { by, protocol, reveal } => {
                 let member = self.member(*by);
+                member.declined = if reveal.declines_to_lead() { epoch } else { member.declined };
                 (member.ready, member.protocol) = (epoch, *protocol);
             }
             Instruction::Standby(own) => match **own {
@@ -168,6 +173,7 @@ impl ElectionsChecker {
         let views: Vec<u64> = blocks.iter().map(|(view, _)| *view).collect();
         self.jail(next, &views, ballots).map_err(|broken| format!("epoch {epoch}: {broken}"))?;
         self.upgrade(next).and_then(|()| self.keys(next)).map_err(|broken| format!("epoch {epoch}: {broken}"))?;
+        self.leaders(next, ballots).map_err(|broken| format!("epoch {epoch}: {broken}"))?;
         let before = ballots.weights(epoch - 1);
         let mut weights = vec![0; before.len()];
         for seat in &next.validators.validators {
@@ -190,6 +196,7 @@ impl ElectionsChecker {
             let (weight, stake) = (seat.weight.get(), self.members[members::validator_of(seat.institution)].stake);
             let mut listed = recovery.validators.iter().map(|(code, candidate)| (*code, candidate.vote_key));
             listed.any(|listed| listed == (seat.institution, seat.vote_key))
+                && !seat.reveal.declines_to_lead()
                 && (is_scaled || weight <= stake)
                 && 3 * weight < total
         };
@@ -235,6 +242,21 @@ impl ElectionsChecker {
             }
         }
         Ok(())
+    }
+
+    fn leaders(&self, next: &EpochTerms, ballots: &Ballots) -> Result<(), Broken> {
+        let (ended, seats) = (next.epoch().get() - 1, &next.validators.validators);
+        let mut without_slots = 0;
+        for seat in seats.iter().filter(|seat| seat.reveal.declines_to_lead()) {
+            let validator = members::validator_of(seat.institution);
+            let sat_without_slots = ballots.leader_weights(ended)[validator] < ballots.weights(ended)[validator];
+            if self.members[validator].declined != Some(ended) && !sat_without_slots {
+                return Err(format!("validator {validator} has no leader slots, and did not ask for that"));
+            }
+            without_slots += seat.weight.get();
+        }
+        let are_enough = 3 * without_slots < seats.iter().map(|seat| seat.weight.get()).sum();
+        are_enough.then_some(()).ok_or_else(|| "the leaders have two thirds of the weight at most".to_owned())
     }
 
     /// Whether nodes had time to say in an epoch's second half that they are ready.
@@ -378,7 +400,7 @@ impl ElectionsChecker {
         let is_new = |(validator, since): &(&usize, &u64)| before.get(*validator) != Some(*since);
         let new: Vec<usize> = jailed.iter().filter(is_new).map(|(validator, _)| *validator).collect();
         for validator in &new {
-            let turns = missed_turns(*validator, views, ballots.weights(ended));
+            let turns = missed_turns(*validator, views, ballots.leader_weights(ended));
             let missed: Vec<u64> = turns.iter().copied().flatten().collect();
             let share = usize::from(self.parameters.jail_share);
             if jailed[validator] != ended || missed.len() < MISSED_MIN || missed.len() * 10_000 <= turns.len() * share {

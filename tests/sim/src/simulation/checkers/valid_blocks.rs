@@ -132,7 +132,7 @@ impl ValidBlocksChecker {
     fn reveal(&mut self, block: &Block, ballots: &Ballots) -> Result<(), &'static str> {
         let (epoch, view) = (block.epoch.get(), block.view.get());
         let (leader, turn) = self.leader(epoch, view, ballots);
-        let weights = ballots.weights(epoch);
+        let weights = ballots.leader_weights(epoch);
         if !leaders::is_fair(view, turn, weights[leader], weights) {
             return Err("its leader leads more or less often than its weight says");
         }
@@ -156,7 +156,7 @@ impl ValidBlocksChecker {
         let (mut opened, mut after) = (0, epoch);
         while let Some(before) = ballots.before(after).filter(|before| ballots.anchor(*before, leader) == anchor) {
             let last = self.before[&std::mem::replace(&mut after, before)].1 + 64;
-            let weights = ballots.weights(before);
+            let weights = ballots.leader_weights(before);
             let order = self.leaders.entry(before).or_insert_with(|| Leaders::new(weights.len()));
             opened += order.through(last, weights).iter().filter(|(other, _)| *other == leader).count() as u64;
         }
@@ -164,7 +164,7 @@ impl ValidBlocksChecker {
     }
 
     fn leader(&mut self, epoch: u64, view: u64, ballots: &Ballots) -> (usize, u64) {
-        let weights = ballots.weights(epoch);
+        let weights = ballots.leader_weights(epoch);
         self.leaders.entry(epoch).or_insert_with(|| Leaders::new(weights.len())).of(view, weights)
     }
 

@@ -94,7 +94,8 @@ impl World {
             && member.candidate.is_some()
             && !has_said
             && !self.unready.contains(&node);
-        let reveal = || members::reveal(host.validator, epoch).anchor();
+        let reveal =
+            || members::reveal(host.validator, epoch).anchor().declining(self.plan.declines(host.validator, terms));
         // Two more get the new program in each epoch.
         let protocol = if host.validator < 2 * (host.epoch + 1) { PROTOCOL_NEWEST } else { self.plan.first_protocol() };
         says.then(|| Instruction::Ready { by, protocol, reveal: reveal() })

@@ -5,7 +5,7 @@ use std::time::Duration;
 use syndic_tests::byzantine::payments::Payments;
 use syndic_tests::faults::links::Links;
 use syndic_tests::network::cluster::Cluster;
-use syndic_tests::network::members::epoch;
+use syndic_tests::network::members::{epoch, vote_key_of};
 use syndic_tests::network::processes::{Network, Node};
 use syndic_tests::network::time;
 use syndic_types::codec::encode;
@@ -71,6 +71,54 @@ fn over_long_links_a_payment_takes_four_delays_and_its_proof_one_more_also_with_
     (0..4).for_each(|_| _ = pay_and_prove(&mut payments, &network.nodes[0]));
     check(&mut payments, &network);
     payments.check(&network, &network.nodes[..3]);
+}
+
+/// The institutions that have no leader slots.
+fn not_leading(network: &Network) -> String {
+    let answer: serde_json::Value = serde_json::from_str(&network.nodes[0].get("/v1/validators").unwrap().1).unwrap();
+    answer["not_leading"].as_array().into_iter().flatten().map(|code| code.as_str().unwrap()).collect()
+}
+
+fn wait_for_next_epoch(network: &Network) {
+    let present = epoch(&network.nodes[0]);
+    network.wait("the next epoch begins", || (epoch(&network.nodes[0]) > present).then_some(()));
+}
+
+#[test]
+fn a_distant_validator_declines_to_lead_until_it_is_near_again() {
+    let (network, links, mut payments) = start("epoch_length = 30000\nidle_interval = 15000");
+    links.set_of(3, |link| link.delay = DELAY);
+    network.wait("GH has no slots", || (not_leading(&network) == "GH").then_some(()));
+    for turn in 0..8 {
+        let (answer, _) = pay_and_prove(&mut payments, &network.nodes[turn % 3]);
+        assert!(answer < DELAY / 2, "{answer:?}");
+    }
+    // Its own payment travels to the others, and their votes travel back.
+    assert!(pay_and_prove(&mut payments, &network.nodes[3]).0 < DELAY * 3);
+    links.set_all(|link| link.delay = DELAY);
+    network.wait("all lead, since they are equally far", || not_leading(&network).is_empty().then_some(()));
+    payments.check(&network, &network.nodes);
+}
+
+#[test]
+fn the_standby_of_a_validator_without_slots_takes_over_on_silence_and_not_on_one_broken_link() {
+    let mut network = Cluster::always_virtual(&CODES, "epoch_length = 30000\nidle_interval = 2000");
+    network.start_all();
+    network.add_standby(3);
+    let links = Links::between(&network);
+    [3, 4].into_iter().for_each(|machine| links.set_of(machine, |link| link.delay = DELAY));
+    network.wait("GH has no slots", || (not_leading(&network) == "GH").then_some(()));
+    let first_key = vote_key_of(&network.nodes[0], "GH");
+    for (from, to) in [(3, 4), (4, 3), (3, 0), (0, 3)] {
+        links.set(from, to, |link| link.is_cut = true);
+    }
+    wait_for_next_epoch(&network);
+    assert_eq!((not_leading(&network).as_str(), vote_key_of(&network.nodes[0], "GH")), ("GH", first_key.clone()));
+
+    network.nodes[3].kill();
+    wait_for_next_epoch(&network);
+    assert_ne!(vote_key_of(&network.nodes[0], "GH"), first_key);
+    assert!(network.nodes[4].log().contains("a quorum reports that it does not vote"), "{}", network.nodes[4].log());
 }
 
 #[test]
