@@ -192,7 +192,7 @@ pub(crate) fn render_service(service: &Service<'_>, board: &StatusBoard) -> Stri
     if let Some(connected) = connected {
         page.gauge(
             "quorum_weight_connected",
-            "Voting weight of the voting validators that this node is connected to, itself included.",
+            "Voting weight of the voting validators that this node is connected to, directly or through a relay, itself included.",
             connected,
         );
     }

@@ -107,7 +107,11 @@ pub(super) fn voting(
     let is_replica = super::node::role(shared) == NodeRole::Replica;
     let me = set.index_of(shared.institution).filter(|_| !is_observer && !is_replica);
     let voting = neighbours.iter().filter(|(_, peer)| peer.is_voting() != Some(false));
-    let heard: Vec<_> = voting.filter_map(|(code, _)| set.index_of(*code)).chain(me).collect();
+    let topology = shared.board.topology();
+    let seats = set.validators().iter().map(|seat| seat.institution);
+    let relayed = seats.filter(|code| !topology.detours_to(*code).is_empty());
+    let codes = voting.map(|(code, _)| *code).chain(relayed.filter(|_| me.is_some()));
+    let heard: Vec<_> = codes.filter_map(|code| set.index_of(code)).chain(me).collect();
     let (state, reason) = match (shared.board.fault(), agreement.as_ref().map(|report| &report.voting)) {
         (Some(fault), _) => (ShownVoting::NotVoting, fault.report),
         _ if is_replica => (ShownVoting::Observer, "the node is a replica and never votes".to_owned()),

@@ -171,7 +171,11 @@ impl Verifier {
                     );
                 }
                 if shared.stands_for_institution(&from) {
-                    shared.board.post_peer(shared.present_key_of(from), PeerReport { status, heard: clock::now() });
+                    // The peer's clock has moved on while its status travelled.
+                    let delay = shared.network.shortest_round_trip(&from).unwrap_or_default() / 2;
+                    let mut report = PeerReport { status, heard: clock::now() };
+                    report.status.clock = report.status.clock.saturating_add(delay.as_millis() as u64);
+                    shared.board.post_peer(shared.present_key_of(from), report);
                 }
                 return None;
             }

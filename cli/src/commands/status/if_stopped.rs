@@ -1,11 +1,12 @@
 //! What is left of a quorum if a node stops: said before somebody stops it, by what the node itself hears.
 //!
-//! - a validator counts as there if its node is connected, says that it votes, and has voted in the last views;
-//! - those that are left must all be connected with each other: votes are not relayed.
+//! - a validator counts as there if it has voted in the last views, and its node is connected and says that it votes, or only
+//!   lacks a link to this one;
+//! - those that are left must all be connected with each other, because nodes of release 0.4.0 and earlier relay no votes.
 
 use serde::Serialize;
 use syndic_client::api::number::Whole;
-use syndic_client::api::status::{Status, ViewOutcome, ViewReport, VotingState};
+use syndic_client::api::status::{Peer, Status, ViewOutcome, ViewReport, VotingState};
 use syndic_client::api::validator::{Validator, ValidatorList};
 use syndic_types::numbers::Weight;
 
@@ -51,7 +52,11 @@ impl IfStopped {
     /// The same for people.
     pub(crate) fn text(&self) -> String {
         let Self { institution, weight_left, weight_total, is_quorum, away, unlinked } = self;
-        let end = if *is_quorum { "a quorum: the chain continues" } else { "NO quorum: the chain halts" };
+        let end = match (is_quorum, unlinked.is_empty()) {
+            (true, _) => "a quorum: the chain continues",
+            (false, true) => "NO quorum: the chain halts",
+            (false, false) => "NO quorum: the chain halts unless their votes are relayed",
+        };
         let away = if away.is_empty() { String::new() } else { format!("; already unavailable: {}", away.join(", ")) };
         let away = match unlinked.is_empty() {
             true => away,
@@ -90,13 +95,18 @@ fn is_there(status: &Status, code: &str) -> bool {
     let ended: Vec<_> = status.views.iter().filter(|view| view.outcome != ViewOutcome::Open).collect();
     let is_missing = |view: &&ViewReport| view.missing.iter().any(|missing| missing == code);
     let is_silent = sees_votes && ended.len() >= SILENT_VIEWS_MIN && ended.iter().all(is_missing);
-    is_connected && !is_silent
+    let is_linked_to = |peer: &Peer| peer.linked_to.iter().flatten().any(|linked| linked == code);
+    let is_relayed = sees_votes
+        && ended.len() >= SILENT_VIEWS_MIN
+        && status.peers.iter().any(|peer| peer.institution == code && !peer.is_connected)
+        && status.peers.iter().any(is_linked_to);
+    (is_connected || is_relayed) && !is_silent
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use syndic_client::api::status::{Peer, ProtocolReport, Voting};
+    use syndic_client::api::status::{ProtocolReport, Voting};
 
     fn peer(code: &str, is_connected: bool) -> Peer {
         Peer {

@@ -115,7 +115,7 @@ impl Monitor {
         }
         let is_signing = agreement.is_some_and(|report| takes_part(&report.voting, self.is_handing_over()));
         let is_voting = is_signing && shared.board.fault().is_none() && silence < STALLED && !is_far_behind;
-        let links = peers.keys().copied().filter(|code| epoch.set.index_of(*code).is_some()).collect();
+        let links = presence::linked_validators(&shared, &peers);
         let duplicates = peers.iter().filter(|(_, peer)| peer.duplicate.is_some()).map(|(code, _)| *code).collect();
         shared.board.post_topology(presence::topology(&shared, &peers, now));
         let mut published = Presence { is_voting, links, duplicates }.encode();

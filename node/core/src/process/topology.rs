@@ -83,7 +83,9 @@ impl Topology {
             for source in &sources {
                 relayed.entry(*source).or_default().push(RelayTarget { institution, key, sources: sources.len() });
             }
-            for unlinked in links.iter().filter(|code| set.index_of(**code).is_some() && !peers.contains_key(code)) {
+            // A relay takes the machine that sends an institution's votes for its validator, so a standby must not ask for one.
+            let is_unlinked = |code: &&InstitutionCode| **code != own && !peers.contains_key(code);
+            for unlinked in links.iter().filter(is_unlinked).filter(|code| set.index_of(**code).is_some()) {
                 detours.entry(*unlinked).or_default().push(key);
             }
         }
@@ -192,6 +194,7 @@ mod tests {
         let chain = topology(&set, &[(0, 1), (1, 2)]);
         assert_eq!(chain.distance(), Distance::RELAYED);
         assert_eq!(chain.detours_to(code(&set, 2)), [key(1).public()]);
+        assert_eq!(chain.detours_to(code(&set, 0)), []);
         assert_eq!(topology_after(&set, &[(0, 1), (1, 2)], RELAYED_AFTER - 1).distance(), Distance::default());
         assert_eq!(topology(&set, &[(0, 1), (2, 3)]).distance(), Distance::default());
     }

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use syndic_types::codec::{self, List};
 use syndic_types::institution::{INSTITUTIONS_MAX, InstitutionCode};
 use syndic_types::numbers::Timestamp;
+use syndic_types::signature::PublicKey;
 
 /// A peer sends its status every second. One that has not for so many milliseconds is frozen or cut off.
 pub(crate) const SILENCE_MAX: u64 = 8_000;
@@ -93,18 +94,42 @@ pub fn neighbours(shared: &NodeContext, now: Timestamp) -> BTreeMap<InstitutionC
     neighbours.collect()
 }
 
+/// The validators to which this node has a link. A standby is not its institution's validator: votes do not reach that through it.
+pub(super) fn linked_validators(
+    shared: &NodeContext,
+    neighbours: &BTreeMap<InstitutionCode, Neighbour>,
+) -> Vec<InstitutionCode> {
+    let epoch = shared.epoch();
+    let mut linked = Vec::from_iter(signers(shared, neighbours).map(|(code, ..)| code));
+    linked.retain(|code| epoch.set.index_of(*code).is_some());
+    linked.sort_unstable();
+    linked
+}
+
+/// The connected machines that vote for their institutions, or would.
+fn signers<'a>(
+    shared: &'a NodeContext,
+    neighbours: &'a BTreeMap<InstitutionCode, Neighbour>,
+) -> impl Iterator<Item = (InstitutionCode, PublicKey, &'a Neighbour)> {
+    shared.peers().into_values().filter_map(|state| {
+        let machine = shared.machine_of(&state.key)?;
+        let neighbour = neighbours.get(&machine.institution)?;
+        let signs = shared.members.standbys().is_signer(machine) || neighbour.is_voting() == Some(true);
+        signs.then_some((machine.institution, state.key, neighbour))
+    })
+}
+
 /// This node's place among its connected peers.
 pub(super) fn topology(
     shared: &NodeContext,
     neighbours: &BTreeMap<InstitutionCode, Neighbour>,
     now: Timestamp,
 ) -> Topology {
-    let peers = shared.peers().into_values().filter_map(|state| {
-        let code = shared.institution_of(&state.key).filter(|code| *code != shared.institution)?;
-        let neighbour = neighbours.get(&code).filter(|neighbour| !neighbour.is_silent)?;
-        let round_trip = shared.network.shortest_round_trip(&state.key).unwrap_or_default().as_millis() as u64;
+    let heard = signers(shared, neighbours).filter(|(code, _, peer)| *code != shared.institution && !peer.is_silent);
+    let peers = heard.map(|(code, key, neighbour)| {
+        let round_trip = shared.network.shortest_round_trip(&key).unwrap_or_default().as_millis() as u64;
         let links = neighbour.presence.as_ref().map(|presence| presence.links.iter().copied().collect());
-        Some((code, Peer { key: state.key, round_trip, links }))
+        (code, Peer { key, round_trip, links })
     });
     shared.board.topology().next(shared.institution, &shared.epoch().set, &peers.collect(), now)
 }

@@ -1,6 +1,6 @@
 //! What stops nothing now, but will: missing links, a wrong clock, a copied node key, reveal chains near their end.
 
-use super::presence::Neighbour;
+use super::presence::{Neighbour, linked_validators};
 use crate::context::NodeContext;
 use crate::process::clock;
 use std::collections::BTreeMap;
@@ -66,12 +66,12 @@ pub(super) fn of_peers(shared: &NodeContext, peers: &BTreeMap<InstitutionCode, N
     let validators = peers.iter().filter(|(code, _)| epoch.set.index_of(**code).is_some());
     let voting = validators
         .filter_map(|(code, peer)| Some((*code, peer.presence.as_ref().filter(|_| peer.is_voting() == Some(true))?)));
-    let voting: BTreeMap<_, _> = voting.collect();
+    let (voting, linked): (BTreeMap<_, _>, _) = (voting.collect(), linked_validators(shared, peers));
     // The seat's links are those of the other machine, if that one votes.
     let is_partner_voting = voting.contains_key(&own);
     let unlinked = voting.get(&own).into_iter().flat_map(|partner| &partner.links);
     let unlinked: Vec<String> =
-        unlinked.filter(|other| **other != own && !peers.contains_key(*other)).map(ToString::to_string).collect();
+        unlinked.filter(|other| **other != own && !linked.contains(other)).map(ToString::to_string).collect();
     if !unlinked.is_empty() {
         let text = format!(
             "this machine is not connected to {}, unlike the validator of {own}, so its votes would not reach them \
@@ -90,7 +90,7 @@ pub(super) fn of_peers(shared: &NodeContext, peers: &BTreeMap<InstitutionCode, N
                 presence
                     .links
                     .iter()
-                    .filter(|other| **other != own && !peers.contains_key(other))
+                    .filter(|other| **other != own && !linked.contains(other))
                     .map(|other| (own, *other)),
             );
         }

@@ -93,6 +93,8 @@ fn a_distant_validator_declines_to_lead_until_it_is_near_again() {
         let (answer, _) = pay_and_prove(&mut payments, &network.nodes[turn % 3]);
         assert!(answer < DELAY / 2, "{answer:?}");
     }
+    let offset = network.nodes[3].status().unwrap()["clock_offset_milliseconds"].as_i64().unwrap();
+    assert!(offset.abs() < 20, "the distance is taken for a clock offset of {offset} ms");
     // Its own payment travels to the others, and their votes travel back.
     assert!(pay_and_prove(&mut payments, &network.nodes[3]).0 < DELAY * 3);
     links.set_all(|link| link.delay = DELAY);
@@ -112,7 +114,12 @@ fn the_standby_of_a_validator_without_slots_takes_over_on_silence_and_not_on_one
     for (from, to) in [(3, 4), (4, 3), (3, 0), (0, 3)] {
         links.set(from, to, |link| link.is_cut = true);
     }
-    wait_for_next_epoch(&network);
+    let cut_in = epoch(&network.nodes[0]);
+    while epoch(&network.nodes[0]) == cut_in {
+        let (seen, own) = (network.nodes[1].status().unwrap(), network.nodes[3].status().unwrap());
+        assert_eq!(seen["peers"][2]["is_voting"], true, "{}\n{own}", seen["peers"]);
+        time::sleep(Duration::from_secs(1));
+    }
     assert_eq!((not_leading(&network).as_str(), vote_key_of(&network.nodes[0], "GH")), ("GH", first_key.clone()));
 
     network.nodes[3].kill();
@@ -141,10 +148,33 @@ fn three_validators_of_which_two_have_no_link_pay_and_prove_through_the_third() 
     assert!(times[times.len() * 3 / 4] < Duration::from_millis(300), "{times:?}");
     assert!(times[times.len() - 1] < Duration::from_secs(3), "{times:?}");
     for node in &network.nodes[..3] {
+        assert!(metric(node, "syndic_quorum_weight_connected") >= metric(node, "syndic_quorum_weight_required"));
         let warnings = node.status().unwrap()["warnings"].to_string();
         assert!(warnings.contains("(AB and CD)") || warnings.contains("(CD and AB)"), "{}: {warnings}", node.code);
     }
     payments.check(&network, &network.nodes[..3]);
+}
+
+#[test]
+fn a_link_to_a_standby_does_not_hide_the_broken_link_to_its_validator() {
+    let mut network = Cluster::always_virtual(&CODES, "epoch_length = 600000\nidle_interval = 2000");
+    network.start_all();
+    let mut payments = Payments::prepare(&network);
+    network.add_standby(3);
+    let links = Links::between(&network);
+    [(0, 3), (3, 0)].into_iter().for_each(|(from, to)| links.set(from, to, |link| link.is_cut = true));
+    time::sleep(SETTLING * 2);
+    let warnings = network.nodes[0].status().unwrap()["warnings"].to_string();
+    assert!(warnings.contains("(AB and GH)"), "{warnings}");
+    // The others are connected with each other, so GH may stop.
+    let said = network.syndic(&["status", "--if-stopped", "--node", &network.nodes[3].url()]);
+    assert!(said.out.contains("a quorum: the chain continues"), "{said:?}");
+    network.nodes[2].kill();
+    time::sleep(SETTLING);
+    for node in [0, 1, 3, 0, 1, 3] {
+        let (answer, _) = pay_and_prove(&mut payments, &network.nodes[node]);
+        assert!(answer < Duration::from_secs(3), "{answer:?}");
+    }
 }
 
 #[test]
