@@ -7915,7 +7915,7 @@ type RestrictedKeyTerms struct {
 type RevealAnchor struct {
 	// `x[links]`.
 	Anchor Digest
-	// How many turns the chain lasts.
+	// How many turns the chain lasts, and one flag: see `Self::length` and `Self::declines_to_lead`.
 	Links uint32
 	// The epoch in which it was registered: which of its key's chains it is.
 	Epoch Epoch

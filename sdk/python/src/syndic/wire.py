@@ -384,7 +384,7 @@ class RevealAnchor:
 
     #: `x[links]`.
     anchor: Digest
-    #: How many turns the chain lasts.
+    #: How many turns the chain lasts, and one flag: see `Self::length` and `Self::declines_to_lead`.
     links: int
     #: The epoch in which it was registered: which of its key's chains it is.
     epoch: Epoch

@@ -2959,7 +2959,8 @@ export interface paths {
         };
         /**
          * Lists the validators.
-         * @description Leader slots are counted up to the last executed block, in the same way as for jailing.
+         * @description Leader slots are counted up to the last executed block, in the same way as for jailing. If validators have declined their
+         *     leader slots, the answer also has `not_leading`, the list of their institution codes.
          */
         get: operations["list_validators"];
         put?: never;
@@ -7979,7 +7980,7 @@ export interface components {
             reveal_epoch?: components["schemas"]["Whole"];
             /**
              * Format: int32
-             * @description The number of links in the reveal chain.
+             * @description The number of links in the reveal chain, plus 2^31 if the validator declines its leader slots.
              */
             reveal_links?: number;
             /** @description The deadline for revealing sealed bids. */
@@ -11478,7 +11479,7 @@ export interface components {
             reveal_epoch: components["schemas"]["Whole"];
             /**
              * Format: int32
-             * @description The number of links in the reveal chain.
+             * @description The number of links in the reveal chain, plus 2^31 if the validator declines its leader slots.
              */
             reveal_links: number;
         };
@@ -41567,7 +41568,10 @@ export interface operations {
     };
     query_transactions: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description With `false`, the outcomes have no postings, which makes the response much shorter. */
+                postings?: boolean;
+            };
             header?: {
                 /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
                 "Syndic-Min-Height"?: string;

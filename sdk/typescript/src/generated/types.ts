@@ -7124,7 +7124,7 @@ export interface RestrictedKeyTerms {
 export interface RevealAnchor {
   /** `x[links]`. */
   anchor: Digest;
-  /** How many turns the chain lasts. */
+  /** How many turns the chain lasts, and one flag: see `Self::length` and `Self::declines_to_lead`. */
   links: number;
   /** The epoch in which it was registered: which of its key's chains it is. */
   epoch: Epoch;

@@ -22024,7 +22024,8 @@ public final class Wire {
      * The end of a leader's reveal chain.
      *
      * @param anchor <code>x[links]</code>.
-     * @param links How many turns the chain lasts.
+     * @param links How many turns the chain lasts, and one flag: see <code>Self::length</code> and
+     *     <code>Self::declines_to_lead</code>.
      * @param epoch The epoch in which it was registered: which of its key's chains it is.
      */
     public record RevealAnchor(Digest anchor, long links, long epoch) implements Encodable {
