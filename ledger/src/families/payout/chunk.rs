@@ -72,7 +72,7 @@ impl Execution<'_, '_> {
     fn run_chunk(
         &mut self,
         chunk: &Chunk,
-        pay: fn(&mut Self, Payout, &Chunk, &[&Line], Digest) -> Result<(), Stop>,
+        pay: impl FnOnce(&mut Self, Payout, &Chunk, &[&Line], Digest) -> Result<(), Stop>,
     ) -> Result<(), Stop> {
         let lines = lines_of(self.instructions).filter(|_| self.instruction == 0);
         let lines = lines.ok_or(refused(Refusal::ChunkMalformed))?;

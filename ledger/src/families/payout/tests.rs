@@ -228,8 +228,12 @@ fn admission_accepts_a_chunk_without_its_lines_only_if_it_is_then_applied() {
     check("payout each | pay0", ample, (true, "applied"));
     check("payout each | pay A B 100 CZK | pay0", ample, (true, "applied"));
     check("payout each | pay0 | pay0", ample, (false, "refused 0 payout_chunk_repeated"));
-    check("payout each | chunk 1 1 pay; line 64 6; line 65", ample, (false, "refused 0 payout_lines_not_signed"));
+    check(
+        "payout each | chunk 1 1 pay; line 63; line 64 6; line 65",
+        ample,
+        (false, "refused 0 payout_lines_not_signed"),
+    );
     check("payout each total 69 | pay0 | pay1", ample, (false, "refused 0 payout_totals_differ"));
     check("payout all | stage0", ample, (false, "applied"));
-    check("payout each | pay0", 50, (false, "refused 64 state_full"));
+    check("payout each | pay0", 50, (false, "refused 63 state_full"));
 }
