@@ -179,7 +179,7 @@ fn peers(
     connections: &BTreeMap<PublicKey, PeerState>,
     neighbours: &BTreeMap<InstitutionCode, Neighbour>,
 ) -> Vec<Peer> {
-    let (reports, epoch) = (shared.board.peers(), shared.epoch());
+    let (reports, epoch, topology) = (shared.board.peers(), shared.epoch(), shared.board.topology());
     let members = shared.members.present();
     // A replica connects to no other member.
     let is_replica = super::node::role(shared) == NodeRole::Replica;
@@ -188,9 +188,14 @@ fn peers(
         let (connection, report) = (connections.get(&key), reports.get(&key));
         let neighbour = neighbours.get(&code);
         let links = neighbour.and_then(|peer| Some(&peer.presence.as_ref()?.links));
+        // A link to the standby is no substitute for the one to a validator that is running.
+        let is_standby = |peer: &PeerState| {
+            shared.machine_of(&peer.key).is_some_and(|machine| !shared.members.standbys().is_signer(machine))
+        };
+        let is_relayed = !topology.detours_to(code).is_empty();
         Peer {
             institution: code.to_string(),
-            is_connected: connection.is_some_and(|peer| peer.connected),
+            is_connected: connection.is_some_and(|peer| peer.connected && !(is_relayed && is_standby(peer))),
             is_validator: epoch.set.index_of(code).is_some(),
             is_voting: neighbour.and_then(Neighbour::is_voting),
             linked_to: links.map(|links| links.iter().map(ToString::to_string).collect()),

@@ -170,8 +170,9 @@ impl Monitor {
     ) -> Option<(&'static str, String)> {
         let (shared, epoch) = (&self.shared, self.shared.epoch());
         let (is_replica, is_handing_over) = (!upstreams.is_empty(), self.is_handing_over());
+        let topology = shared.board.topology();
         let is_heard = |code: InstitutionCode| {
-            (code == shared.institution && is_voting)
+            (is_voting && (code == shared.institution || !topology.detours_to(code).is_empty()))
                 || peers.get(&code).is_some_and(|peer| counts(peer, is_handing_over))
         };
         let (heard, away): (Vec<_>, Vec<_>) = epoch

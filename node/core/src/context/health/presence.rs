@@ -94,13 +94,14 @@ pub fn neighbours(shared: &NodeContext, now: Timestamp) -> BTreeMap<InstitutionC
     neighbours.collect()
 }
 
-/// The validators to which this node has a link. A standby is not its institution's validator: votes do not reach that through it.
+/// The validators that this node hears directly. A standby is not its institution's validator: votes do not reach that through it.
 pub(super) fn linked_validators(
     shared: &NodeContext,
     neighbours: &BTreeMap<InstitutionCode, Neighbour>,
 ) -> Vec<InstitutionCode> {
     let epoch = shared.epoch();
-    let mut linked = Vec::from_iter(signers(shared, neighbours).map(|(code, ..)| code));
+    let heard = signers(shared, neighbours).filter(|(.., neighbour)| !neighbour.is_silent);
+    let mut linked = Vec::from_iter(heard.map(|(code, ..)| code));
     linked.retain(|code| epoch.set.index_of(*code).is_some());
     linked.sort_unstable();
     linked

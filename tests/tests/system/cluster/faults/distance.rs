@@ -166,11 +166,16 @@ fn a_link_to_a_standby_does_not_hide_the_broken_link_to_its_validator() {
     time::sleep(SETTLING * 2);
     let warnings = network.nodes[0].status().unwrap()["warnings"].to_string();
     assert!(warnings.contains("(AB and GH)"), "{warnings}");
+    assert_eq!(network.nodes[0].status().unwrap()["peers"][2]["is_connected"], false);
     // The others are connected with each other, so GH may stop.
     let said = network.syndic(&["status", "--if-stopped", "--node", &network.nodes[3].url()]);
     assert!(said.out.contains("a quorum: the chain continues"), "{said:?}");
     network.nodes[2].kill();
-    time::sleep(SETTLING);
+    // The validators at both ends of the broken link know that they have a quorum.
+    for _ in 0..SETTLING.as_secs() {
+        time::sleep(Duration::from_secs(1));
+        assert!(network.nodes[0].is_ready() && network.nodes[3].is_ready());
+    }
     for node in [0, 1, 3, 0, 1, 3] {
         let (answer, _) = pay_and_prove(&mut payments, &network.nodes[node]);
         assert!(answer < Duration::from_secs(3), "{answer:?}");
