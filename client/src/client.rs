@@ -18,6 +18,7 @@ mod gateway;
 mod growth_tests;
 mod lists;
 mod options;
+mod outcomes;
 mod pages;
 mod payment_checks;
 mod reading;
@@ -53,9 +54,7 @@ use syndic_api_schema::proof::ProofDocument;
 use syndic_api_schema::record::Record;
 use syndic_api_schema::routes::{self, escape, path};
 use syndic_api_schema::status::Status;
-use syndic_api_schema::transaction::{
-    BatchAnswer, StatusesAnswer, StatusesRequest, TransactionState, TransactionStatus,
-};
+use syndic_api_schema::transaction::{BatchAnswer, StatusesAnswer, TransactionState, TransactionStatus};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec;
@@ -316,44 +315,6 @@ impl Client {
     /// No answer.
     pub async fn transactions(&self, ids: Vec<String>, wait: Duration) -> Result<StatusesAnswer, ClientError> {
         self.transactions_of(self.node(), ids, wait).await
-    }
-
-    /// The same, of a node of the list by its address.
-    ///
-    /// # Errors
-    /// No answer.
-    pub async fn transactions_of(
-        &self,
-        node: &str,
-        ids: Vec<String>,
-        wait: Duration,
-    ) -> Result<StatusesAnswer, ClientError> {
-        self.query_transactions(node, routes::TRANSACTIONS_QUERY, ids, wait).await
-    }
-
-    /// The same without postings, which is faster. A node of release 0.4.0 or earlier sends them all the same.
-    ///
-    /// # Errors
-    /// No answer.
-    pub async fn outcomes_of(
-        &self,
-        node: &str,
-        ids: Vec<String>,
-        wait: Duration,
-    ) -> Result<StatusesAnswer, ClientError> {
-        self.query_transactions(node, &format!("{}?postings=false", routes::TRANSACTIONS_QUERY), ids, wait).await
-    }
-
-    async fn query_transactions(
-        &self,
-        node: &str,
-        url: &str,
-        ids: Vec<String>,
-        wait: Duration,
-    ) -> Result<StatusesAnswer, ClientError> {
-        let wait_milliseconds = u32::try_from(wait.as_millis()).unwrap_or(u32::MAX);
-        let request = StatusesRequest { ids, wait: Some(wait_milliseconds) };
-        self.read_from(node, url, json(&request), wait).await?.parse()
     }
 
     /// The bytes to sign for some instructions.
