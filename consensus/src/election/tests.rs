@@ -315,7 +315,7 @@ fn validators_decline_to_lead_while_the_others_have_over_two_thirds_of_the_weigh
     let first = genesis_terms(&genesis).unwrap();
     let (second, slots) = after_declining(&genesis, &first, &[1]);
     assert_eq!((slots, second.set().unwrap().total()), (vec![23, 0, 23, 23, 11], Weight::new(9)));
-    // Exactly two thirds are too little, and whoever has no slots already goes first.
+    // Leaders need more than two thirds of the weight. A validator that already has no slots takes precedence.
     assert_eq!(after_declining(&genesis, &first, &[0, 4]).1, [0, 23, 23, 23, 11]);
     assert_eq!(after_declining(&genesis, &second, &[0, 1, 2, 3, 4]).1, [23, 0, 23, 23, 11]);
     assert_eq!(after_declining(&genesis, &second, &[]).1, [18, 18, 18, 17, 9]);
