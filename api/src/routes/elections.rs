@@ -268,7 +268,8 @@ impl Trial {
     }
 }
 
-/// The institutions whose nodes are there, this one's included, by the node keys that they would have.
+/// The institutions whose nodes are online, this one's included: connected with the node keys that they would have, or
+/// reached through a relay.
 fn heard(shared: &NodeContext, terms: &EpochTerms, members: &MemberList) -> BTreeSet<InstitutionCode> {
     let mut keys: BTreeSet<PublicKey> =
         shared.peers().into_iter().filter(|(_, peer)| peer.connected).map(|(key, _)| key).collect();
@@ -280,6 +281,9 @@ fn heard(shared: &NodeContext, terms: &EpochTerms, members: &MemberList) -> BTre
     // Who takes no part is let in after the epoch only for a seat that nobody else can take, and can't be counted on to stay.
     let stays =
         |member: &InstitutionState| member.status == InstitutionStatus::Active || terms.parameters.epoch_length == 0;
-    let is_there = |member: &InstitutionState| member.node_key.is_some_and(|key| keys.contains(&key));
-    members.iter().filter(|(_, member)| stays(member) && is_there(member)).map(|(code, _)| *code).collect()
+    let topology = shared.board.topology();
+    let is_there = |code: InstitutionCode, member: &InstitutionState| {
+        member.node_key.is_some_and(|key| keys.contains(&key)) || !topology.detours_to(code).is_empty()
+    };
+    members.iter().filter(|(code, member)| stays(member) && is_there(**code, member)).map(|(code, _)| *code).collect()
 }

@@ -161,6 +161,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &InstitutionCommand) 
         InstitutionCommand::Unjail { institution, signing } => {
             let by = parse::<InstitutionCode>("institution", institution)?;
             note_lost_quorum(global, &client).await;
+            note_if_not_jailed(global, &client, by).await;
             act(global, &client, signing, &AssetBook::default(), vec![Instruction::Unjail { by }]).await
         }
     }
@@ -203,6 +204,16 @@ async fn note_lost_quorum(global: &GlobalArguments, client: &Client) {
             "note:  the node hears no quorum, and this transaction needs one; if validators with a third or more of the \
              weight lost their vote keys or data, see `syndic recovery` and docs/operate/disaster-recovery.md",
         );
+    }
+}
+
+/// The ledger accepts an unjail request from any candidate, so "done" alone would suggest that it solved a problem.
+async fn note_if_not_jailed(global: &GlobalArguments, client: &Client, by: InstitutionCode) {
+    let Ok(list) = client.institutions().await else { return };
+    if !global.json && list.institutions.iter().any(|each| each.code == by.as_str() && each.jailed_since.is_none()) {
+        output::note(format_args!(
+            "note:  {by} is not jailed, so this request has no effect; `syndic candidates` says why a candidate is not elected"
+        ));
     }
 }
 

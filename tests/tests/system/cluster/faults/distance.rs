@@ -151,6 +151,8 @@ fn three_validators_of_which_two_have_no_link_pay_and_prove_through_the_third() 
         assert!(metric(node, "syndic_quorum_weight_connected") >= metric(node, "syndic_quorum_weight_required"));
         let warnings = node.status().unwrap()["warnings"].to_string();
         assert!(warnings.contains("(AB and CD)") || warnings.contains("(CD and AB)"), "{}: {warnings}", node.code);
+        let election: serde_json::Value = serde_json::from_str(&node.get("/v1/election").unwrap().1).unwrap();
+        assert_eq!(election["is_quorum"], true, "{}: {election}", node.code);
     }
     payments.check(&network, &network.nodes[..3]);
 }
