@@ -97,6 +97,7 @@ use std::sync::Arc;
 use syndic_api_schema::bank::{ALERTS, BANK, BANK_REQUEST, BANK_REQUESTS, SHOPS, TOP_UP_INSTRUCTIONS};
 use syndic_api_schema::bank_records;
 use syndic_api_schema::families::authority::{CONSENTS, SUCCESSORS};
+use syndic_api_schema::families::checkout::orders::{CHECKOUT_PLAN, MANDATE_ALLOWANCE, SHOP_ORDER};
 use syndic_api_schema::families::checkout::{CHECKOUT, CHECKOUTS};
 use syndic_api_schema::families::direct::views::{DEPOSIT, DEPOSIT_ADDRESS, DEPOSITS, DIRECT};
 use syndic_api_schema::families::directory::BANKS;
@@ -213,6 +214,9 @@ routed! {
     get routes::REQUEST => payment_requests::get_request (Read, Open, Public) State;
     get CHECKOUTS => checkouts::list_checkouts (Read, OfQuery(&["account"]), Signed) Current;
     get CHECKOUT => checkouts::get_checkout (Read, Open, Public) Current;
+    get SHOP_ORDER => checkouts::get_shop_order (Read, OfQuery(&["account"]), Signed) Current;
+    get CHECKOUT_PLAN => checkouts::plan_checkout (Read, OfQuery(&["account"]), Signed) Current;
+    get MANDATE_ALLOWANCE => checkouts::get_mandate_allowance (Read, OfQuery(&["payer", "creditor"]), Signed) Current;
     get routes::SHOWN => vouchers::get_shown (Read, Scoped, Public) State;
     get redemption::REDEMPTIONS => campaigns::list_redemptions (Read, OfQuery(&["account"]), Signed) History;
     get campaign::CAMPAIGNS => campaigns::get_campaigns (Read, OfQuery(&["account"]), Signed) History;

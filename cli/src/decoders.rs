@@ -51,7 +51,8 @@ impl OrderFiles {
         let reading = Reading::by(layout.clone(), readings(&text, layout.delimiter(), layout.quote()).ok()?).ok()?;
         let directory =
             &Directory::of(["AB", "CB", "CD", "KA", "ST", "YZ"].into_iter().filter_map(|code| code.parse().ok()));
-        let known = Known { decimals_of: &|asset| (asset != "NONE").then_some(2), directory, creditor: None };
+        let known =
+            Known { decimals_of: &|asset| (asset != "NONE").then_some(2), directory, creditor: None, period: None };
         let file = orders::read(&reading, &known, || ()).ok()?;
         Some((file.orders.len(), file.faults.len()))
     }

@@ -195,14 +195,28 @@ pub(crate) struct FileOptions {
     /// Accept one statement entry for each payment although an ISO 20022 file asks for batch booking
     #[arg(long)]
     book_separately: bool,
+    /// For a source that pays periods: the one that this file pays, such as 2027-01, 2027-W05, 2027-Q1 or 2027-01-29
+    #[arg(long, value_name = "PERIOD", value_parser = syndic_back_office::pay_file::input::period_of)]
+    period: Option<String>,
 }
 
 impl Options for FileOptions {
     type Settings = FileArguments;
 
     fn settings(self) -> FileArguments {
-        let Self { file, layout, delimiter, sheet, asset, payer, payee, ignore_column, ignore_titles, book_separately } =
-            self;
+        let Self {
+            file,
+            layout,
+            delimiter,
+            sheet,
+            asset,
+            payer,
+            payee,
+            ignore_column,
+            ignore_titles,
+            book_separately,
+            period,
+        } = self;
         FileArguments {
             file,
             layout,
@@ -214,6 +228,7 @@ impl Options for FileOptions {
             ignore_column,
             ignore_titles,
             book_separately,
+            period,
         }
     }
 }

@@ -2,6 +2,7 @@
 
 pub(crate) mod acting;
 pub(crate) mod approving;
+pub(crate) mod invoice;
 pub(crate) mod paying;
 pub(crate) mod reference;
 pub(crate) mod retrying;

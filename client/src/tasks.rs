@@ -8,10 +8,12 @@
 
 mod checkout;
 mod error;
+mod invoices;
 #[doc(hidden)]
 pub mod keys;
 mod lists;
 mod mandates;
+mod orders;
 mod other_banks;
 mod payments;
 mod payout;
@@ -28,9 +30,10 @@ mod vouchers;
 pub use checkout::{RequestOutcome, RequestResult};
 pub use error::TaskError;
 pub use mandates::MandateInfo;
+pub use orders::OrderState;
 pub use payout::{LineResult, PayoutResult};
 #[doc(hidden)]
-pub use payout::{chunk_roots, payout_header, payout_totals};
+pub use payout::{bind_identities, chunk_roots, payout_header, payout_totals};
 pub use reading::{AccountEvent, AccountEvents, Entry, Statement};
 pub use requests::{
     Capture, Collect, GrantMandate, Hold, IssueVoucher, MandateName, OpenAccount, Pay, PayOut, PayoutLine,

@@ -4,7 +4,8 @@ use crate::context::BlockContext;
 use crate::execution::{Execution, passes};
 use crate::quota;
 use crate::state::{KeyGroup, Overlay, StateRead, Unreadable};
-use syndic_types::families::payout::{self, CHUNK_LINES, Chunk, Step};
+use syndic_types::families::Described;
+use syndic_types::families::payout::{CHUNK_LINES, Chunk, Step};
 use syndic_types::instruction::Instruction;
 use syndic_types::transaction::{Transaction, TransactionId};
 
@@ -22,7 +23,10 @@ pub fn is_acceptable_chunk(
     content: &Transaction,
 ) -> Result<bool, Unreadable> {
     let Some(Instruction::Payout(first)) = content.instructions.first() else { return Ok(false) };
-    let payout::Instruction::Chunk(chunk @ Chunk { step: Step::Pay, .. }) = &**first else { return Ok(false) };
+    let Some(chunk @ Chunk { step: Step::Pay, .. }) = first.chunk() else { return Ok(false) };
+    if first.since() > moment.protocol {
+        return Ok(false);
+    }
     let (mut overlay, payer) = (Overlay::new(state), chunk.payout.payer);
     // Only the conditions of agreements and the quota depend on which lines are paid.
     if overlay.may_have(KeyGroup::Expected(payer))
@@ -30,5 +34,5 @@ pub fn is_acceptable_chunk(
     {
         return Ok(false);
     }
-    passes(Execution::new(&mut overlay, moment, id, &content.instructions)?.check_chunk(chunk))
+    passes(Execution::new(&mut overlay, moment, id, &content.instructions)?.check_chunk(chunk, first.identities()))
 }

@@ -30,7 +30,7 @@ use syndic_types::account::{AccountId, FreezeGrade};
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::List;
 use syndic_types::families::payment::Failure;
-use syndic_types::families::payout;
+use syndic_types::families::{idempotency, payout};
 use syndic_types::genesis::Parameters;
 use syndic_types::instruction::Actor;
 use syndic_types::instruction::{Instruction, PaymentId};
@@ -257,6 +257,7 @@ pub(crate) fn attempted(outcome: Result<(), Stop>) -> Result<Result<(), Failure>
         RefusalReason::Short { .. } => Failure::InsufficientFunds,
         RefusalReason::OrderRepeated(payment) => Failure::OrderRepeated(payment.transaction),
         RefusalReason::Payout(payout::Refusal::OrderPending(by)) => Failure::OrderPending(by),
+        RefusalReason::Idempotency(idempotency::Refusal::IdentityPaid(first)) => Failure::IdentityPaid(first),
         _ => Failure::NotAllowed,
     }))
 }

@@ -6,6 +6,7 @@
 mod admission;
 mod awaiting;
 mod declarations;
+mod identity;
 
 pub use crate::families::payment::{
     ORDER_ID_BYTES_MAX, Order, REASON_BYTES_MAX, REMITTANCE_BYTES_MAX, RUN_LABEL_BYTES_MAX, Requirement,

@@ -321,12 +321,14 @@ impl Intends for &hold::Instruction {
 
 impl Intends for &payout::Instruction {
     fn intends(self, _: Reader<'_>) -> Vec<Intended> {
-        use payout::Instruction::{Cancel, Chunk, Line, Open, Prepare, Release, Store};
+        use payout::Instruction::{
+            Cancel, Chunk, IdentifiedChunk, IdentifiedStore, Line, Open, Prepare, Release, Store,
+        };
         match self {
             Open(header) => Intended::of_totals(header, &header.totals),
             Line(line) => vec![Intended::of_line(line)],
-            Store(chunk) => chunk.lines.iter().map(Intended::of_line).collect(),
-            Chunk(_) | Cancel(_) | Prepare { .. } | Release { .. } => Vec::new(),
+            Store(chunk) | IdentifiedStore { chunk, .. } => chunk.lines.iter().map(Intended::of_line).collect(),
+            Chunk(_) | IdentifiedChunk { .. } | Cancel(_) | Prepare { .. } | Release { .. } => Vec::new(),
         }
     }
 }

@@ -18,6 +18,7 @@ pub mod verified;
 
 pub mod account;
 pub mod asset;
+pub mod identity;
 mod ids;
 pub mod institution;
 

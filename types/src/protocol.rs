@@ -116,6 +116,12 @@ pub struct ProtocolConfig {
     pub customer_payments_are_not_the_banks: bool,
     /// Whether a validator can decline its leader slots when it declares its readiness.
     pub validators_can_decline_to_lead: bool,
+    /// Whether an idempotency key in the form of an identity claims that for the transaction's payment.
+    pub payments_have_identities: bool,
+    /// Whether cancelling a request that was paid or accepted is refused with `request_paid`, not `request_over`.
+    pub cancellations_report_payments: bool,
+    /// Whether a checkout for a mandate can be accepted by amending the mandate that the payer has already.
+    pub checkouts_change_plans: bool,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -169,6 +175,9 @@ const V1: ProtocolConfig = ProtocolConfig {
     unpaid_bundles_restore_limits: false,
     customer_payments_are_not_the_banks: false,
     validators_can_decline_to_lead: false,
+    payments_have_identities: false,
+    cancellations_report_payments: false,
+    checkouts_change_plans: false,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -239,6 +248,9 @@ const V6: ProtocolConfig = ProtocolConfig {
     version: 6,
     customer_payments_are_not_the_banks: true,
     validators_can_decline_to_lead: true,
+    payments_have_identities: true,
+    cancellations_report_payments: true,
+    checkouts_change_plans: true,
     ..V5
 };
 

@@ -75,7 +75,7 @@ pub fn last_day(value: &StateValue) -> Option<u64> {
         return Some(day_of(claim.until));
     }
     let StateValue::PaymentOrder(state) = value else { return None };
-    if let State::Paid(paid) = &**state { Some(day_of(paid.until)) } else { None }
+    state.paid().map(|paid| day_of(paid.until))
 }
 
 /// Whether a used key is retained at a time.

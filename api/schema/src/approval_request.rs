@@ -17,7 +17,7 @@ extended! {
         pub terms: ApprovalTerms,
         /// Its status.
         pub status: ApprovalStatus,
-        /// Its instructions, decoded from `terms`. In JSON it is empty if `instructions_v5` is present.
+        /// Its instructions, decoded from `terms`. In JSON it is empty if `instructions_v5` or `instructions_v6` is present.
         pub instructions: Vec<InstructionFields>,
         /// Each of its instructions in words.
         pub meaning: Vec<String>,
@@ -43,6 +43,8 @@ extended! {
     struct RequestJson = "RequestJson" {
         /// The instructions, if one of them needs protocol 5, which clients of release 0.3.0 cannot read.
         instructions_v5: Option<Vec<InstructionFields>>,
+        /// The instructions, if one of them needs protocol 6, which clients of release 0.4.0 cannot read.
+        instructions_v6: Option<Vec<InstructionFields>>,
     }
     struct RequestView;
 }
@@ -50,7 +52,9 @@ extended! {
 impl Serialize for ApprovalRequest {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let (none, mut view) = (Vec::new(), RequestView::of(self));
-        if need_protocol(5, &self.instructions) {
+        if need_protocol(6, &self.instructions) {
+            (view.instructions, view.instructions_v6) = (&none, Some(&self.instructions));
+        } else if need_protocol(5, &self.instructions) {
             (view.instructions, view.instructions_v5) = (&none, Some(&self.instructions));
         }
         view.serialize(serializer)
@@ -59,7 +63,7 @@ impl Serialize for ApprovalRequest {
 
 impl From<RequestJson> for ApprovalRequest {
     fn from(mut json: RequestJson) -> Self {
-        json.instructions = json.instructions_v5.take().unwrap_or(json.instructions);
+        json.instructions = json.instructions_v6.take().or(json.instructions_v5.take()).unwrap_or(json.instructions);
         json.released()
     }
 }

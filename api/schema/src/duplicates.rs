@@ -6,6 +6,8 @@
 #[doc(hidden)]
 pub mod decisions;
 #[doc(hidden)]
+pub mod identities;
+#[doc(hidden)]
 pub mod matching;
 mod rules;
 #[doc(hidden)]
@@ -17,11 +19,13 @@ use crate::families::idempotency::IdempotencyKeyText;
 use crate::number::Whole;
 use crate::payment_check::KnownPayment;
 use crate::payment_record::PaymentRecordKind;
-use crate::text::{AccountText, AssetText, DigestText, IdText, PaymentText, RemittanceText, RunText};
+use crate::text::{AccountText, AssetText, DigestText, IdText, IdentityText, PaymentText, RemittanceText, RunText};
+use identities::{Namespace, Party};
 use syndic_api_schema_derive::json;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::payment_order::{OrderKind, remittance_digest};
+use syndic_types::identity::Identity;
 use syndic_types::instruction::Order;
 use syndic_types::intended::Intended;
 
@@ -60,6 +64,14 @@ pub struct IntendedPayment {
     pub remittance: Option<RemittanceText>,
     /// The start of the day for which it is requested, in milliseconds since 1970. Absent if no date is stated.
     pub due: Option<Whole>,
+    /// The number of the invoice that it pays, of at most 64 bytes. An earlier payment of any age counts.
+    pub invoice: Option<String>,
+    /// With `invoice`: the supplier's number in the payer's books. Without it, the account stands for the supplier.
+    pub supplier: Option<String>,
+    /// With `invoice`: the number of the instalment; 1 by default.
+    pub part: Option<u16>,
+    /// Its identity, if the caller derives that itself. Otherwise it follows from `invoice`.
+    pub identity: Option<IdentityText>,
 }
 
 impl IntendedPayment {
@@ -77,7 +89,33 @@ impl IntendedPayment {
             end_to_end_id: None,
             remittance: None,
             due: None,
+            invoice: None,
+            supplier: None,
+            part: None,
+            identity: None,
         }
+    }
+
+    /// The identity that it states, or that follows from its invoice.
+    pub fn declared_identity(&self) -> Option<Identity> {
+        self.identity.as_ref().map(|identity| identity.0).or_else(|| {
+            let other = if self.creditor.is_some() { &self.payer } else { self.payee.as_ref()? };
+            let supplier = self.supplier.as_deref().map_or(Party::Account(other.0), Party::Number);
+            let names = Namespace { kind: self.owner().1, secret: "" };
+            Some(names.invoice(supplier, self.invoice.as_deref()?, self.part.unwrap_or(1)))
+        })
+    }
+
+    /// The field of its declaration that is invalid, and why.
+    #[doc(hidden)]
+    pub fn declaration_fault(&self) -> Option<(&'static str, &'static str)> {
+        let Some(invoice) = &self.invoice else {
+            return (self.supplier.is_some() || self.part.is_some())
+                .then_some(("invoice", "`supplier` and `part` need it"));
+        };
+        let supplier = || identities::check_number(self.supplier.as_deref()?).err().map(|reason| ("supplier", reason));
+        let part = || (self.part == Some(0)).then_some(("part", "parts are numbered from 1"));
+        identities::check_invoice(invoice).err().map(|reason| ("invoice", reason)).or_else(supplier).or_else(part)
     }
 
     /// The account that owns its order key, and the kind of that key.
@@ -135,6 +173,12 @@ pub struct PaymentChecksRequest {
     /// Whether a payee's invoice references never recur, so that a payment of any age counts.
     #[serde(default)]
     pub unique_references: bool,
+    /// Whether the exporting program may have made up the end-to-end ids, so that a copy of a file can have other ones.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub ids_may_be_generated: bool,
+    /// Whether the caller says that the file repeats an earlier one. Dates then tell no row from a recent payment.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub repeats_earlier: bool,
     /// Up to 5000 stored files or approval requests, by their `source`, that are being replaced or revived.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub ignore: Vec<String>,
@@ -212,6 +256,12 @@ pub struct ExistingPayment {
     pub source_lines: Option<u32>,
     /// The transaction that cancelled that stored file to replace it.
     pub replaced_by: Option<DigestText>,
+    /// The identity that it has claimed, or will claim.
+    pub identity: Option<IdentityText>,
+    /// Internal: the numbers in the text of a payment without an order key.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub mentions: Vec<String>,
 }
 
 impl ExistingPayment {
@@ -241,6 +291,8 @@ impl ExistingPayment {
             source: None,
             source_lines: None,
             replaced_by: None,
+            identity: None,
+            mentions: Vec::new(),
         }
     }
 
@@ -254,6 +306,7 @@ impl ExistingPayment {
             end_to_end_id: row.end_to_end_id.clone(),
             remittance_digest: remittance_digest(row.remittance.as_ref().map(|text| text.0.as_str())).map(DigestText),
             due: row.due,
+            identity: row.declared_identity().map(IdentityText),
             ..Self::new(state, parties, row.asset.0, row.amount.map(|amount| amount.0))
         }
     }
@@ -321,7 +374,7 @@ pub enum PaymentCheckStatus {
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum PaymentCheckReason {
-    /// They have the same key.
+    /// They have the same key. With `resembles`, the key was paid for an earlier payday.
     Key,
     /// A person recorded that they are the same. With `recorded_only`, also that it was paid under its `free_order`.
     Decision,
@@ -339,6 +392,10 @@ pub enum PaymentCheckReason {
     RepeatedRow,
     /// Its order id looks mangled by a spreadsheet, so it cannot be compared.
     MangledId,
+    /// They have the same identity, which the ledger pays once. Only for a payment that states an invoice or an identity.
+    Identity,
+    /// The same, and the other payment was returned in full. A person can decide to pay it again, with `identity`.
+    Returned,
 }
 
 /// The result for one intended payment.
@@ -363,6 +420,9 @@ pub struct PaymentCheck {
     pub transaction: Option<DigestText>,
     /// If another payment has its order key: the order id under which it can be paid instead, or was.
     pub free_order: Option<IdText>,
+    /// From protocol 6: the idempotency key that the payment claims in its last instruction, unless that is the `identity`
+    /// of the request.
+    pub identity: Option<IdentityText>,
     /// To record that the two are the same, the owner of its order key claims these idempotency keys in one transaction.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub decision_keys: Vec<IdempotencyKeyText>,

@@ -8,7 +8,8 @@ use syndic_types::families::payment::Failure;
 /// Why a payment was not made.
 #[json]
 pub struct PaymentFailure {
-    /// `no_account`, `account_closed`, `account_frozen`, `short`, `order_repeated`, `order_pending` or `payment_not_allowed`.
+    /// `no_account`, `account_closed`, `account_frozen`, `short`, `order_repeated`, `order_pending`, `identity_paid` or
+    /// `payment_not_allowed`.
     pub code: String,
     /// The account that is missing, closed or frozen.
     pub cause: Option<String>,
@@ -26,7 +27,9 @@ impl From<Failure> for PaymentFailure {
     fn from(failure: Failure) -> Self {
         let (cause, transaction) = match failure {
             Failure::NoAccount(account) | Failure::Closed(account) | Failure::Frozen(account) => (Some(account), None),
-            Failure::OrderRepeated(first) | Failure::OrderPending(first) => (None, Some(DigestText(first.0))),
+            Failure::OrderRepeated(first) | Failure::OrderPending(first) | Failure::IdentityPaid(first) => {
+                (None, Some(DigestText(first.0)))
+            }
             Failure::InsufficientFunds | Failure::NotAllowed => (None, None),
         };
         Self {
@@ -48,6 +51,7 @@ impl PaymentFailure {
             "account_frozen" => format!("account {account}, or its balance of the asset, is frozen"),
             "short" => "insufficient funds".to_owned(),
             "order_repeated" => format!("the order was already paid, in transaction {transaction}"),
+            "identity_paid" => format!("its invoice or pay period was already paid, in transaction {transaction}"),
             "order_pending" => {
                 format!("the order is part of the unfinished all-or-nothing payout of transaction {transaction}")
             }

@@ -5,6 +5,7 @@ use crate::mirror::{Read, Written};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::{Bytes, List, TEXT_CHARACTERS_MAX, Text};
+use syndic_types::identity::Identity;
 use syndic_types::instruction::{
     ORDER_ID_BYTES_MAX, PaymentId, REASON_BYTES_MAX, REMITTANCE_BYTES_MAX, RUN_LABEL_BYTES_MAX, TOPIC_BYTES_MAX,
 };
@@ -95,6 +96,8 @@ macro_rules! texts {
 pub(crate) use texts;
 
 texts! {
+    /// The identity of a payment, in the form of an idempotency key.
+    IdentityText(Identity) as Format::Named("payment-identity", "^identity:[0-9a-f]{48}$");
     /// An account id with its check digits, such as `AB11-1001`.
     AccountText(AccountId) as Format::ACCOUNT;
     /// An asset code, such as `EUR`.

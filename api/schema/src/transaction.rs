@@ -148,7 +148,7 @@ extended! {
         pub valid_until: Whole,
         /// The client's reference, 32 hexadecimal digits.
         pub reference: String,
-        /// The instructions. In JSON it is empty if `all_instructions` or `instructions_v5` is present.
+        /// The instructions. In JSON it is empty if `all_instructions`, `instructions_v5` or `instructions_v6` is present.
         pub instructions: Vec<InstructionFields>,
         /// A human-readable description of each instruction.
         pub meaning: Vec<String>,
@@ -158,6 +158,8 @@ extended! {
         all_instructions: Option<Vec<InstructionFields>>,
         /// The instructions, if one of them needs protocol 5, which clients of release 0.3.0 cannot read.
         instructions_v5: Option<Vec<InstructionFields>>,
+        /// The instructions, if one of them needs protocol 6, which clients of release 0.4.0 cannot read.
+        instructions_v6: Option<Vec<InstructionFields>>,
     }
     struct ContentView;
 }
@@ -174,7 +176,9 @@ impl Serialize for TransactionContent {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let (none, mut view) = (Vec::new(), ContentView::of(self));
         // All or none, so that no index names another instruction.
-        if need_protocol(5, &self.instructions) {
+        if need_protocol(6, &self.instructions) {
+            (view.instructions, view.instructions_v6) = (&none, Some(&self.instructions));
+        } else if need_protocol(5, &self.instructions) {
             (view.instructions, view.instructions_v5) = (&none, Some(&self.instructions));
         } else if need_protocol(4, &self.instructions) {
             (view.instructions, view.all_instructions) = (&none, Some(&self.instructions));
@@ -185,7 +189,8 @@ impl Serialize for TransactionContent {
 
 impl From<ContentJson> for TransactionContent {
     fn from(mut json: ContentJson) -> Self {
-        json.instructions = json.instructions_v5.take().or(json.all_instructions.take()).unwrap_or(json.instructions);
+        let newer = json.instructions_v6.take().or(json.instructions_v5.take()).or(json.all_instructions.take());
+        json.instructions = newer.unwrap_or(json.instructions);
         json.released()
     }
 }

@@ -265,7 +265,9 @@ impl Api {
             events: scope.events(receipt),
         };
         match content.and_then(|content| payouts::own(content.instructions.first()?)) {
-            Some(payout::Instruction::Chunk(chunk)) => Ok(by_line(entry, chunk.payout.payer == account)),
+            Some(payout::Instruction::Chunk(chunk) | payout::Instruction::IdentifiedChunk { chunk, .. }) => {
+                Ok(by_line(entry, chunk.payout.payer == account))
+            }
             _ => Ok(vec![entry]),
         }
     }

@@ -49,6 +49,8 @@ pub(crate) async fn check_payments(
                 ("idempotency_key", "name a collection by its order key; for the task `collect`, `run` is `tasks`")
             } else if payment.end_to_end_id.as_ref().is_some_and(|id| id.len() > REFERENCE_BYTES_MAX) {
                 ("end_to_end_id", "it is longer than 256 bytes")
+            } else if let Some(fault) = payment.declaration_fault() {
+                fault
             } else {
                 continue;
             };

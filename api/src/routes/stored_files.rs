@@ -6,7 +6,7 @@ use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
 use syndic_api_schema::families::payout::stored::{
-    STORED_FILES, STORED_LINES, StoredFilePage, StoredFilesQuery, StoredLinePage, StoredLinesQuery,
+    IdentifiedLinePage, STORED_FILES, STORED_LINES, StoredFilePage, StoredFilesQuery, StoredLinesQuery,
 };
 use syndic_service::Service;
 use syndic_service::access::caller::Caller;
@@ -35,11 +35,11 @@ pub(crate) async fn list_stored_files(
     path = STORED_LINES,
     tag = "orders",
     params(StoredLinesQuery),
-    responses((status = 200, description = "A page of lines.", body = StoredLinePage), Problems)
+    responses((status = 200, description = "A page of lines.", body = IdentifiedLinePage), Problems)
 ))]
 pub(crate) async fn list_stored_lines(
     State(service): State<Arc<Service>>,
     Arguments(query): Arguments<StoredLinesQuery>,
-) -> Result<Json<StoredLinePage>, Failure> {
+) -> Result<Json<IdentifiedLinePage>, Failure> {
     stored_files::list_stored_lines(service, query).await.map(Json)
 }

@@ -21,6 +21,7 @@ use syndic_client::client::{Client, ClientError};
 use syndic_client::tasks::keys::is_unavailable;
 use syndic_client::time_text::utc;
 use syndic_types::numbers::Timestamp;
+use syndic_types::protocol::ProtocolConfig;
 
 /// The pause before a node that is not current is asked again.
 const PAUSE: Duration = Duration::from_millis(250);
@@ -75,6 +76,10 @@ impl Waiting {
 impl Checker<'_> {
     /// The answer of the first node that can check; none if the payments have to be downloaded instead.
     async fn ask(&self, request: &PaymentChecksRequest) -> Result<Option<Vec<PaymentCheck>>, Failure> {
+        let is_declared = request.payments.iter().any(|row| row.identity.is_some() || row.invoice.is_some());
+        if is_declared && !knows_identities(self.client).await? {
+            return Ok(None);
+        }
         let mut waiting = Waiting::default();
         loop {
             let problem = match self.client.check_payments(request).await {
@@ -86,7 +91,7 @@ impl Checker<'_> {
             let is_lacking = matches!(problem.status, LACKS_HISTORY_STATUS | NO_INDEXES_STATUS);
             if !is_lacking && problem.code != ProblemKind::NotReady {
                 return Err(ClientError::Problem(problem).into());
-            } else if self.accepts_gaps && !is_indexing {
+            } else if self.accepts_gaps && !is_indexing && !is_declared {
                 return Ok(None);
             } else if is_lacking {
                 return Err(incomplete(
@@ -99,10 +104,16 @@ impl Checker<'_> {
     }
 }
 
+/// Whether the node's release has the parts of the check that came with protocol 6.
+pub async fn knows_identities(client: &Client) -> Result<bool, Failure> {
+    Ok(ProtocolConfig::for_version(client.status().await?.protocol.known).payments_have_identities)
+}
+
 /// Whether the ledger itself would refuse to pay the order again, because it has paid its key.
 pub fn is_protected(check: &PaymentCheck) -> bool {
     let times = check.payment.as_ref().and_then(|payment| payment.time.zip(payment.key_until));
     check.reason == Some(Reason::Key)
+        && check.status != Status::Resembles
         && times.is_some_and(|(paid, until)| {
             crate::clock::now().get().saturating_add(EXPIRY_MARGIN.min(until.0.saturating_sub(paid.0) / 2)) < until.0
         })
@@ -169,6 +180,16 @@ pub fn finding(name: &str, check: &PaymentCheck, other: &str, assets: &AssetBook
         Status::New if check.reason == Some(Reason::Reference) => format!("the same payee and reference as {text}"),
         Status::New => format!("the same payee and amount as {text}"),
         Status::Cancelled => format!("{text} was not paid"),
+        Status::Resembles if check.reason == Some(Reason::Key) => {
+            format!("{name} has the key of {text}, but may be for a later payday")
+        }
+        _ if check.reason == Some(Reason::Returned) => format!("{name} was paid as {text}, which was returned in full"),
+        _ if check.reason == Some(Reason::Identity) => {
+            let changes =
+                (!check.differs.is_empty()).then(|| format!(", with another {}", check.differs.join(" and ")));
+            let state = if payment.was_paid() { "was already paid" } else { "is already waiting" };
+            format!("{name} {state} as {text}{}", changes.unwrap_or_default())
+        }
         _ if check.reason == Some(Reason::Decision) => format!("{name} was decided to be {text}"),
         _ if check.settles_another_row.is_some() => format!("{name} looks like {text}, which settles another row"),
         _ if check.differs.is_empty() => format!("{name} looks like {text}"),

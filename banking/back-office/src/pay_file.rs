@@ -14,6 +14,7 @@
 //! does not rest on any file here: its key (run and order id) is the ledger's to refuse.
 
 pub mod accounts;
+pub mod declared;
 pub mod forecast;
 pub mod input;
 pub mod journal;

@@ -48,7 +48,7 @@ const PRUNING_PAUSE: Duration = Duration::from_millis(10);
 /// Pruning reads the whole index, so it waits until the pruned blocks exceed a sixteenth of those that are kept.
 const PRUNING_DIVISOR: u64 = 16;
 /// Raised whenever a transaction gets other terms, so that an index with the former ones is built again.
-const TERMS_VERSION: u8 = 7;
+const TERMS_VERSION: u8 = 8;
 
 /// The index, once it is open.
 #[derive(Default)]

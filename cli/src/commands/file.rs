@@ -1,5 +1,7 @@
 //! `syndic file inspect`: what a payment file says, without a network.
 
+mod declaring;
+
 use crate::context::GlobalArguments;
 use crate::options::{FileOptions, Parsed};
 use crate::terminal::output;
@@ -14,7 +16,9 @@ use syndic_back_office::failure::{Failure, Report};
 use syndic_back_office::feedback::Progress;
 use syndic_back_office::naming::{check_spelling, is_rounded};
 use syndic_back_office::pay_file::columns::{Columns, Doubts, Fault};
-use syndic_back_office::pay_file::input::{self};
+use syndic_back_office::pay_file::declared::Declared;
+use syndic_back_office::pay_file::input::{self, Declaration};
+use syndic_back_office::pay_file::layout::Layout;
 use syndic_back_office::tables::excerpt;
 use syndic_back_office::tables::rows::Row;
 use syndic_back_office::tables::unused::is_same_account;
@@ -36,8 +40,10 @@ pub(crate) enum FileCommand {
         #[command(flatten)]
         input: Parsed<FileOptions>,
         /// Save the recognised layout to this file, for --layout
-        #[arg(long, value_name = "FILE", conflicts_with = "layout")]
+        #[arg(long, value_name = "FILE")]
         save_layout: Option<PathBuf>,
+        #[command(flatten)]
+        declaring: declaring::DeclarationArguments,
     },
 }
 
@@ -137,9 +143,15 @@ impl Tally {
 }
 
 pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(), Failure> {
-    let FileCommand::Inspect { input: arguments, save_layout } = command;
+    let FileCommand::Inspect { input: arguments, save_layout, declaring } = command;
     let input = arguments.open()?;
     let (mut reading, message) = (input.reading()?, input.message());
+    let is_declared_now = declaring.declare(global, arguments, &mut reading, save_layout.is_some())?;
+    if save_layout.is_some() && arguments.layout.is_some() && !is_declared_now {
+        return Err(Failure::usage(
+            "--save-layout with --layout needs --pays, which adds a declaration to that layout",
+        ));
+    }
     reading.today = Some(calendar::local(now(), &TimeZone::system()).date());
     let columns = Columns::find(&reading).map_err(|error| arguments.fault(error))?;
     let (mut tally, progress) = (Tally::default(), Progress::start(0, "rows read"));
@@ -152,6 +164,11 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
             doubts.add(row.line, accepted.doubts);
             accepted.amount
         });
+        // The period may be left to the command that pays.
+        let is_left = |own: &Declaration| own.invoice.is_none() && own.period.is_none();
+        let period = |own: &Declaration| arguments.period.as_deref().or(is_left(own).then_some(""));
+        let declared = reading.layout.identities().map(|own| Declared::of(&columns, row, own, period(own)));
+        let amount = amount.and_then(|amount| declared.transpose().map(|_| amount));
         tally.add(&columns, row, amount, message.is_some());
     });
     progress.finish();
@@ -193,7 +210,8 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
         (found.unused_columns, found.titles) =
             (columns.unused(), titles.iter().map(|row| excerpt(&row.text())).collect());
     }
-    let description = if message.is_some() { Vec::new() } else { reading.description() };
+    let mut description = if message.is_some() { Vec::new() } else { reading.description() };
+    description.extend(reading.layout.pays.iter().map(|declaration| ("pays", declaration.description())));
     let totals = tally
         .totals
         .iter()
@@ -207,12 +225,14 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
         faults,
         ..found
     };
-    if let Some(path) = save_layout.as_deref().filter(|_| reading.is_proposed) {
+    if let Some(path) = save_layout.as_deref().filter(|_| reading.is_proposed || is_declared_now) {
+        let only_declaration =
+            Layout { version: reading.layout.version, pays: reading.layout.pays.clone(), ..Layout::default() };
         reading
             .layout
             .check()
             .map_err(|error| arguments.fault(error).hint("--payer, --payee and --asset give what no column has"))?;
-        if !input::save_layout(&reading.layout, path)? {
+        if !input::save_layout(if message.is_some() { &only_declaration } else { &reading.layout }, path)? {
             return Err(Failure::usage(format!(
                 "{} has another layout: delete it, or choose another name",
                 path.display()

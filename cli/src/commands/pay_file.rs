@@ -31,7 +31,7 @@ pub(crate) struct PayFileOptions {
     #[command(flatten)]
     input: Parsed<FileOptions>,
     /// Label of the payment run, such as 2026-11. The label and each order id form an idempotency key, so repeating a
-    /// run never pays an order twice [default for ISO 20022: the message id]
+    /// run never pays an order twice [default for ISO 20022: the message id; for a declared source: its name and period]
     #[arg(long, value_name = "LABEL")]
     run: Option<String>,
     /// Key file that signs for the payers (for direct debits, the creditors), or a restricted key of theirs; repeat for several keys

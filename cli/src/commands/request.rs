@@ -47,7 +47,7 @@ pub(crate) enum RequestCommand {
     },
     /// Pay a payment request
     Pay(Pay),
-    /// Make the hold or grant the mandate that a checkout asks for
+    /// Make the hold, grant the mandate or change the plan that a checkout asks for
     Accept {
         /// Request link or id
         request: String,
@@ -176,7 +176,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &RequestCommand) -> R
                 return Err(Failure::usage("a checkout for a hold or a mandate works only on its own ledger")
                     .hint("ask the shop for a payment request, or use `syndic mandate grant`"));
             }
-            let instructions = checkout::acceptance(id, &offered?, parse("--by", by)?)?;
+            let instructions = checkout::acceptance(&client, id, &offered?, parse("--by", by)?).await?;
             act(global, &client, signing, &book, instructions).await
         }
         RequestCommand::Cancel { request, signing } => {

@@ -1,33 +1,24 @@
 //! `syndic settlement`: obligations between institutions, and the cycles that settle them net.
 
 mod closing_out;
+mod owing;
 mod simulating;
 mod views;
 
 use crate::context::{GlobalArguments, amount_text};
-use crate::submission::acting::{Signed, act_signed};
 use crate::submission::acting::{SigningArguments, act};
 use clap::{Args, Subcommand};
-use std::path::PathBuf;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::failure::Failure;
-use syndic_back_office::failure::parse;
-use syndic_back_office::obligations;
-use syndic_back_office::terms::{bounded, fault, money_parts, value};
-use syndic_client::api::families::settlement::views::{
-    Clearing, PointTariff, SETTLEMENT, SettlementQuery, TARIFFS, TariffQuery,
-};
-use syndic_client::api::number::Whole;
+use syndic_back_office::terms::money_parts;
+use syndic_client::api::families::settlement::views::{PointTariff, TARIFFS, TariffQuery};
 use syndic_client::api::text::AssetText;
-use syndic_client::client::Client;
 use syndic_client::time_text;
 use syndic_client::time_text::duration;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::families::idempotency::Instruction::Claim;
-use syndic_types::families::settlement::{Instruction, OWED_MAX, Obligation, PRIORITY_NORMAL, Tariff};
+use syndic_types::families::settlement::{Instruction, Tariff};
 use syndic_types::institution::InstitutionCode;
-use syndic_types::instruction::Actor;
 use syndic_types::numbers::{Amount, Timestamp};
 use views::View;
 
@@ -68,29 +59,9 @@ pub(crate) enum SettlementCommand {
         signing: SigningArguments,
     },
     /// Queue an obligation; the debtor's settlement account signs
-    Owe {
-        /// Amount, such as 1500.00
-        #[arg(allow_negative_numbers = true, value_parser = amount_text)]
-        amount: String,
-        /// Currency
-        currency: AssetCode,
-        /// The debtor
-        #[arg(long, value_name = "CODE")]
-        from: InstitutionCode,
-        /// The creditor
-        #[arg(long, value_name = "CODE")]
-        to: InstitutionCode,
-        /// Lower numbers settle first
-        #[arg(long, default_value_t = PRIORITY_NORMAL)]
-        priority: u8,
-        /// Your reference for the obligation
-        #[arg(long, value_name = "TEXT", default_value = "", hide_default_value = true)]
-        note: String,
-        #[command(flatten)]
-        signing: SigningArguments,
-    },
+    Owe(owing::Owe),
     /// Queue a debtor's obligations from a file, each at most once; its settlement account signs
-    OweFile(OweFile),
+    OweFile(owing::OweFile),
     /// Change the priority of a queued obligation; the debtor's settlement account signs
     Reprioritise {
         #[command(flatten)]
@@ -233,22 +204,6 @@ pub(crate) struct Name {
     signing: SigningArguments,
 }
 
-#[derive(Debug, Args)]
-pub(crate) struct OweFile {
-    /// CSV or xlsx file with the columns debtor, creditor and amount, and optionally priority and reference
-    file: PathBuf,
-    /// Currency
-    currency: AssetCode,
-    /// The debtor whose rows are queued
-    #[arg(long, value_name = "CODE")]
-    from: InstitutionCode,
-    /// Label of this file, such as 2027-01-04-a. Running the command again with it queues nothing twice
-    #[arg(long, value_name = "LABEL")]
-    run: String,
-    #[command(flatten)]
-    signing: SigningArguments,
-}
-
 pub(crate) async fn run(global: &GlobalArguments, command: &SettlementCommand) -> Result<(), Failure> {
     use SettlementCommand as Is;
     if let Is::Simulate(simulate) = command {
@@ -268,33 +223,13 @@ pub(crate) async fn run(global: &GlobalArguments, command: &SettlementCommand) -
         Is::Positions { currency } => return view(currency).positions().await,
         Is::Queue { currency, debtor } => return view(currency).queue(debtor).await,
         Is::Report { currency, cycle } => return view(currency).report(cycle).await,
+        Is::Owe(ref owe) => return owe.queue(global, client, book).await,
         Is::OweFile(ref owe) => return owe.queue(global, client, book).await,
         Is::Open { currency, every, cutoff, ref signing } => {
             (signing, Instruction::Open { currency, anchor: cutoff.unwrap_or_default(), interval: every })
         }
         Is::Join { currency, account, ref signing } => (signing, Instruction::Join { currency, account }),
         Is::Leave { currency, institution, ref signing } => (signing, Instruction::Leave { currency, institution }),
-        Is::Owe { ref amount, currency, from, to, priority, ref note, ref signing } => {
-            let owed = Obligation {
-                creditor: to,
-                amount: book.amount(amount, currency.as_str())?,
-                priority,
-                reference: parse("--note", note)?,
-            };
-            if from == to || owed.amount.is_zero() {
-                return Err(Failure::usage(
-                    "an obligation needs an amount above 0, and a creditor other than its debtor",
-                ));
-            }
-            (
-                signing,
-                Instruction::Owe {
-                    currency,
-                    debtor: from,
-                    obligations: bounded("obligations", [Ok(owed)]).map_err(Failure::usage)?,
-                },
-            )
-        }
         Is::Reprioritise { name: Name { currency, number, from, ref signing }, priority } => {
             (signing, Instruction::Reprioritise { currency, debtor: from, number, priority })
         }
@@ -337,74 +272,4 @@ pub(crate) async fn run(global: &GlobalArguments, command: &SettlementCommand) -
         }
     };
     act(global, client, signing, book, vec![instruction.into()]).await
-}
-
-impl OweFile {
-    /// Each thousand rows are a transaction with an idempotency key of the settlement account.
-    async fn queue(&self, global: &GlobalArguments, client: &Client, book: &AssetBook) -> Result<(), Failure> {
-        let (&Self { currency, from: debtor, .. }, signing) = (self, &self.signing);
-        if signing.is_deferred() || signing.reference.is_some() || signing.idempotency_key.is_some() {
-            return Err(Failure::usage(
-                "owe-file takes no --unsigned, --for-approval, --reference or --idempotency-key: --run makes it safe to repeat",
-            ));
-        }
-        let rows = obligations::read(&self.file, Some(book.decimals(currency.as_str())?))
-            .map_err(|reason| fault(&self.file, reason))?;
-        let clearing: Clearing = client.fetch(SETTLEMENT, &SettlementQuery { currency: AssetText(currency) }).await?;
-        let member = clearing.members.iter().find(|member| member.institution.0 == debtor);
-        let account = member
-            .ok_or_else(|| Failure::usage(format!("{debtor} is not a member of the clearing of {currency}")))?
-            .forecast
-            .account
-            .0;
-        // A misspelt debtor would otherwise pass for another member's row.
-        let is_member = |name: &str| clearing.members.iter().any(|member| member.institution.0.as_str() == name);
-        if let Some(obligations::Owed { line, debtor, .. }) = rows.iter().find(|row| !is_member(&row.debtor)) {
-            return Err(fault(
-                &self.file,
-                format_args!("line {line}: debtor {debtor:?} is not a member of the clearing of {currency}"),
-            ));
-        }
-        let obligation = |row: &obligations::Owed| {
-            let read = || {
-                Ok(Obligation {
-                    creditor: value("creditor", &row.creditor)?,
-                    amount: row.amount,
-                    priority: row.priority,
-                    reference: value("reference", &row.reference)?,
-                })
-            };
-            read().map_err(|reason: String| fault(&self.file, format_args!("line {}: {reason}", row.line)))
-        };
-        let own =
-            rows.iter().filter(|row| row.debtor == debtor.as_str()).map(obligation).collect::<Result<Vec<_>, _>>()?;
-        if own.is_empty() {
-            return Err(fault(&self.file, format_args!("no row has the debtor {debtor}")));
-        }
-        let (keys, quiet) = (signing.keys()?, global.quiet());
-        for (number, some) in (1usize..).zip(own.chunks(OWED_MAX)) {
-            let key = parse("--run", &format!("owe/{}/{number}", self.run))?;
-            let signing = SigningArguments {
-                idempotency_key: Some(Claim { by: Actor::Account(account), key }),
-                ..signing.clone()
-            };
-            let owe =
-                Instruction::Owe { currency, debtor, obligations: some.to_vec().try_into().map_err(Failure::usage)? };
-            let signed = Signed { signing: &signing, keys: keys.clone(), secret: None };
-            act_signed(&quiet, client, &signed, book, vec![owe.into()]).await?;
-        }
-        let total = own.iter().fold(0u64, |sum, each| sum.saturating_add(each.amount.get()));
-        let summary =
-            serde_json::json!({"obligations": own.len(), "total": Whole(total), "other_rows": rows.len() - own.len()});
-        global.answer_done(&summary, || {
-            let others = rows.len() - own.len();
-            format!(
-                "run {} has queued {} obligation(s) of {debtor} for {}; {others} row(s) have other debtors",
-                self.run,
-                own.len(),
-                book.text(total, currency.as_str())
-            )
-        });
-        Ok(())
-    }
 }

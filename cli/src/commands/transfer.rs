@@ -2,6 +2,7 @@
 
 use crate::context::{GlobalArguments, amount_text};
 use crate::submission::acting::{Signed, SigningArguments, act_signed, with_reference};
+use crate::submission::invoice::InvoiceArguments;
 use crate::submission::paying;
 use clap::Args;
 use std::collections::BTreeSet;
@@ -50,8 +51,10 @@ pub(crate) struct Transfer {
     /// Remittance text for the payee, at most 140 characters (140 bytes before protocol 3)
     #[arg(long, value_name = "TEXT")]
     remittance: Option<String>,
+    #[command(flatten)]
+    invoice: InvoiceArguments,
     /// Encrypt the remittance text and the names, so that only the two institutions and their auditors can read them
-    #[arg(long)]
+    #[arg(long, conflicts_with = "invoice")]
     seal: bool,
     /// The payer's name, at most 140 characters; with --seal, or for a payment that leaves the shared ledger
     #[arg(long, value_name = "NAME")]
@@ -88,15 +91,20 @@ pub(crate) async fn run(global: &GlobalArguments, transfer: &Transfer) -> Result
             _ => None,
         },
         end_to_end_id: transfer.end_to_end_id.as_ref().map(|id| parse("--end-to-end-id", id)).transpose()?,
-        remittance: transfer.remittance.as_ref().map(|text| parse("--remittance", text)).transpose()?,
+        remittance: (transfer.remittance.as_ref().or(transfer.invoice.invoice.as_ref()))
+            .map(|text| parse("--remittance", text))
+            .transpose()?,
         refundable_until: None,
     };
     // The time for refunds follows from the reference. An order is paid once whatever that is.
     let needs_reference = transfer.refundable_days.is_some() && transfer.order.is_none() || transfer.seal;
     let signing =
         if needs_reference { with_reference(&client, &transfer.signing).await? } else { transfer.signing.clone() };
-    let signing =
-        SigningArguments { confirmed: transfer.to_bank.then_some(syndic_client::api::review::TO_BANK), ..signing };
+    let signing = SigningArguments {
+        confirmed: transfer.to_bank.then_some(syndic_client::api::review::TO_BANK),
+        invoice: transfer.invoice.clone(),
+        ..signing
+    };
     payment.refundable_until = transfer.refundable_days.map(|days| refundable_until(days, &signing));
     if !transfer.seal || client.route(payment.to, payment.asset).await?.is_deposit() {
         let mut details = PaymentDetails::default();

@@ -77,6 +77,10 @@ pub(crate) struct SigningArguments {
     #[arg(skip)]
     pub(crate) pays: Option<Intended>,
 
+    /// The invoice that the command's payment pays.
+    #[arg(skip)]
+    pub(crate) invoice: super::invoice::InvoiceArguments,
+
     /// The payee that the command's deposit names under seal.
     #[arg(skip)]
     pub(crate) sealed_payee: Option<syndic_types::account::AccountId>,
@@ -163,10 +167,15 @@ pub(crate) async fn act_signed(
 ) -> Result<String, Failure> {
     let Signed { signing, keys, secret } = signed;
     super::review::check(global, client, signing, &instructions, keys.iter().map(SigningKey::public).collect()).await?;
-    similar::check(global, client, assets, signing, &instructions).await?;
+    let identity = if signing.invoice.is_given() {
+        super::invoice::check(global, client, assets, signing, &instructions).await?
+    } else {
+        similar::check(global, client, assets, signing, &instructions).await.map(|()| None)?
+    };
     if let Some(key) = signing.idempotency_key.clone() {
         attach(&mut instructions, key);
     }
+    instructions.extend(identity);
     let reference = reference(signing)?;
     if !is_applied_once(signing, &instructions) && !fits(&reference, &signing.signers()?) {
         return Err(other_signers(&reference));

@@ -119,7 +119,7 @@ pub(crate) async fn check(
 }
 
 /// Whether the command's idempotency key, approval reference or order key is used, so that it cannot pay again.
-async fn is_retry(
+pub(super) async fn is_retry(
     client: &Client,
     signing: &SigningArguments,
     sender: AccountId,

@@ -2,7 +2,6 @@
 //! `SYNDIC_RECORD=1 scripts/test quick cli` records it.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that fails here fails rightly")]
 
-use std::path::Path;
 use std::process::Command;
 
 const COMMANDS: &[&str] = &[
@@ -344,7 +343,7 @@ fn the_help_of_every_command_is_the_recorded_one() {
         assert!(output.status.success(), "{command}");
         let help = String::from_utf8(output.stdout).unwrap();
         let name = if command.is_empty() { "syndic".to_owned() } else { command.replace(' ', "-") };
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/snapshots").join(format!("{name}.txt"));
+        let path = std::env::current_dir().unwrap().join("tests/snapshots").join(format!("{name}.txt"));
         if is_recording {
             std::fs::write(&path, &help).unwrap();
         }

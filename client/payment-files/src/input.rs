@@ -1,5 +1,7 @@
 //! Opening a payment file of any format, with the layout that is given, fixed by its format, or proposed.
 
+use super::declaration::proposing::{Known, propose};
+use super::declaration::{Declaration, Pays};
 use super::fault::Fault;
 use super::inferring;
 use super::layout::Layout;
@@ -7,7 +9,7 @@ use super::message::Message;
 use crate::tables::Table;
 use crate::tables::decoding::{decode, detect, may_be_utf_8};
 use crate::tables::dictionary::INVOICE;
-use crate::tables::headings::{Headed, best, is_among, place_of};
+use crate::tables::headings::{Headed, best, is_among, place_among, place_of};
 use crate::tables::numbers::NumberFormat;
 use crate::tables::rows::Row;
 use crate::tables::signatures::BankFormat;
@@ -15,6 +17,8 @@ use crate::tables::source::{Source, guessed_text, readings};
 #[cfg(feature = "xlsx")]
 use crate::tables::workbook::Workbook;
 use jiff::civil::Date;
+
+const NO_COLUMNS: &str = "the layout describes no columns, so it fits only ISO 20022 files";
 
 /// How to read a file, besides its layout.
 #[derive(Debug, Default)]
@@ -61,14 +65,18 @@ impl Input {
     pub fn open(source: Source, given: Option<Layout>, options: Options) -> Result<Self, String> {
         let mut warnings = Vec::new();
         let content = match (source, &given) {
-            #[cfg(feature = "xlsx")]
-            (Source::Workbook(workbook), _) => Content::Workbook(workbook),
             (Source::Xml(xml), _) => {
                 warnings.extend(
-                    given.iter().map(|_| "an ISO 20022 file needs no layout, so --layout is ignored".to_owned()),
+                    given
+                        .iter()
+                        .filter(|layout| layout.pays.is_none())
+                        .map(|_| "an ISO 20022 file needs no layout, so --layout is ignored".to_owned()),
                 );
                 Content::Message(Box::new(Message::open(xml)?))
             }
+            (_, Some(layout)) if layout.only_declares() => return Err(NO_COLUMNS.to_owned()),
+            #[cfg(feature = "xlsx")]
+            (Source::Workbook(workbook), _) => Content::Workbook(workbook),
             (Source::Text(bytes), None) => {
                 let (text, encoding) = guessed_text(&bytes, inferring::is_chinese)?;
                 Content::Text { text, encoding }
@@ -158,7 +166,7 @@ impl Input {
                 let headed = Headed { table: Box::new(&**message), headings: Message::headings(), titles: 0 };
                 return Ok(Reading {
                     headed,
-                    layout: message.layout(),
+                    layout: Layout { pays: layout.pays, ..message.layout() },
                     numbers: NumberFormat::PLAIN,
                     is_proposed: false,
                     today: None,
@@ -231,6 +239,22 @@ impl<'a> Reading<'a> {
         ];
         let columns = self.layout.columns().into_iter().map(|(name, heading)| (name, format!("column {heading:?}")));
         fixed.into_iter().filter_map(|(name, value)| Some((name, value?))).chain(columns).collect()
+    }
+
+    /// The declaration that the file seems to need, of a given kind or else of the likeliest.
+    pub fn proposed_declaration(&self, kind: Option<Pays>, source: &str) -> Result<Option<Declaration>, String> {
+        let layout = &self.layout;
+        let [text, end_to_end_id, mandate] =
+            [&layout.remittance, &layout.end_to_end_id, &layout.mandate].map(|own| Some(own.as_ref()?.column.as_str()));
+        let account = if mandate.is_some() { &layout.payer } else { &layout.payee }.account_column.as_deref();
+        propose(&self.headed, Known { text, end_to_end_id, mandate, account }, kind, source)
+    }
+
+    /// Whether an exporter may have made up the end-to-end ids, and no column has invoice numbers.
+    pub fn may_have_generated_ids(&self) -> bool {
+        self.layout.pays.is_none()
+            && self.layout.end_to_end_id.is_some()
+            && place_among(&self.headed.headings, INVOICE).is_none()
     }
 
     /// Whether the order ids are references that payees choose, so that two payees may have the same one.

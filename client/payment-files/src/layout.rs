@@ -1,5 +1,6 @@
 //! The layout of a file of orders, in TOML: where in it is what. `docs/reference/payment-file-formats.md` has the whole description.
 
+use crate::declaration::Declaration;
 use crate::tables::denomination::unit_text;
 use crate::tables::excerpt;
 use crate::tables::numbers::NumberFormat;
@@ -7,6 +8,8 @@ use serde::{Deserialize, Serialize};
 
 /// The version that a new layout gets. A change in how a saved layout reads or stops a file needs the next one.
 pub const LAYOUT_VERSION: u32 = 1;
+/// The version of a layout with a declaration, which earlier releases would not enforce.
+pub const DECLARED_VERSION: u32 = 2;
 
 /// The layout of a file of orders.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -39,10 +42,13 @@ pub struct Layout {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unique_references: bool,
     /// Who pays.
+    #[serde(default, skip_serializing_if = "Party::is_empty")]
     pub payer: Party,
     /// Who is paid.
+    #[serde(default, skip_serializing_if = "Party::is_empty")]
     pub payee: Party,
     /// How much of what.
+    #[serde(default, skip_serializing_if = "AmountLayout::is_empty")]
     pub amount: AmountLayout,
     /// The order's id.
     pub order: Option<ColumnLayout>,
@@ -60,6 +66,8 @@ pub struct Layout {
     pub creditor_reference: Option<ColumnLayout>,
     /// The name of the payee, or of the debtor of a direct debit.
     pub payee_name: Option<ColumnLayout>,
+    /// What the source pays. The layout of an ISO 20022 file has nothing else.
+    pub pays: Option<Declaration>,
 }
 
 /// Where an account stands.
@@ -91,6 +99,10 @@ pub struct AmountLayout {
 }
 
 impl AmountLayout {
+    const fn is_empty(&self) -> bool {
+        self.column.is_empty()
+    }
+
     /// The unit as a power of ten; none if it is not stated, or no such power.
     pub fn power(&self) -> Option<i8> {
         let unit = self.unit.as_deref()?;
@@ -112,7 +124,7 @@ pub enum LayoutError {
     #[error("{0}")]
     Toml(String),
     #[error(
-        "the layout has version {0}, but this release knows only version {LAYOUT_VERSION}: use the release that saved it"
+        "the layout has version {0}, but this release knows versions up to {DECLARED_VERSION}: use the release that saved it"
     )]
     Version(u32),
     #[error("{field} is {found:?}: it must be {expected}")]
@@ -123,6 +135,10 @@ pub enum LayoutError {
     Party { party: &'static str },
     #[error("[amount] needs either asset or asset_column")]
     Asset,
+    #[error("[amount] needs its `column`")]
+    Amount,
+    #[error("[pays]: {0}")]
+    Declaration(String),
     #[error(
         "each row needs an id, so that it is never paid twice: name the column with a unique id, such as an invoice or staff \
          number, as `column` under [order], and add such a column if the file has none"
@@ -139,7 +155,7 @@ impl Layout {
         }
         // First, because a later version may have keys that this one refuses.
         if let Ok(Versioned { version }) = toml::from_str(&text.replace(['\u{a0}', '\u{202f}'], " "))
-            && !(1..=LAYOUT_VERSION).contains(&version)
+            && !(1..=DECLARED_VERSION).contains(&version)
         {
             return Err(LayoutError::Version(version));
         }
@@ -151,8 +167,21 @@ impl Layout {
                     error.to_string().lines().take(20).map(|line| line.chars().take(400).collect()).collect();
                 LayoutError::Toml(lines.join("\n").trim_end().to_owned())
             })?;
-        layout.check()?;
+        match &layout.pays {
+            Some(declaration) if layout.only_declares() => declaration.check().map_err(LayoutError::Declaration)?,
+            _ => layout.check()?,
+        }
         Ok(layout)
+    }
+
+    /// Whether it has a declaration and no columns, as that of an ISO 20022 file does.
+    pub const fn only_declares(&self) -> bool {
+        self.pays.is_some() && self.amount.is_empty() && self.payer.is_empty() && self.payee.is_empty()
+    }
+
+    /// Its declaration, if that gives the payments identities.
+    pub fn identities(&self) -> Option<&Declaration> {
+        self.pays.as_ref().filter(|declaration| declaration.has_identities())
     }
 
     /// The same with another delimiter.
@@ -199,7 +228,13 @@ impl Layout {
         if let Some(found) = self.date_order.clone().filter(|order| order != "dmy" && order != "mdy") {
             return Err(LayoutError::Sign { field: "date_order", found, expected: "\"dmy\" or \"mdy\"" });
         }
-        self.order.as_ref().ok_or(LayoutError::NoId)?;
+        self.pays.as_ref().map_or(Ok(()), Declaration::check).map_err(LayoutError::Declaration)?;
+        if self.amount.is_empty() {
+            return Err(LayoutError::Amount);
+        }
+        if self.order.is_none() && self.identities().is_none() {
+            return Err(LayoutError::NoId);
+        }
         self.payer.check("payer")?;
         self.payee.check("payee")?;
         match (&self.amount.asset, &self.amount.asset_column) {
@@ -256,11 +291,20 @@ impl Layout {
         ];
         let parties = parties.into_iter().filter_map(|(name, column)| Some((name, column.as_deref()?)));
         let single = single.into_iter().filter_map(|(name, column)| Some((name, column.as_ref()?.column.as_str())));
-        parties.chain([("amount", self.amount.column.as_str())]).chain(single).collect()
+        let declared =
+            self.pays.iter().flat_map(Declaration::fields).map(|(name, field)| (name, field.column.as_str()));
+        parties.chain([("amount", self.amount.column.as_str())]).chain(single).chain(declared).collect()
     }
 }
 
 impl Party {
+    const fn is_empty(&self) -> bool {
+        self.account.is_none()
+            && self.account_column.is_none()
+            && self.institution.is_none()
+            && self.institution_column.is_none()
+    }
+
     fn check(&self, party: &'static str) -> Result<(), LayoutError> {
         let one_institution = self.institution.is_some() && self.institution_column.is_some();
         match (&self.account, &self.account_column) {
@@ -321,7 +365,7 @@ column = "k_symbol"
         check("institution = \"KA\"", "account = \"KA12-1\"", "[payer]");
         check("asset = \"CZK\"", "", "[amount]");
         check("asset = \"CZK\"", "asset = \"CZK\"\nunit = \"0.05\"", "a power of ten");
-        check("delimiter = \";\"", "version = 2\nfuture_key = true", "has version 2");
+        check("delimiter = \";\"", "version = 3\nfuture_key = true", "has version 3");
         check("delimiter = \";\"", "version = 0", "has version 0");
         check("delimiter = \";\"", "date_order = \"ymd\"", "date_order");
         check("[order]\ncolumn = \"order_id\"", "", "each row needs an id");

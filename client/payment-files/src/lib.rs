@@ -8,6 +8,8 @@
 
 #[doc(hidden)]
 pub mod columns;
+#[doc(hidden)]
+pub mod declaration;
 mod fault;
 mod inferring;
 #[doc(hidden)]

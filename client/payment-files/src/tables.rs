@@ -40,6 +40,11 @@ pub trait Table {
         format!("on line {row}")
     }
 
+    /// Whether it certainly has more than so many rows below a header row, as far as that shows without reading them.
+    fn has_more_rows(&self, _headings: &Row, _count: usize) -> bool {
+        false
+    }
+
     /// What stands between its cells, if it is text.
     fn delimiter(&self) -> Option<char> {
         None

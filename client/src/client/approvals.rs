@@ -6,7 +6,7 @@ use syndic_api_schema::families::approvals::{
     APPROVAL, APPROVALS, ApprovalQuery, ApprovalReferenceText, ApprovalsQuery,
 };
 use syndic_api_schema::families::payout::stored::{
-    STORED_FILES, STORED_LINES, StoredFile, StoredFilePage, StoredFilesQuery, StoredLine, StoredLinePage,
+    IdentifiedLinePage, STORED_FILES, STORED_LINES, StoredFile, StoredFilePage, StoredFilesQuery, StoredLine,
     StoredLinesQuery,
 };
 use syndic_api_schema::outstanding::{OUTSTANDING_PAYMENTS, OutstandingPage, OutstandingPayment, OutstandingQuery};
@@ -76,7 +76,15 @@ impl Client {
     /// # Errors
     /// No answer, or no such file.
     pub async fn stored_lines(&self, id: PayoutId) -> Result<Vec<StoredLine>, ClientError> {
+        Ok(self.identified_lines(id).await?.lines)
+    }
+
+    /// The same with their identities, if they have any.
+    ///
+    /// # Errors
+    /// No answer, or there is no such file.
+    pub async fn identified_lines(&self, id: PayoutId) -> Result<IdentifiedLinePage, ClientError> {
         let query = StoredLinesQuery { payer: AccountText(id.payer), payout: PaymentText(id.opened), after: None };
-        Ok(self.pages::<StoredLinePage>(STORED_LINES, &query).all().await?.lines)
+        self.pages(STORED_LINES, &query).all().await
     }
 }

@@ -75,6 +75,20 @@ pages! {
     voucher::VoucherList: vouchers "after",
 }
 
+impl Page for payout::stored::IdentifiedLinePage {
+    const CURSOR: &'static str = "after";
+
+    fn cursor(&self) -> Option<String> {
+        self.next.clone()
+    }
+
+    fn append(&mut self, following: Self) {
+        self.lines.extend(following.lines);
+        self.identities.extend(following.identities);
+        self.next = following.next;
+    }
+}
+
 impl Page for payment_record::PaymentPage {
     const CURSOR: &'static str = "after";
 

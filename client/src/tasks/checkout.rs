@@ -2,14 +2,17 @@
 
 use super::error::TaskError;
 use super::requests::Request;
-use super::result::TaskResult;
+use super::result::{TaskOutcome, TaskResult};
 use super::run::{Call, Moment};
 use super::values::{milliseconds, optional, required};
 use crate::client::deadline::within;
 use crate::client::{Client, ClientError};
 use std::str::FromStr;
 use std::time::Duration;
-use syndic_api_schema::families::checkout::{CheckoutKind, CheckoutStatus};
+use syndic_api_schema::families::checkout::orders::{CHECKOUT_PLAN, CheckoutPlan, CheckoutPlanQuery};
+use syndic_api_schema::families::checkout::{Checkout, CheckoutKind, CheckoutStatus, ReturnUrlText};
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::text::{AccountText, AssetText, IdText, PeriodText, RemittanceText};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::calendar::{DAY, Period};
@@ -21,6 +24,9 @@ use syndic_types::transaction::TransactionId;
 
 const VALIDITY: Duration = Duration::from_secs(30 * 60);
 const HOLD_FOR: Duration = Duration::from_millis(7 * DAY);
+const ENDED: &str =
+    "an earlier call made this link, which has expired or was cancelled: name an `order` to get a new one";
+const CANCEL_FIRST: &str = "; the first link may still be paid, so cancel it first, or name an `order`";
 
 /// The result of asking a customer. Done means that the request exists, not that it is paid.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -33,6 +39,14 @@ pub struct RequestResult {
     pub request: Option<PaymentId>,
     /// If it is done: the page for the customer.
     pub link: Option<String>,
+    /// The status of that request. A repeated call can give a link that is no longer open.
+    pub status: Option<CheckoutStatus>,
+}
+
+impl RequestResult {
+    pub(super) const fn of(result: TaskResult) -> Self {
+        Self { result, request: None, link: None, status: None }
+    }
 }
 
 /// What became of a request.
@@ -141,9 +155,17 @@ impl Client {
         let Request { payee, asset, .. } = request;
         let valid_for = milliseconds("valid_for", request.valid_for.unwrap_or(VALIDITY))?;
         let return_url = optional("return_url", request.return_url)?;
-        let offer = (return_url.is_some() || !matches!(kind, Kind::Payment)).then(|| {
-            Instruction::from(checkout::Instruction::Offer { payee, kind, return_url: return_url.unwrap_or_default() })
-        });
+        let offer = |utc_offset: Option<i16>| {
+            let kind = match (kind, utc_offset) {
+                (Kind::Mandate { period }, Some(utc_offset)) => {
+                    Kind::Subscription { period, utc_offset, arrears: request.arrears.unwrap_or(0) }
+                }
+                _ => kind,
+            };
+            let offer =
+                checkout::Instruction::Offer { payee, kind, return_url: return_url.clone().unwrap_or_default() };
+            (return_url.is_some() || kind != Kind::Payment).then(|| Instruction::from(offer))
+        };
         let terms = PaymentRequest {
             to: payee,
             asset,
@@ -154,41 +176,85 @@ impl Client {
             note: optional("note", request.note)?.unwrap_or_default(),
             amount: Some(self.amount_of("amount", request.amount, asset).await?),
         };
-        if let Some(offer) = &offer
+        if let Some(offer) = offer(None)
             && self.moment().await?.protocol < offer.since()
         {
             return Err(TaskError::input("request", "a return address, a hold or a mandate needs protocol 5"));
         }
-        let at = |moment: Moment| {
-            let terms = PaymentRequest { until: moment.now.saturating_add(valid_for), ..terms.clone() };
-            std::iter::once(Instruction::RequestCreate(Box::new(terms))).chain(offer.clone()).collect::<Vec<_>>()
+        let create = |now: Timestamp, utc_offset| {
+            let terms = PaymentRequest { until: now.saturating_add(valid_for), ..terms.clone() };
+            std::iter::once(Instruction::RequestCreate(Box::new(terms))).chain(offer(utc_offset)).collect::<Vec<_>>()
         };
-        let result = self.run_timed(call, Actor::Account(payee), at).await?;
-        if !result.is_done() {
-            return Ok(RequestResult { result, request: None, link: None });
+        let mut query = plan_query(&terms, kind, return_url.clone());
+        (query.order, query.time_zone) = (request.order.map(str::to_owned), request.time_zone.map(str::to_owned));
+        query.arrears = request.arrears;
+        if request.order.is_some() {
+            return self.link_order(&query, call, create).await;
         }
-        Ok(match self.request_made_by(result.transaction).await {
-            Ok((request, link)) => RequestResult { result, request: Some(request), link: Some(link) },
+        let utc_offset = match query.time_zone.is_some() || query.arrears.is_some() {
+            true => self.fetch::<CheckoutPlan>(CHECKOUT_PLAN, &query).await?.utc_offset,
+            false => None,
+        };
+        let mut result =
+            self.run_timed(call, Actor::Account(payee), |moment: Moment| create(moment.now, utc_offset)).await?;
+        if result.outcome == TaskOutcome::KeyConflict {
+            result.message.push_str(CANCEL_FIRST);
+        }
+        Ok(self.with_request(result).await)
+    }
+
+    /// Adds the id, the link and the status of the request that a task has made.
+    pub(super) async fn with_request(&self, mut result: TaskResult) -> RequestResult {
+        if !result.is_done() {
+            return RequestResult::of(result);
+        }
+        match self.request_made_by(result.transaction).await {
+            Ok((request, found)) => {
+                if matches!(found.status, CheckoutStatus::Expired | CheckoutStatus::Cancelled) {
+                    ENDED.clone_into(&mut result.message);
+                }
+                RequestResult {
+                    result,
+                    request: Some(request),
+                    link: Some(self.link_of(&found)),
+                    status: Some(found.status),
+                }
+            }
             Err(error) => {
                 let is_missing = error.problem().is_some_and(|problem| problem.status == 404);
                 let hint = if is_missing { "; a node of release 0.3.0 or older has no checkout" } else { "" };
-                let result =
-                    TaskResult::unknown(result.transaction, format!("the request cannot be read: {error}{hint}"));
-                RequestResult { result, request: None, link: None }
+                RequestResult::of(TaskResult::unknown(
+                    result.transaction,
+                    format!("the request cannot be read: {error}{hint}"),
+                ))
             }
-        })
+        }
     }
 
-    /// The id and the link of a transaction's request.
-    async fn request_made_by(&self, transaction: Option<TransactionId>) -> Result<(PaymentId, String), ClientError> {
+    /// The request that a transaction has made.
+    async fn request_made_by(&self, transaction: Option<TransactionId>) -> Result<(PaymentId, Checkout), ClientError> {
         let transaction = transaction.ok_or_else(|| self.unreadable("it names no transaction"))?;
         let found = self.checkout(&transaction.to_string()).await?;
         let request: PaymentId = self.answered_id(&found.request)?;
         self.check_subject("transaction", &transaction, &request.transaction)?;
-        Ok((request, found.link.unwrap_or_else(|| format!("{}/checkout#pay={request}", self.node()))))
+        Ok((request, found))
     }
 
-    fn answered_id<T: FromStr>(&self, text: &str) -> Result<T, ClientError> {
+    pub(super) fn answered_id<T: FromStr>(&self, text: &str) -> Result<T, ClientError> {
         text.parse().map_err(|_| self.unreadable(&format!("{text:?} is no valid id")))
     }
+}
+
+fn plan_query(terms: &PaymentRequest, kind: Kind, return_url: Option<checkout::ReturnUrl>) -> CheckoutPlanQuery {
+    let amount = Whole(terms.amount.unwrap_or_default().get());
+    let mut query =
+        CheckoutPlanQuery::new(AccountText(terms.to), AssetText(terms.asset), amount, IdText(terms.reference.clone()));
+    query.note = Some(RemittanceText(terms.note.clone())).filter(|note| !note.0.as_str().is_empty());
+    query.return_url = return_url.map(ReturnUrlText);
+    match kind {
+        Kind::Hold { lasts } => query.hold_for = Some(Whole(lasts)),
+        Kind::Mandate { period } | Kind::Subscription { period, .. } => query.period = Some(PeriodText(period)),
+        Kind::Payment => {}
+    }
+    query
 }

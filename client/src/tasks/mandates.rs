@@ -12,6 +12,7 @@ use crate::client::deadline::within;
 use crate::interbank::Reason;
 use crate::routing::Route;
 use crate::submission::{SubmitError, VALIDITY_DEFAULT};
+use syndic_api_schema::families::checkout::orders::{Allowance, AllowanceQuery, MANDATE_ALLOWANCE};
 use syndic_api_schema::families::mandate::{
     DORMANT_AFTER_DEFAULT, MANDATES, MandatePage, MandateStatus, MandatesQuery,
 };
@@ -51,6 +52,16 @@ pub struct MandateInfo {
     pub until: Option<Timestamp>,
     /// The time of the last collection.
     pub last_collected: Option<Timestamp>,
+    /// The period of its limit, if it has one. This and the fields below need a node of release 0.5.0.
+    pub period: Option<Period>,
+    /// When the present period began.
+    pub period_start: Option<Timestamp>,
+    /// When the next one begins.
+    pub period_end: Option<Timestamp>,
+    /// What is left for the present period, as a decimal.
+    pub left: Option<String>,
+    /// What earlier periods have left, as a decimal. A collection uses that first.
+    pub arrears: Option<String>,
 }
 
 impl MandateName<'_> {
@@ -269,7 +280,18 @@ impl Client {
         let decimal = |units: Whole| Amount::new(units.0).to_decimal(decimals);
         let monthly =
             found.usage.iter().find(|each| each.limit.period.0 == Period::Month && each.limit.amount.is_some());
+        let query = AllowanceQuery::new(found.payer, found.creditor, IdText(named.reference));
+        let allowance = match self.fetch::<Allowance>(MANDATE_ALLOWANCE, &query).await {
+            Err(error) if super::keys::is_unavailable(&error) => None,
+            answer => Some(answer?),
+        };
+        let present = allowance.clone().unwrap_or_default();
         Ok(Some(MandateInfo {
+            period: present.period.map(|period| period.0),
+            period_start: present.period_start.map(|time| Timestamp::new(time.0)),
+            period_end: present.period_end.map(|time| Timestamp::new(time.0)),
+            left: present.left.map(decimal),
+            arrears: allowance.map(|own| decimal(own.arrears)),
             status: found.status,
             asset: terms.asset.0,
             max_amount: decimal(found.each),

@@ -9,6 +9,7 @@ use super::values::{milliseconds, optional, required};
 use crate::client::Client;
 use crate::client::deadline::within;
 use crate::routing::Route;
+use std::ops::ControlFlow;
 use std::time::Duration;
 use syndic_api_schema::booking::BookingsQuery;
 use syndic_api_schema::families::hold::{HOLD, HoldDetails, HoldQuery, HoldStatus};
@@ -59,6 +60,7 @@ impl Client {
     /// Nothing was sent; see [`TaskError`].
     pub async fn pay(&self, request: Pay<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
         within(call.timeout, async {
+            let request = Pay { remittance: request.remittance.or(request.invoice), ..request };
             let (Pay { payer, payee, asset, .. }, transfer) = (request, self.transfer_of(request).await?);
             let (mut instructions, mut details) = (vec![call.claim(Actor::Account(payer))?], PaymentDetails::default());
             let route = self.route(payee, asset).await?;
@@ -67,7 +69,11 @@ impl Client {
                 request.payer_name.unwrap_or_default().clone_into(&mut details.payer_name);
             }
             let secret = route.is_deposit().then(|| call.secret()).transpose()?;
-            instructions.extend(route.instructions(transfer, &details, secret.as_ref())?);
+            let identity = match self.check_invoice(request, &transfer, &route, &call).await? {
+                ControlFlow::Break(result) => return Ok(result),
+                ControlFlow::Continue(identity) => identity,
+            };
+            instructions.extend(route.instructions(transfer, &details, secret.as_ref())?.into_iter().chain(identity));
             let to_bank = request.to_bank == Some(true);
             let mut result =
                 self.perform_reviewed(&call, self.moment().await?, instructions.clone(), (false, to_bank)).await?;

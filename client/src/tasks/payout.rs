@@ -21,8 +21,10 @@ use syndic_api_schema::refusal::ORDER_REPEATED;
 use syndic_api_schema::transaction::TransactionStatus;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::List;
+use syndic_types::families::payout::chunk_leaf;
 use syndic_types::families::payout::{self, CHUNK_LINES, Chunk, Header, Line, Mode, PayoutId, Step, Totals, leaves};
 use syndic_types::hash::Digest;
+use syndic_types::identity::Identity;
 use syndic_types::instruction::{Instruction, Order, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
@@ -138,6 +140,19 @@ pub fn payout_totals(amounts: impl Iterator<Item = (AssetCode, Amount)>) -> Opti
 pub fn chunk_roots<T>(salt: &[u8; 16], items: &[T], line: impl Fn(&T) -> Line) -> Vec<Digest> {
     let chunks = items.chunks(CHUNK_LINES).map(|chunk| chunk.iter().map(&line).collect::<Vec<Line>>());
     (0..u32::MAX).zip(chunks).map(|(index, lines)| receipts_root(&leaves(salt, index, lines.iter()))).collect()
+}
+
+/// Binds the identities of some items to their header, and turns the roots of their chunks into its leaves.
+pub fn bind_identities<T>(
+    header: &mut Header,
+    roots: &mut [Digest],
+    items: &[T],
+    identity: impl Fn(&T) -> Option<Identity>,
+) {
+    for (root, chunk) in roots.iter_mut().zip(items.chunks(CHUNK_LINES)) {
+        *root = chunk_leaf(*root, &Vec::from_iter(chunk.iter().filter_map(&identity)));
+    }
+    header.root = receipts_root(roots);
 }
 
 pub(super) fn pending(by: Option<TransactionId>) -> TaskResult {

@@ -76,6 +76,14 @@ requests! {
         payer_name: &'a str,
         /// Confirms that a payment to a settlement account is meant for the bank itself, and refunds none of its customers.
         to_bank: bool,
+        /// The number of the invoice. From protocol 6 the ledger pays it once, under any key. It is also the default `remittance`.
+        invoice: &'a str,
+        /// With `invoice`: the supplier's number, if the payer's files declare one.
+        supplier: &'a str,
+        /// With `invoice`: the number of the instalment; 1 by default.
+        part: u16,
+        /// With `invoice`: a person's answer that it is to be paid after the refusal `similar_order` or `invoice_returned`.
+        allow_similar: bool,
     }
 
     /// One payment of a list.
@@ -254,6 +262,12 @@ requests! {
         return_url: &'a str,
         /// How long the customer has; 30 minutes by default.
         valid_for: Duration,
+        /// The shop's order, which has at most one payable link. The call's idempotency key is then not used.
+        order: &'a str,
+        /// For a mandate: the IANA time zone whose days begin its periods. Needs protocol 6.
+        time_zone: &'a str,
+        /// With `time_zone`: for how many later periods an amount that was not collected can still be; at most 12.
+        arrears: u8,
     }
 
     /// Gives some or all of a payment back. Its payee signs.

@@ -15,8 +15,10 @@ use crate::state::Unreadable;
 use syndic_types::account::AccountId;
 use syndic_types::codec::Version;
 use syndic_types::families::checkout::{Completion, Instruction, Key, Kind, Refusal, ReturnUrl, State};
+use syndic_types::families::mandate;
 use syndic_types::families::restricted_key::Permission;
 use syndic_types::instruction::{Instruction as Any, PaymentId};
+use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::{Invariant, RefusalReason};
 use syndic_types::state::{StateKey, StateValue};
 
@@ -87,10 +89,27 @@ impl Execution<'_, '_> {
         // The request ends unpaid, so nothing that knows only requests takes a hold or a mandate for money received.
         self.request_cancel(id)?;
         let wanted = checkout.kind.acceptance::<Any>(&asked.request, asked.created, by);
-        if wanted.is_none() || wanted.as_ref() != self.previous() {
-            return Err(refused(Refusal::TermsDiffer));
+        let change = checkout
+            .kind
+            .change_of_plan(&asked.request, by)
+            .map(Any::from)
+            .filter(|_| self.config.checkouts_change_plans);
+        let given = self.previous().filter(|given| [&wanted, &change].iter().any(|each| each.as_ref() == Some(given)));
+        if let Any::Mandate(given) = given.ok_or(refused(Refusal::TermsDiffer))?
+            && let mandate::Instruction::Mandate(mandate, _) = &**given
+        {
+            let arrears = if let Kind::Subscription { arrears, .. } = checkout.kind { arrears } else { 0 };
+            // An amendment keeps the mandate's asset.
+            if self.accept_plan(mandate, arrears)? != asked.request.asset {
+                return Err(refused(Refusal::TermsDiffer));
+            }
         }
         self.complete_checkout(id, checkout, by)
+    }
+
+    /// Who paid or accepted a checkout, and when.
+    pub(super) fn checkout_completion(&mut self, id: PaymentId) -> Result<Option<(AccountId, Timestamp)>, Unreadable> {
+        Ok(self.stored_checkout(id)?.and_then(|checkout| checkout.completion).map(|done| (done.by, done.at)))
     }
 
     /// Records the payment of a request that is a checkout, or refuses it if that asks for something else.
@@ -148,5 +167,7 @@ fn checkouts_complete_once(change: &TransactionChange<'_>) -> bool {
     })
 }
 
+#[cfg(test)]
+mod subscription_tests;
 #[cfg(test)]
 mod tests;

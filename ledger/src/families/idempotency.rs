@@ -4,6 +4,7 @@
 //! on, a key keeps the digest of its instructions' details, so a repeat may take another route or limit.
 
 mod history;
+mod identity;
 
 use super::{Class, Expiry, Family, HoldingKey, Nothing, Profile};
 use crate::checks::{Rule, TransactionChange};
@@ -20,6 +21,7 @@ use syndic_types::families::idempotency::{
 use syndic_types::families::payment_order::OrderKind;
 use syndic_types::families::{approvals, fx, mandate, restricted_key};
 use syndic_types::hash::{self, Context, Digest};
+use syndic_types::identity::Identity;
 use syndic_types::instruction::{Actor, Instruction as AnyInstruction, Order};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::protocol::ProtocolConfig;
@@ -66,6 +68,9 @@ impl Family for Rules {
             signers.actor(*by)?;
             signers.further_rule = None;
         }
+        if signers.config.payments_have_identities && Identity::of_claim(instruction).is_some() {
+            return Ok(());
+        }
         // Here, so that a repeat is recognised before any instruction can be refused for what the first one did.
         let conflict = conflict(signers.overlay, Key::of(*by, key), signers.instructions, signers.now, signers.config)?;
         if conflict.is_some() && signers.has_signed(*by) {
@@ -76,6 +81,11 @@ impl Family for Rules {
     }
 
     fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
+        if let Some((owner, identity)) = Identity::of_claim(instruction)
+            && execution.config.payments_have_identities
+        {
+            return execution.claim_identity(owner, identity);
+        }
         let Instruction::Claim { by, key } = instruction;
         let text = key;
         let (is_empty, key, now) = (key.as_str().is_empty(), Key::of(*by, key), execution.now);
@@ -90,10 +100,11 @@ impl Family for Rules {
             execution.concerned.push(account);
         }
         let collects = execution.instructions.iter().any(|each| is_collection_of(*by, each));
+        let compared = compared(execution.instructions, execution.config);
         let instructions = if collects && execution.config.collections_share_idempotency_keys {
-            collection_digest(execution.instructions)
+            collection_digest(compared)
         } else if execution.config.idempotency_keys_compare_details {
-            details_digest(execution.instructions)
+            details_digest(compared)
         } else {
             hash::hash_of(Context::Instructions, &execution.instructions)
         };
@@ -142,6 +153,11 @@ impl Expiry for Rules {
     }
 }
 
+/// The instructions that a key stands for. A retry is the same request with or without its identity.
+fn compared<'a>(instructions: &'a [AnyInstruction], config: &ProtocolConfig) -> &'a [AnyInstruction] {
+    if config.payments_have_identities { Identity::strip(instructions) } else { instructions }
+}
+
 /// Why a key can't be claimed for some instructions, if it is remembered.
 fn conflict(
     overlay: &mut Overlay<'_>,
@@ -152,6 +168,7 @@ fn conflict(
 ) -> Result<Option<Refusal>, Unreadable> {
     let first = stored(overlay, used_keys::claimed(key))?.or(stored(overlay, StateKey::Idempotency(key))?);
     let first = first.filter(|first| !is_over(first.until, now));
+    let instructions = compared(instructions, config);
     let is_moved =
         |first: &State| config.idempotency_keys_ignore_position && is_repeat_with_moved_key(first, instructions);
     Ok(first.map(|first| match is_repeat(&first, instructions) || is_moved(&first) {

@@ -3,6 +3,7 @@
 //! - whatever the payer does takes effect at once, also for announced collections, and no freeze or full state stops a revocation;
 //! - an ended mandate is kept for the retention, so that a collection learns why it is refused.
 
+mod arrears;
 mod checks;
 mod collect;
 mod history;
@@ -103,10 +104,11 @@ impl Expiry for Rules {
         let StateKey::Mandate(key) = key else { return Ok(false) };
         match overlay.mandate(key)?.cloned() {
             Some(State::Mandate(mandate)) => {
-                let payer = mandate.id.payer;
+                let (payer, arrears) = (mandate.id.payer, mandate.id.arrears_key());
                 let is_forgotten = expiry::is_forgotten(overlay, Some(*mandate), now)?;
                 if is_forgotten {
                     forget_consent(overlay, payer, StateKey::Mandate(key))?;
+                    overlay.remove(StateKey::Mandate(arrears))?;
                 }
                 Ok(is_forgotten)
             }
@@ -177,6 +179,7 @@ impl Execution<'_, '_> {
         if matches!(action, Action::Amend(_) | Action::Resume) {
             self.standing(id.payer)?.may_act()?;
         }
+        self.update_arrears(id, action)?;
         let (mut mandate, change) = match action {
             Action::Grant(terms, limits) => (self.grant(id, terms, limits)?, Change::Granted),
             Action::Collect(collect) => (self.collect(id, collect)?, Change::Collected(collect.asset, collect.amount)),

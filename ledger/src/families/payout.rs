@@ -55,13 +55,16 @@ impl Family for Rules {
     fn profile(instruction: &Instruction) -> Profile {
         let class = match instruction {
             // The chunk instruction decides for its lines.
-            Instruction::Cancel(_) | Instruction::Line(_) | Instruction::Chunk(Chunk { step: Step::Settle, .. }) => {
-                Class::Releases
-            }
+            Instruction::Cancel(_)
+            | Instruction::Line(_)
+            | Instruction::Chunk(Chunk { step: Step::Settle, .. })
+            | Instruction::IdentifiedChunk { chunk: Chunk { step: Step::Settle, .. }, .. } => Class::Releases,
             Instruction::Open(_)
             | Instruction::Chunk(_)
             | Instruction::Prepare { .. }
             | Instruction::Store(_)
+            | Instruction::IdentifiedChunk { .. }
+            | Instruction::IdentifiedStore { .. }
             | Instruction::Release { .. } => Class::Ordinary,
         };
         let long_entry = if let Instruction::Release { payout, .. } = instruction {
@@ -90,7 +93,11 @@ impl Family for Rules {
             Instruction::Cancel(id) => file::authorise_cancel(*id, signers),
             Instruction::Prepare { header, by } => signers.key_of(Actor::Account(header.payer), *by),
             Instruction::Release { payout, .. } => signers.account(payout.payer),
-            Instruction::Chunk(_) | Instruction::Line(_) | Instruction::Store(_) => Ok(()),
+            Instruction::Chunk(_)
+            | Instruction::Line(_)
+            | Instruction::Store(_)
+            | Instruction::IdentifiedChunk { .. }
+            | Instruction::IdentifiedStore { .. } => Ok(()),
         }
     }
 
@@ -101,14 +108,16 @@ impl Family for Rules {
                 execution.payout_open(id, header)
             }
             (Instruction::Prepare { header, by }, _) => execution.prepare_file(header, *by),
-            (Instruction::Store(chunk), _) => execution.store_chunk(chunk),
+            (Instruction::Store(chunk) | Instruction::IdentifiedStore { chunk, .. }, _) => {
+                execution.store_chunk(chunk, instruction.identities())
+            }
             (Instruction::Release { payout, header }, _) => execution.release_file(*payout, header),
             (Instruction::Cancel(id), _) => execution.payout_cancel(*id),
-            (Instruction::Chunk(chunk), _) => execution.payout_chunk(chunk),
-            // That chunk has run every instruction after it.
-            (Instruction::Line(_), Some(AnyInstruction::Payout(first))) if matches!(**first, Instruction::Chunk(_)) => {
-                Ok(())
+            (Instruction::Chunk(chunk) | Instruction::IdentifiedChunk { chunk, .. }, _) => {
+                execution.payout_chunk(chunk, instruction.identities())
             }
+            // That chunk has run every instruction after it.
+            (Instruction::Line(_), Some(AnyInstruction::Payout(first))) if first.chunk().is_some() => Ok(()),
             (Instruction::Line(_), _) => Err(refused(Refusal::ChunkMalformed)),
         }
     }
@@ -154,6 +163,12 @@ impl Expiry for Rules {
             }
             Some(State::File(own)) => Ok(is_over(file::kept_until(&own.header), now)),
             Some(State::Stored(chunk)) => Ok(is_over(chunk.until, now)),
+            Some(State::Identities(own)) => {
+                let Key::Identities(opened, index) = key else { return Ok(false) };
+                // Settling needs them, and then deletes them.
+                let is_staged = matches!(overlay.payout(Key::Chunk(opened, index))?, Some(State::Staged(_)));
+                Ok(is_over(own.until, now) && !is_staged)
+            }
             _ => Ok(false),
         }
     }

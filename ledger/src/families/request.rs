@@ -180,6 +180,11 @@ impl Execution<'_, '_> {
     pub(super) fn request_cancel(&mut self, id: PaymentId) -> Result<(), Stop> {
         let mut state = self.request(id)?;
         let is_paid = state.request.times.is_some_and(|times| state.paid >= times);
+        if self.config.cancellations_report_payments
+            && let Some((by, at)) = self.checkout_completion(id)?.or(state.last.filter(|_| is_paid))
+        {
+            return Err(RefusalReason::RequestPaid { by, at }.into());
+        }
         if state.is_cancelled || is_paid || is_over(state.request.until, self.now) {
             return Err(RefusalReason::RequestOver(state.request.until).into());
         }

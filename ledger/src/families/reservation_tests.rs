@@ -541,9 +541,14 @@ fn who_shows_a_voucher_can_pass_on_another() {
 #[test]
 fn a_request_is_paid_by_whom_and_as_often_as_it_says() {
     check(
-        "ask A 5CZK of anybody times 1 until 50000 | answer A 5 | answer B 4 | answer B 5 | show A CZK | answer C 5 | cancel",
-        "applied | refused 0 self_transfer | refused 0 request_amount | applied | 105 | refused 0 request_paid | refused 0 request_over",
+        "ask A 5CZK of anybody times 1 until 50000 | answer A 5 | answer B 4 | answer B 5 | show A CZK | answer C 5",
+        "applied | refused 0 self_transfer | refused 0 request_amount | applied | 105 | refused 0 request_paid",
     );
+    for protocol in 2..=6 {
+        let code = if protocol < 6 { "request_over" } else { "request_paid" };
+        let program = "ask A 5CZK of anybody times 1 until 50000 | answer B 5 | cancel";
+        check_in(protocol, program, &format!("applied | applied | refused 0 {code}"));
+    }
     check(
         "ask A anyCZK of B times any until 50000 | answer C 5 | answer B 0 | answer B 5 | answer B 6 | by B cancel | by A cancel | answer B 5 | show A CZK | show history B",
         "applied | refused 0 request_for_another | refused 0 amount_zero | applied | applied | refused 0 unauthorised | applied | refused 0 request_over | 111 | [1, 3, 4, 5, 7, 8]",

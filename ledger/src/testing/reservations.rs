@@ -107,6 +107,10 @@ pub(super) fn instruction(values: &BTreeMap<StateKey, StateValue>, words: &[&str
             let StateValue::Request(state) = values.get(&StateKey::Request(request_id(values)))? else { return None };
             checkout_kind(kind).acceptance::<Instruction>(&state.request, state.created, account(by))?
         }
+        ["replanned", kind, by] => {
+            let StateValue::Request(state) = values.get(&StateKey::Request(request_id(values)))? else { return None };
+            checkout_kind(kind).change_of_plan(&state.request, account(by))?.into()
+        }
         ["check-out", by] => checkout::Instruction::Accept { request: request_id(values), by: account(by) }.into(),
         ["bid", by, units] => {
             Instruction::AuctionBid { auction: auction_id(values), by: account(by), amount: amount(units) }
@@ -183,8 +187,12 @@ fn request(to: &str, what: &str, from: &str, times: &str, offset: &str) -> Payme
     }
 }
 
-/// `payment`, the milliseconds of a hold, or the period of a mandate.
+/// `payment`, the milliseconds of a hold, the period of a mandate, or a subscription as `PERIOD/OFFSET/ARREARS`.
 fn checkout_kind(word: &str) -> Kind {
+    if let [period, offset, arrears] = word.split('/').collect::<Vec<_>>()[..] {
+        let (period, utc_offset) = (period.parse().unwrap(), offset.parse().unwrap());
+        return Kind::Subscription { period, utc_offset, arrears: arrears.parse().unwrap() };
+    }
     match word.parse() {
         Ok(lasts) => Kind::Hold { lasts },
         Err(_) => word.parse().map_or(Kind::Payment, |period| Kind::Mandate { period }),

@@ -2925,6 +2925,23 @@ func decodeCheckoutKindMandate(d *decoder) (v CheckoutKindMandate) {
 func (CheckoutKindMandate) isCheckoutKind() {
 }
 
+func (v CheckoutKindSubscription) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Period", v.Period, Period.encode)
+	put(e, "UTCOffset", v.UTCOffset, putInt16)
+	put(e, "Arrears", v.Arrears, putByte)
+}
+
+func decodeCheckoutKindSubscription(d *decoder) (v CheckoutKindSubscription) {
+	v.Period = decodePeriod(d)
+	v.UTCOffset = getInt16(d)
+	v.Arrears = getByte(d)
+	return v
+}
+
+func (CheckoutKindSubscription) isCheckoutKind() {
+}
+
 func decodeCheckoutKind(d *decoder) CheckoutKind {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -2934,6 +2951,8 @@ func decodeCheckoutKind(d *decoder) CheckoutKind {
 		return decodeCheckoutKindHold(d)
 	case 2:
 		return decodeCheckoutKindMandate(d)
+	case 3:
+		return decodeCheckoutKindSubscription(d)
 	default:
 		d.fail(checkTag("CheckoutKind", tag))
 		return nil
@@ -6393,6 +6412,18 @@ func decodeFailureNotAllowed(d *decoder) (v FailureNotAllowed) {
 func (FailureNotAllowed) isFailure() {
 }
 
+func (v FailureIdentityPaid) encode(e *encoder) {
+	putUint[uint32](7, e)
+	TransactionID.encode(TransactionID(v), e)
+}
+
+func decodeFailureIdentityPaid(d *decoder) (v FailureIdentityPaid) {
+	return FailureIdentityPaid(decodeTransactionID(d))
+}
+
+func (FailureIdentityPaid) isFailure() {
+}
+
 func decodeFailure(d *decoder) Failure {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -6410,6 +6441,8 @@ func decodeFailure(d *decoder) Failure {
 		return decodeFailureOrderPending(d)
 	case 6:
 		return decodeFailureNotAllowed(d)
+	case 7:
+		return decodeFailureIdentityPaid(d)
 	default:
 		d.fail(checkTag("Failure", tag))
 		return nil
@@ -7999,6 +8032,29 @@ func decodeIdempotencyRefusalMalformed(d *decoder) (v IdempotencyRefusalMalforme
 func (IdempotencyRefusalMalformed) isIdempotencyRefusal() {
 }
 
+func (v IdempotencyRefusalIdentityPaid) encode(e *encoder) {
+	putUint[uint32](3, e)
+	TransactionID.encode(TransactionID(v), e)
+}
+
+func decodeIdempotencyRefusalIdentityPaid(d *decoder) (v IdempotencyRefusalIdentityPaid) {
+	return IdempotencyRefusalIdentityPaid(decodeTransactionID(d))
+}
+
+func (IdempotencyRefusalIdentityPaid) isIdempotencyRefusal() {
+}
+
+func (v IdempotencyRefusalIdentityMalformed) encode(e *encoder) {
+	putUint[uint32](4, e)
+}
+
+func decodeIdempotencyRefusalIdentityMalformed(d *decoder) (v IdempotencyRefusalIdentityMalformed) {
+	return v
+}
+
+func (IdempotencyRefusalIdentityMalformed) isIdempotencyRefusal() {
+}
+
 func decodeIdempotencyRefusal(d *decoder) IdempotencyRefusal {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -8008,6 +8064,10 @@ func decodeIdempotencyRefusal(d *decoder) IdempotencyRefusal {
 		return decodeIdempotencyRefusalConflict(d)
 	case 2:
 		return decodeIdempotencyRefusalMalformed(d)
+	case 3:
+		return decodeIdempotencyRefusalIdentityPaid(d)
+	case 4:
+		return decodeIdempotencyRefusalIdentityMalformed(d)
 	default:
 		d.fail(checkTag("IdempotencyRefusal", tag))
 		return nil
@@ -8026,6 +8086,21 @@ func decodeIdempotencyState(d *decoder) (v IdempotencyState) {
 	v.Transaction = decodeTransactionID(d)
 	v.Instructions = decodeDigest(d)
 	v.Until = decodeTimestamp(d)
+	return v
+}
+
+func (v Identity) encode(e *encoder) {
+	put(e, "Subject", v.Subject, putArray12)
+	put(e, "Party", v.Party, putArray8)
+	put(e, "Part", v.Part, putUint[uint16])
+	put(e, "Attempt", v.Attempt, putUint[uint16])
+}
+
+func decodeIdentity(d *decoder) (v Identity) {
+	v.Subject = getArray12(d)
+	v.Party = getArray8(d)
+	v.Part = getUint[uint16](d)
+	v.Attempt = getUint[uint16](d)
 	return v
 }
 
@@ -10741,6 +10816,21 @@ func decodeMandateAnnouncement(d *decoder) (v MandateAnnouncement) {
 	return v
 }
 
+func (v MandateArrears) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Periods", v.Periods, putByte)
+	put(e, "Next", v.Next, putUint[uint64])
+	put(e, "Owed", v.Owed, putList(12, putPair(putUint[uint64], Amount.encode)))
+}
+
+func decodeMandateArrears(d *decoder) (v MandateArrears) {
+	d.version(1)
+	v.Periods = getByte(d)
+	v.Next = getUint[uint64](d)
+	v.Owed = getList(12, getPair(getUint[uint64], decodeAmount))(d)
+	return v
+}
+
 func (v MandateChangeGranted) encode(e *encoder) {
 	putUint[uint32](0, e)
 }
@@ -11089,6 +11179,21 @@ func decodeMandateKeyGuarantee(d *decoder) (v MandateKeyGuarantee) {
 func (MandateKeyGuarantee) isMandateKey() {
 }
 
+func (v MandateKeyArrears) encode(e *encoder) {
+	putUint[uint32](4, e)
+	put(e, "Account", v.Account, AccountID.encode)
+	put(e, "Digest", v.Digest, Digest.encode)
+}
+
+func decodeMandateKeyArrears(d *decoder) (v MandateKeyArrears) {
+	v.Account = decodeAccountID(d)
+	v.Digest = decodeDigest(d)
+	return v
+}
+
+func (MandateKeyArrears) isMandateKey() {
+}
+
 func decodeMandateKey(d *decoder) MandateKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -11100,6 +11205,8 @@ func decodeMandateKey(d *decoder) MandateKey {
 		return decodeMandateKeyCeiling(d)
 	case 3:
 		return decodeMandateKeyGuarantee(d)
+	case 4:
+		return decodeMandateKeyArrears(d)
 	default:
 		d.fail(checkTag("MandateKey", tag))
 		return nil
@@ -11575,6 +11682,18 @@ func decodeMandateStateGuarantee(d *decoder) (v MandateStateGuarantee) {
 func (MandateStateGuarantee) isMandateState() {
 }
 
+func (v MandateStateArrears) encode(e *encoder) {
+	putUint[uint32](4, e)
+	MandateArrears.encode(MandateArrears(v), e)
+}
+
+func decodeMandateStateArrears(d *decoder) (v MandateStateArrears) {
+	return MandateStateArrears(decodeMandateArrears(d))
+}
+
+func (MandateStateArrears) isMandateState() {
+}
+
 func decodeMandateState(d *decoder) MandateState {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -11586,6 +11705,8 @@ func decodeMandateState(d *decoder) MandateState {
 		return decodeMandateStateCeiling(d)
 	case 3:
 		return decodeMandateStateGuarantee(d)
+	case 4:
+		return decodeMandateStateArrears(d)
 	default:
 		d.fail(checkTag("MandateState", tag))
 		return nil
@@ -12257,6 +12378,21 @@ func decodePaymentOrderStateDay(d *decoder) (v PaymentOrderStateDay) {
 func (PaymentOrderStateDay) isPaymentOrderState() {
 }
 
+func (v PaymentOrderStateIdentified) encode(e *encoder) {
+	putUint[uint32](4, e)
+	put(e, "Paid", v.Paid, PaymentOrderPaid.encode)
+	put(e, "Identity", v.Identity, Identity.encode)
+}
+
+func decodePaymentOrderStateIdentified(d *decoder) (v PaymentOrderStateIdentified) {
+	v.Paid = decodePaymentOrderPaid(d)
+	v.Identity = decodeIdentity(d)
+	return v
+}
+
+func (PaymentOrderStateIdentified) isPaymentOrderState() {
+}
+
 func decodePaymentOrderState(d *decoder) PaymentOrderState {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -12268,6 +12404,8 @@ func decodePaymentOrderState(d *decoder) PaymentOrderState {
 		return decodePaymentOrderStateEnded(d)
 	case 3:
 		return decodePaymentOrderStateDay(d)
+	case 4:
+		return decodePaymentOrderStateIdentified(d)
 	default:
 		d.fail(checkTag("PaymentOrderState", tag))
 		return nil
@@ -12652,6 +12790,21 @@ func decodePayoutChunk(d *decoder) (v PayoutChunk) {
 	return v
 }
 
+func (v PayoutChunkIdentities) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Payout", v.Payout, PayoutID.encode)
+	put(e, "Identities", v.Identities, putList(63, Identity.encode))
+	put(e, "Until", v.Until, Timestamp.encode)
+}
+
+func decodePayoutChunkIdentities(d *decoder) (v PayoutChunkIdentities) {
+	d.version(1)
+	v.Payout = decodePayoutID(d)
+	v.Identities = getList(63, decodeIdentity)(d)
+	v.Until = decodeTimestamp(d)
+	return v
+}
+
 func (v PayoutDone) encode(e *encoder) {
 	put(e, "Transaction", v.Transaction, TransactionID.encode)
 	put(e, "Time", v.Time, Timestamp.encode)
@@ -12865,6 +13018,36 @@ func decodePayoutInstructionRelease(d *decoder) (v PayoutInstructionRelease) {
 func (PayoutInstructionRelease) isPayoutInstruction() {
 }
 
+func (v PayoutInstructionIdentifiedChunk) encode(e *encoder) {
+	putUint[uint32](7, e)
+	put(e, "Chunk", v.Chunk, PayoutChunk.encode)
+	put(e, "Identities", v.Identities, putList(63, Identity.encode))
+}
+
+func decodePayoutInstructionIdentifiedChunk(d *decoder) (v PayoutInstructionIdentifiedChunk) {
+	v.Chunk = decodePayoutChunk(d)
+	v.Identities = getList(63, decodeIdentity)(d)
+	return v
+}
+
+func (PayoutInstructionIdentifiedChunk) isPayoutInstruction() {
+}
+
+func (v PayoutInstructionIdentifiedStore) encode(e *encoder) {
+	putUint[uint32](8, e)
+	put(e, "Chunk", v.Chunk, PayoutFileChunk.encode)
+	put(e, "Identities", v.Identities, putList(63, Identity.encode))
+}
+
+func decodePayoutInstructionIdentifiedStore(d *decoder) (v PayoutInstructionIdentifiedStore) {
+	v.Chunk = decodePayoutFileChunk(d)
+	v.Identities = getList(63, decodeIdentity)(d)
+	return v
+}
+
+func (PayoutInstructionIdentifiedStore) isPayoutInstruction() {
+}
+
 func decodePayoutInstruction(d *decoder) PayoutInstruction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -12882,6 +13065,10 @@ func decodePayoutInstruction(d *decoder) PayoutInstruction {
 		return decodePayoutInstructionStore(d)
 	case 6:
 		return decodePayoutInstructionRelease(d)
+	case 7:
+		return decodePayoutInstructionIdentifiedChunk(d)
+	case 8:
+		return decodePayoutInstructionIdentifiedStore(d)
 	default:
 		d.fail(checkTag("PayoutInstruction", tag))
 		return nil
@@ -12969,6 +13156,21 @@ func decodePayoutKeyStored(d *decoder) (v PayoutKeyStored) {
 func (PayoutKeyStored) isPayoutKey() {
 }
 
+func (v PayoutKeyIdentities) encode(e *encoder) {
+	putUint[uint32](6, e)
+	put(e, "PaymentID", v.PaymentID, PaymentID.encode)
+	put(e, "Value", v.Value, putUint[uint32])
+}
+
+func decodePayoutKeyIdentities(d *decoder) (v PayoutKeyIdentities) {
+	v.PaymentID = decodePaymentID(d)
+	v.Value = getUint[uint32](d)
+	return v
+}
+
+func (PayoutKeyIdentities) isPayoutKey() {
+}
+
 func decodePayoutKey(d *decoder) PayoutKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -12984,6 +13186,8 @@ func decodePayoutKey(d *decoder) PayoutKey {
 		return decodePayoutKeyFile(d)
 	case 5:
 		return decodePayoutKeyStored(d)
+	case 6:
+		return decodePayoutKeyIdentities(d)
 	default:
 		d.fail(checkTag("PayoutKey", tag))
 		return nil
@@ -13457,6 +13661,18 @@ func decodePayoutStateStored(d *decoder) (v PayoutStateStored) {
 func (PayoutStateStored) isPayoutState() {
 }
 
+func (v PayoutStateIdentities) encode(e *encoder) {
+	putUint[uint32](7, e)
+	PayoutChunkIdentities.encode(PayoutChunkIdentities(v), e)
+}
+
+func decodePayoutStateIdentities(d *decoder) (v PayoutStateIdentities) {
+	return PayoutStateIdentities(decodePayoutChunkIdentities(d))
+}
+
+func (PayoutStateIdentities) isPayoutState() {
+}
+
 func decodePayoutState(d *decoder) PayoutState {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -13474,6 +13690,8 @@ func decodePayoutState(d *decoder) PayoutState {
 		return decodePayoutStateFile(d)
 	case 6:
 		return decodePayoutStateStored(d)
+	case 7:
+		return decodePayoutStateIdentities(d)
 	default:
 		d.fail(checkTag("PayoutState", tag))
 		return nil
@@ -21597,6 +21815,15 @@ func getArray8(d *decoder) (v [8]byte) {
 	return v
 }
 
+func putArray12(v [12]byte, e *encoder) {
+	e.write(v[:])
+}
+
+func getArray12(d *decoder) (v [12]byte) {
+	copy(v[:], d.take(12))
+	return v
+}
+
 func putArray16(v [16]byte, e *encoder) {
 	e.write(v[:])
 }
@@ -21994,6 +22221,8 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeIdempotencyRefusal(d)
 	case *IdempotencyState:
 		*target = decodeIdempotencyState(d)
+	case *Identity:
+		*target = decodeIdentity(d)
 	case *InstitutionState:
 		*target = decodeInstitutionState(d)
 	case *InstitutionStatus:
@@ -22066,6 +22295,8 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeMandateAction(d)
 	case *MandateAnnouncement:
 		*target = decodeMandateAnnouncement(d)
+	case *MandateArrears:
+		*target = decodeMandateArrears(d)
 	case *MandateChange:
 		*target = decodeMandateChange(d)
 	case *MandateCollect:
@@ -22168,6 +22399,8 @@ func decodeInto(d *decoder, target any) {
 		*target = decodePayoutChange(d)
 	case *PayoutChunk:
 		*target = decodePayoutChunk(d)
+	case *PayoutChunkIdentities:
+		*target = decodePayoutChunkIdentities(d)
 	case *PayoutDone:
 		*target = decodePayoutDone(d)
 	case *PayoutEvent:

@@ -1388,7 +1388,7 @@ type CheckoutInstructionAccept struct {
 type CheckoutKey PaymentID
 
 // CheckoutKind: What a checkout asks for. It is one of [CheckoutKindPayment], [CheckoutKindHold],
-// [CheckoutKindMandate].
+// [CheckoutKindMandate], [CheckoutKindSubscription].
 type CheckoutKind interface {
 	Value
 	isCheckoutKind()
@@ -1407,6 +1407,16 @@ type CheckoutKindHold struct {
 type CheckoutKindMandate struct {
 	// Periods count from the creation of the request.
 	Period Period
+}
+
+// CheckoutKindSubscription: The same with periods that begin at local midnight. Needs protocol 6.
+type CheckoutKindSubscription struct {
+	// Periods count from the start of the day on which the request was created.
+	Period Period
+	// The offset of that day from UTC, in minutes.
+	UTCOffset int16
+	// For how many later periods an amount that was not collected in its own can still be collected.
+	Arrears uint8
 }
 
 // CheckoutRefusal: Why an instruction is refused.
@@ -2924,7 +2934,7 @@ type EventKindDirect struct {
 
 // Failure: Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a
 // standing order. It is one of [FailureNoAccount], [FailureClosed], [FailureFrozen], [FailureInsufficientFunds],
-// [FailureOrderRepeated], [FailureOrderPending], [FailureNotAllowed].
+// [FailureOrderRepeated], [FailureOrderPending], [FailureNotAllowed], [FailureIdentityPaid].
 type Failure interface {
 	Value
 	isFailure()
@@ -2951,6 +2961,9 @@ type FailureOrderPending TransactionID
 // FailureNotAllowed: Another rule forbids it, such as a pause, an allow-list, an expiry, a suspended consent or a
 // voucher's transfer limit.
 type FailureNotAllowed struct{}
+
+// FailureIdentityPaid: This transaction paid the line's identity.
+type FailureIdentityPaid TransactionID
 
 // FirmQuoteEvent: There are none. It has no values.
 type FirmQuoteEvent interface {
@@ -3754,7 +3767,8 @@ func (v *IdempotencyKey) UnmarshalText(text []byte) error {
 }
 
 // IdempotencyRefusal: Why a key can't be claimed. It is one of [IdempotencyRefusalRepeated],
-// [IdempotencyRefusalConflict], [IdempotencyRefusalMalformed].
+// [IdempotencyRefusalConflict], [IdempotencyRefusalMalformed], [IdempotencyRefusalIdentityPaid],
+// [IdempotencyRefusalIdentityMalformed].
 type IdempotencyRefusal interface {
 	Value
 	isIdempotencyRefusal()
@@ -3769,6 +3783,13 @@ type IdempotencyRefusalConflict TransactionID
 // IdempotencyRefusalMalformed: The key is empty, or the transaction names it twice.
 type IdempotencyRefusalMalformed struct{}
 
+// IdempotencyRefusalIdentityPaid: This transaction paid the identity.
+type IdempotencyRefusalIdentityPaid TransactionID
+
+// IdempotencyRefusalIdentityMalformed: The claim of an identity is not the last instruction, or its owner does not
+// make exactly one payment.
+type IdempotencyRefusalIdentityMalformed struct{}
+
 // IdempotencyState: A key that was claimed.
 type IdempotencyState struct {
 	// The transaction that claimed it.
@@ -3777,6 +3798,18 @@ type IdempotencyState struct {
 	Instructions Digest
 	// Until when it is remembered (exclusive).
 	Until Timestamp
+}
+
+// Identity: What a payment pays.
+type Identity struct {
+	// A hash of the invoice number, or of the source, the period and the employee.
+	Subject [12]byte
+	// A hash of the supplier.
+	Party [8]byte
+	// The number of the instalment, from 1.
+	Part uint16
+	// How many earlier payments of it were returned.
+	Attempt uint16
 }
 
 // InstitutionState: An institution.
@@ -5033,6 +5066,17 @@ type MandateAnnouncement struct {
 	IsRefused bool
 }
 
+// MandateArrears: What a mandate with one periodic limit may collect beyond that limit. Internal to Syndic's
+// crates.
+type MandateArrears struct {
+	// For how many periods after its own an amount can be collected.
+	Periods uint8
+	// The first period that `owed` does not cover.
+	Next uint64
+	// The periods with something left, oldest first, and how much.
+	Owed []Pair[uint64, Amount]
+}
+
 // MandateChange: What happened. It is one of [MandateChangeGranted], [MandateChangeAmended],
 // [MandateChangeAnnounced], [MandateChangeRefused], [MandateChangeCollected], [MandateChangePaused],
 // [MandateChangeResumed], [MandateChangeRevoked], [MandateChangeRefunded], [MandateChangeGuaranteed].
@@ -5175,7 +5219,7 @@ type MandateInstructionGuarantee struct {
 }
 
 // MandateKey: The state keys. It is one of [MandateKeyMandate], [MandateKeyCollection], [MandateKeyCeiling],
-// [MandateKeyGuarantee].
+// [MandateKeyGuarantee], [MandateKeyArrears].
 type MandateKey interface {
 	Value
 	isMandateKey()
@@ -5200,6 +5244,12 @@ type MandateKeyCeiling struct {
 type MandateKeyGuarantee struct {
 	Account AccountID
 	Asset   Asset
+}
+
+// MandateKeyArrears: The arrears of a subscription. It has the fields of its mandate's key.
+type MandateKeyArrears struct {
+	Account AccountID
+	Digest  Digest
 }
 
 // MandateLimit: A limit for each period.
@@ -5349,7 +5399,7 @@ const (
 )
 
 // MandateState: The state values. A later format is a further variant. It is one of [MandateStateMandate],
-// [MandateStateCollection], [MandateStateCeiling], [MandateStateGuarantee].
+// [MandateStateCollection], [MandateStateCeiling], [MandateStateGuarantee], [MandateStateArrears].
 type MandateState interface {
 	Value
 	isMandateState()
@@ -5372,6 +5422,9 @@ type MandateStateGuarantee struct {
 	Account AccountID
 	Amount  Amount
 }
+
+// MandateStateArrears: The arrears of a subscription.
+type MandateStateArrears MandateArrears
 
 // MandateStatus: Whether a mandate can be used. It is one of [MandateStatusActive], [MandateStatusPaused],
 // [MandateStatusRevoked].
@@ -5712,7 +5765,7 @@ type PaymentOrderKeyEnded struct {
 	Digest  Digest
 }
 
-// PaymentOrderKeyPaid: A paid order, by its owner and its `slot`. It is not in the state tree.
+// PaymentOrderKeyPaid: A paid order or identity, by its owner and its `slot`. It is not in the state tree.
 type PaymentOrderKeyPaid struct {
 	Account AccountID
 	Digest  Digest
@@ -5758,7 +5811,7 @@ type PaymentOrderRefusalRepeated Timestamp
 type PaymentOrderRefusalConflict Timestamp
 
 // PaymentOrderState: The state values. A later format is a further variant. It is one of [PaymentOrderStatePaid],
-// [PaymentOrderStateDated], [PaymentOrderStateEnded], [PaymentOrderStateDay].
+// [PaymentOrderStateDated], [PaymentOrderStateEnded], [PaymentOrderStateDay], [PaymentOrderStateIdentified].
 type PaymentOrderState interface {
 	Value
 	isPaymentOrderState()
@@ -5775,6 +5828,13 @@ type PaymentOrderStateEnded PaymentOrderEnded
 
 // PaymentOrderStateDay: The commitment to the keys of a day.
 type PaymentOrderStateDay PaymentOrderUsedKeys
+
+// PaymentOrderStateIdentified: A payment with an identity. It is stored under the identity's slot, and under that
+// of its order key if it has one.
+type PaymentOrderStateIdentified struct {
+	Paid     PaymentOrderPaid
+	Identity Identity
+}
 
 // PaymentOrderUsedKeys: The state tree's commitment to the paid orders and claimed keys whose retention ends on
 // one day.
@@ -6006,6 +6066,17 @@ type PayoutChunk struct {
 	Step PayoutStep
 }
 
+// PayoutChunkIdentities: The identities of the lines of a stored or staged chunk. Internal to Syndic's crates.
+type PayoutChunkIdentities struct {
+	// The payout.
+	Payout PayoutID
+	// One for each line.
+	Identities []Identity
+	// Until when a stored chunk is kept (exclusive); zero if the chunk is only staged. They outlast it while it is
+	// staged.
+	Until Timestamp
+}
+
 // PayoutDone: A chunk that was run.
 type PayoutDone struct {
 	// The transaction that ran it.
@@ -6122,7 +6193,7 @@ type PayoutID struct {
 
 // PayoutInstruction: The instructions. It is one of [PayoutInstructionOpen], [PayoutInstructionChunk],
 // [PayoutInstructionLine], [PayoutInstructionCancel], [PayoutInstructionPrepare], [PayoutInstructionStore],
-// [PayoutInstructionRelease].
+// [PayoutInstructionRelease], [PayoutInstructionIdentifiedChunk], [PayoutInstructionIdentifiedStore].
 type PayoutInstruction interface {
 	Value
 	isPayoutInstruction()
@@ -6158,8 +6229,21 @@ type PayoutInstructionRelease struct {
 	Header PayoutHeader
 }
 
+// PayoutInstructionIdentifiedChunk: `Chunk` for lines that claim identities. Once they are staged or stored,
+// `Chunk` does too.
+type PayoutInstructionIdentifiedChunk struct {
+	Chunk      PayoutChunk
+	Identities []Identity
+}
+
+// PayoutInstructionIdentifiedStore: `Store` for lines that claim identities.
+type PayoutInstructionIdentifiedStore struct {
+	Chunk      PayoutFileChunk
+	Identities []Identity
+}
+
 // PayoutKey: The state keys. It is one of [PayoutKeyPayout], [PayoutKeyChunk], [PayoutKeyClaim],
-// [PayoutKeyIncoming], [PayoutKeyFile], [PayoutKeyStored].
+// [PayoutKeyIncoming], [PayoutKeyFile], [PayoutKeyStored], [PayoutKeyIdentities].
 type PayoutKey interface {
 	Value
 	isPayoutKey()
@@ -6188,6 +6272,12 @@ type PayoutKeyFile PayoutID
 
 // PayoutKeyStored: A chunk of a stored file, by the instruction that prepared the file.
 type PayoutKeyStored struct {
+	PaymentID PaymentID
+	Value     uint32
+}
+
+// PayoutKeyIdentities: The identities of a stored or staged chunk.
+type PayoutKeyIdentities struct {
 	PaymentID PaymentID
 	Value     uint32
 }
@@ -6335,7 +6425,7 @@ type PayoutStaged struct {
 
 // PayoutState: The state values. A later format is a further variant. It is one of [PayoutStatePayout],
 // [PayoutStateStaged], [PayoutStateDone], [PayoutStateClaim], [PayoutStateIncoming], [PayoutStateFile],
-// [PayoutStateStored].
+// [PayoutStateStored], [PayoutStateIdentities].
 type PayoutState interface {
 	Value
 	isPayoutState()
@@ -6363,6 +6453,9 @@ type PayoutStateFile PayoutFile
 
 // PayoutStateStored: A chunk of a stored file.
 type PayoutStateStored PayoutStored
+
+// PayoutStateIdentities: The identities of a stored or staged chunk.
+type PayoutStateIdentities PayoutChunkIdentities
 
 // PayoutStatus: Whether a payout is open, or how it ended.
 type PayoutStatus uint32

@@ -97,7 +97,7 @@ mod tests {
 
     #[test]
     fn cargo_reads_the_manifests_of_each_copy() {
-        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let root = std::env::current_dir().unwrap().join("../..");
         let dir = std::env::temp_dir().join(format!("syndic-pure-copy-{}", std::process::id()));
         for speed in [Speed::OfBuilds, Speed::OfRuns] {
             prepare(&root, &dir, speed).unwrap();

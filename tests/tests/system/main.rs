@@ -53,6 +53,7 @@ mod dev {
     mod corrections;
     mod dates;
     mod debits;
+    mod declared;
     mod dev_network;
     mod earlier_nodes;
     mod events;
@@ -73,6 +74,7 @@ mod dev {
     mod proofs;
     mod rights;
     mod settlement_accounts;
+    mod shop_orders;
     mod signing;
     mod simulations;
     mod statements;

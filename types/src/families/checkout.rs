@@ -4,11 +4,11 @@ use super::declared::{Declared, Purpose, Visibility};
 use super::request::PaymentRequest;
 use super::{Described, hold, mandate};
 use crate::account::AccountId;
-use crate::calendar::{DAY, Period};
+use crate::calendar::{DAY, Period, Series, UTC_OFFSET_MAX};
 use crate::codec::{Decode, Encode, List, Text, Version};
 use crate::families::refusal::refusals;
 use crate::ids::PaymentId;
-use crate::numbers::Timestamp;
+use crate::numbers::{Amount, Timestamp};
 use crate::schema::Schema;
 
 /// The longest return address, in bytes.
@@ -33,6 +33,15 @@ pub enum Kind {
     Mandate {
         /// Periods count from the creation of the request.
         period: Period,
+    },
+    /// The same with periods that begin at local midnight. Needs protocol 6.
+    Subscription {
+        /// Periods count from the start of the day on which the request was created.
+        period: Period,
+        /// The offset of that day from UTC, in minutes.
+        utc_offset: i16,
+        /// For how many later periods an amount that was not collected in its own can still be collected.
+        arrears: u8,
     },
 }
 
@@ -60,27 +69,49 @@ impl Kind {
                 let id = hold::HoldId { payer, payee: request.to, reference: reference.parse().ok()? };
                 Some(I::from(hold::Instruction { hold: id, action: hold::Action::Reserve { amount, terms } }))
             }
-            Self::Mandate { period } => {
+            Self::Mandate { period } | Self::Subscription { period, .. } => {
+                let (from, utc_offset) = match self {
+                    Self::Subscription { utc_offset, arrears, .. } => {
+                        let is_valid = utc_offset.unsigned_abs() <= UTC_OFFSET_MAX.unsigned_abs()
+                            && usize::from(arrears) <= mandate::ARREARS_MAX;
+                        let days = is_valid.then(|| Series::of_calendar(Period::Day, utc_offset))?;
+                        (days.start(days.index_at(created)), utc_offset)
+                    }
+                    Self::Payment | Self::Hold { .. } | Self::Mandate { .. } => (created, 0),
+                };
                 let terms = mandate::Terms {
                     asset,
                     payees: List::new(),
                     purpose: request.note.as_str().parse().ok()?,
                     scheme: mandate::Scheme::Core,
-                    from: created,
+                    from,
                     until: Timestamp::MAX,
-                    utc_offset: 0,
+                    utc_offset,
                     notice: 0,
                     interval: 0,
                     dormant_after: DORMANT_AFTER,
                     kyc_level: 0,
                 };
-                let limit = mandate::Limit { period, is_anchored: true, amount: Some(amount), count: None };
-                let limits = mandate::Limits { each: amount, periodic: List::try_from(vec![limit]).ok()? };
                 let id = mandate::MandateId { payer, creditor: request.to, reference: reference.parse().ok()? };
-                Some(I::from(mandate::Instruction::Mandate(id, mandate::Action::Grant(terms, limits))))
+                Some(I::from(mandate::Instruction::Mandate(id, mandate::Action::Grant(terms, limits(amount, period)?))))
             }
         }
     }
+
+    /// The instruction with which a payer who has the mandate already accepts its new limits. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn change_of_plan(self, request: &PaymentRequest, payer: AccountId) -> Option<mandate::Instruction> {
+        let (Self::Mandate { period } | Self::Subscription { period, .. }) = self else { return None };
+        let id =
+            mandate::MandateId { payer, creditor: request.to, reference: request.reference.as_str().parse().ok()? };
+        Some(mandate::Instruction::Mandate(id, mandate::Action::Amend(limits(request.amount?, period)?)))
+    }
+}
+
+/// At most an amount in each collection, and in each period.
+fn limits(amount: Amount, period: Period) -> Option<mandate::Limits> {
+    let limit = mandate::Limit { period, is_anchored: true, amount: Some(amount), count: None };
+    Some(mandate::Limits { each: amount, periodic: List::try_from(vec![limit]).ok()? })
 }
 
 /// An instruction.
@@ -106,7 +137,7 @@ pub enum Instruction {
 
 impl Described for Instruction {
     fn since(&self) -> u32 {
-        5
+        if matches!(self, Self::Offer { kind: Kind::Subscription { .. }, .. }) { 6 } else { 5 }
     }
 
     fn steps(&self) -> usize {
@@ -170,7 +201,7 @@ pub enum Refusal {
 refusals! { Refusal, _money;
     Malformed => "checkout_malformed", Permanent, Public,
         "a checkout must follow its payee's request, for a fixed amount that anybody can pay once; a hold or a mandate needs a \
-         reference, a hold a duration, and a mandate's note has at most 140 bytes";
+         reference, a hold a duration, a mandate's note has at most 140 bytes, and a subscription at most 12 periods of arrears";
     ReturnUrlInvalid => "return_url_invalid", Permanent, Public,
         "a return address must be an HTTPS URL, or an HTTP URL on loopback, in printable ASCII and without a user name";
     TermsDiffer => "checkout_terms_differ", Permanent, Public,

@@ -115,6 +115,10 @@ pub enum Refusal {
     Conflict(TransactionId),
     /// The key is empty, or the transaction names it twice.
     Malformed,
+    /// This transaction paid the identity.
+    IdentityPaid(TransactionId),
+    /// The claim of an identity is not the last instruction, or its owner does not make exactly one payment.
+    IdentityMalformed,
 }
 
 refusals! { Refusal, _money;
@@ -124,6 +128,11 @@ refusals! { Refusal, _money;
         "transaction {first} already used this idempotency key, for other instructions";
     Malformed => "idempotency_key_malformed", Permanent, Public,
         "an idempotency key must not be empty, and must occur once in its transaction";
+    IdentityPaid(first) => "identity_paid", Permanent, Public,
+        "this invoice or pay period was already paid, in transaction {first}";
+    IdentityMalformed => "identity_malformed", Permanent, Public,
+        "the claim of a payment identity must be the last instruction, after exactly one transfer, conversion or collection of \
+         its owner";
 }
 
 /// There are none, so a key never keeps a receipt from being proved in proof format 1.

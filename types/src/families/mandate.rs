@@ -1,7 +1,10 @@
 //! Mandates (direct debits): a payer lets a creditor collect from its account, within limits that the ledger enforces.
 
+mod arrears;
 mod refusal;
 
+#[doc(hidden)]
+pub use arrears::Arrears;
 pub use refusal::Refusal;
 
 use super::Described;
@@ -26,6 +29,8 @@ pub const PAYEES_MAX: usize = 32;
 pub const LIMITS_MAX: usize = 4;
 /// The most announcements that a mandate has at a time.
 pub const ANNOUNCEMENTS_MAX: usize = 4;
+/// The most earlier periods for which a subscription can be collected late.
+pub const ARREARS_MAX: usize = 12;
 /// For how long the payer can take a collection back, in milliseconds: eight weeks.
 pub const REFUND_WINDOW: u64 = 56 * DAY;
 /// How far beyond the notice period a collection can be announced, in milliseconds.
@@ -58,6 +63,11 @@ impl MandateId {
     /// Its state key.
     pub fn key(&self) -> Key {
         Key::Mandate(self.payer, self.digest())
+    }
+
+    /// The state key of its arrears.
+    pub fn arrears_key(&self) -> Key {
+        Key::Arrears(self.payer, self.digest())
     }
 }
 
@@ -286,6 +296,8 @@ pub enum Key {
     Ceiling(AccountId, AssetCode),
     /// The guarantee for a creditor's refunds in an asset.
     Guarantee(AccountId, AssetCode),
+    /// The arrears of a subscription. It has the fields of its mandate's key.
+    Arrears(AccountId, Digest),
 }
 
 /// The state values. A later format is a further variant.
@@ -299,6 +311,8 @@ pub enum State {
     Ceiling(Meter, i16),
     /// A guarantee: the account that pays, and how much is left.
     Guarantee(AccountId, Amount),
+    /// The arrears of a subscription.
+    Arrears(Arrears),
 }
 
 /// A mandate.

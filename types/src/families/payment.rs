@@ -158,6 +158,8 @@ pub enum Failure {
     OrderPending(TransactionId),
     /// Another rule forbids it, such as a pause, an allow-list, an expiry, a suspended consent or a voucher's transfer limit.
     NotAllowed,
+    /// This transaction paid the line's identity.
+    IdentityPaid(TransactionId),
 }
 
 impl Failure {
@@ -171,6 +173,7 @@ impl Failure {
             Self::OrderRepeated(_) => "order_repeated",
             Self::OrderPending(_) => "order_pending",
             Self::NotAllowed => "payment_not_allowed",
+            Self::IdentityPaid(_) => "identity_paid",
         }
     }
 }

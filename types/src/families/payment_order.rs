@@ -12,6 +12,7 @@ use crate::asset::AssetCode;
 use crate::codec::{Bytes, Decode, Encode, List, Text, Version};
 use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
+use crate::identity::Identity;
 use crate::ids::PaymentId;
 use crate::numbers::{Amount, Timestamp};
 use crate::schema::Schema;
@@ -61,7 +62,7 @@ pub const DAY_DIGEST_BYTES: usize = 2048;
 pub enum Key {
     /// A standing order that has ended. It has the fields of the standing order's own key.
     Ended(AccountId, Digest),
-    /// A paid order, by its owner and its [`slot`]. It is not in the state tree.
+    /// A paid order or identity, by its owner and its [`slot`]. It is not in the state tree.
     Paid(AccountId, Digest),
     /// A claimed idempotency key, whose value is that of its own family. It is not in the state tree.
     Claimed(Digest),
@@ -86,6 +87,15 @@ pub enum State {
     Ended(Ended),
     /// The commitment to the keys of a day.
     Day(UsedKeys),
+    /// A payment with an identity. It is stored under the identity's slot, and under that of its order key if it has one.
+    Identified(Paid, Identity),
+}
+
+impl State {
+    /// The record of a payment, with or without an identity.
+    pub const fn paid(&self) -> Option<&Paid> {
+        if let Self::Paid(paid) | Self::Identified(paid, _) = self { Some(paid) } else { None }
+    }
 }
 
 /// The state tree's commitment to the paid orders and claimed keys whose retention ends on one day.

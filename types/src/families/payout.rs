@@ -14,6 +14,7 @@ use crate::asset::AssetCode;
 use crate::codec::{Decode, Encode, List, Text, Version};
 use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
+use crate::identity::Identity;
 use crate::ids::{PaymentId, TransactionId};
 use crate::numbers::{Amount, Timestamp};
 use crate::receipt_tree::ReceiptPath;
@@ -134,6 +135,14 @@ pub fn leaves<'a>(salt: &[u8; 16], chunk: u32, lines: impl Iterator<Item = &'a L
     hash::hash_of_each(Context::Name, lines.iter().zip(salts).map(|((_, line), salt)| line.leaf_input(salt)))
 }
 
+/// The identity of each line of a chunk.
+pub type Identities = List<Identity, CHUNK_LINES>;
+
+/// What stands for a chunk in the header's Merkle tree: the root of its lines, bound to their identities if they have any.
+pub fn chunk_leaf(root: Digest, identities: &[Identity]) -> Digest {
+    if identities.is_empty() { root } else { hash::hash_of(Context::Name, &("payout identities", root, identities)) }
+}
+
 /// What to do with the lines of a chunk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Step {
@@ -185,6 +194,36 @@ pub enum Instruction {
     Store(FileChunk),
     /// Authorises the lines of a file whose chunks are all stored, as `Open` does. The payer signs.
     Release { payout: PayoutId, header: Header },
+    /// `Chunk` for lines that claim identities. Once they are staged or stored, `Chunk` does too.
+    IdentifiedChunk { chunk: Chunk, identities: List<Identity, CHUNK_LINES> },
+    /// `Store` for lines that claim identities.
+    IdentifiedStore { chunk: FileChunk, identities: List<Identity, CHUNK_LINES> },
+}
+
+impl Instruction {
+    /// The instruction that runs a chunk, whose lines may have no identities.
+    pub fn running(chunk: Chunk, identities: Identities) -> Self {
+        if identities.is_empty() { Self::Chunk(chunk) } else { Self::IdentifiedChunk { chunk, identities } }
+    }
+
+    /// The instruction that stores a chunk, whose lines may have no identities.
+    pub fn storing(chunk: FileChunk, identities: Identities) -> Self {
+        if identities.is_empty() { Self::Store(chunk) } else { Self::IdentifiedStore { chunk, identities } }
+    }
+
+    /// The chunk that it runs.
+    pub const fn chunk(&self) -> Option<&Chunk> {
+        if let Self::Chunk(chunk) | Self::IdentifiedChunk { chunk, .. } = self { Some(chunk) } else { None }
+    }
+
+    /// The identities that it states.
+    pub fn identities(&self) -> &[Identity] {
+        if let Self::IdentifiedChunk { identities, .. } | Self::IdentifiedStore { identities, .. } = self {
+            identities
+        } else {
+            &[]
+        }
+    }
 }
 
 impl Described for Instruction {
@@ -192,13 +231,16 @@ impl Described for Instruction {
         match self {
             Self::Open(_) | Self::Chunk(_) | Self::Line(_) | Self::Cancel(_) => 3,
             Self::Prepare { .. } | Self::Store(_) | Self::Release { .. } => 4,
+            Self::IdentifiedChunk { .. } | Self::IdentifiedStore { .. } => 6,
         }
     }
 
     fn steps(&self) -> usize {
         match self {
             Self::Open(_) | Self::Cancel(_) | Self::Prepare { .. } | Self::Release { .. } => TOTALS_MAX,
-            Self::Store(chunk) => chunk.lines.len().saturating_add(2),
+            Self::Store(chunk) | Self::IdentifiedStore { chunk, .. } => chunk.lines.len().saturating_add(2),
+            // A second key is about a third of a line's cost.
+            Self::IdentifiedChunk { identities, .. } => identities.len().div_ceil(3).saturating_add(2),
             Self::Chunk(_) => 2,
             Self::Line(_) => 1,
         }
@@ -223,7 +265,9 @@ impl<'a> Declared<'a> for &'a Instruction {
             | Instruction::Cancel(_)
             | Instruction::Prepare { .. }
             | Instruction::Store(_)
-            | Instruction::Release { .. } => None,
+            | Instruction::Release { .. }
+            | Instruction::IdentifiedChunk { .. }
+            | Instruction::IdentifiedStore { .. } => None,
         }
     }
 }
@@ -243,6 +287,8 @@ pub enum Key {
     File(PayoutId),
     /// A chunk of a stored file, by the instruction that prepared the file.
     Stored(PaymentId, u32),
+    /// The identities of a stored or staged chunk.
+    Identities(PaymentId, u32),
 }
 
 /// The state values. A later format is a further variant.
@@ -262,6 +308,22 @@ pub enum State {
     File(Box<File>),
     /// A chunk of a stored file.
     Stored(Box<Stored>),
+    /// The identities of a stored or staged chunk.
+    Identities(ChunkIdentities),
+}
+
+/// The identities of the lines of a stored or staged chunk. Internal to Syndic's crates.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
+pub struct ChunkIdentities {
+    /// The format.
+    pub version: Version<1>,
+    /// The payout.
+    pub payout: PayoutId,
+    /// One for each line.
+    pub identities: List<Identity, CHUNK_LINES>,
+    /// Until when a stored chunk is kept (exclusive); zero if the chunk is only staged. They outlast it while it is staged.
+    pub until: Timestamp,
 }
 
 /// A stored file.

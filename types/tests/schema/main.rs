@@ -4,10 +4,8 @@
 mod json;
 mod vectors;
 
-use std::path::Path;
-
 fn check_recorded(file: &str, text: &str) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../sdk").join(file);
+    let path = std::env::current_dir().unwrap().join("../sdk").join(file);
     if std::env::var_os("SYNDIC_RECORD").is_some() {
         std::fs::write(&path, text).unwrap();
     }

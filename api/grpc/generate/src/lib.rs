@@ -9,7 +9,7 @@ mod tests {
     fn the_committed_code_is_generated_from_the_definitions() {
         for name in ["descriptors.bin", "syndic.v1.rs"] {
             let generated = std::fs::read(Path::new(env!("OUT_DIR")).join(name)).unwrap();
-            let committed = Path::new(env!("CARGO_MANIFEST_DIR")).join("../generated").join(name);
+            let committed = std::env::current_dir().unwrap().join("../generated").join(name);
             if std::env::var_os("SYNDIC_RECORD").is_some() {
                 std::fs::write(&committed, &generated).unwrap();
             }

@@ -5,25 +5,27 @@
 //! - pairs are made from the strongest evidence to the weakest.
 
 mod copies;
+mod declared;
+mod rows;
+
+pub use super::rules::invoice_texts;
 
 use super::decisions::{self, Decision};
 use super::rules::{Pair, Terms};
-use super::spelling::is_mangled;
 use super::{
     ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason,
     PaymentCheckStatus as Status, PaymentChecksRequest,
 };
 use crate::families::idempotency::IdempotencyKeyText;
 use crate::payment_record::PaymentRecordKind;
-use crate::text::{DigestText, IdText};
+use crate::text::{DigestText, IdText, IdentityText};
+use rows::{compare_rows, free_order};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap, HashSet, VecDeque};
 use std::hash::Hash;
 use syndic_types::families::idempotency::TASK_RUN;
-use syndic_types::hash::{self, Context};
+use syndic_types::identity::Identity;
 
-/// How many bytes of a row's id begin its replacement, which then fits the 35 bytes of protocol 1.
-const ID_BYTES_KEPT: usize = 20;
 /// If so many rows, and most of the file, have a payment, then equal amounts are no coincidence.
 const COPY_ROWS_MIN: usize = 4;
 
@@ -40,6 +42,8 @@ pub struct Evidence {
     pub refusals: BTreeMap<usize, u64>,
     /// The identities of the payments without order keys that some decision names.
     pub named: HashSet<String>,
+    /// Whether the ledger enforces payment identities.
+    pub has_identities: bool,
 }
 
 /// The result for each payment of a request.
@@ -52,10 +56,14 @@ pub fn check(request: &PaymentChecksRequest, evidence: &Evidence) -> Vec<Payment
     // A line that is being replaced also supersedes the cancelled lines before it.
     let replaced = evidence.payments.iter().filter(|each| each.is_pending() && is_ignored(each));
     let replaced: HashSet<_> = replaced.map(|each| (each.payer.0, &each.run, &each.order)).collect();
+    let is_declared = request.payments.iter().any(|row| row.invoice.is_some());
     let mut existing: Vec<Existing<'_>> = (evidence.payments.iter())
         .filter(|each| !(each.is_pending() && is_ignored(each)))
         .map(|payment| Existing {
-            terms: Terms::of_existing(payment),
+            terms: match is_declared {
+                true => Terms::of_existing(payment).with_invoices(payment),
+                false => Terms::of_existing(payment),
+            },
             payment,
             is_ignored: is_ignored(payment) || replaced.contains(&(payment.payer.0, &payment.run, &payment.order)),
         })
@@ -66,9 +74,9 @@ pub fn check(request: &PaymentChecksRequest, evidence: &Evidence) -> Vec<Payment
         (!payment.was_paid(), !payment.is_pending(), Reverse(payment.time.map(|time| time.0)), terms.key, instruction)
     });
     let terms: Vec<Terms<'_>> = request.payments.iter().map(|row| Terms::of_row(row, request)).collect();
-    let rows =
-        terms.iter().map(|terms| Row { terms, own: None, unpaid_since: None, found: None, check: None }).collect();
+    let rows = terms.iter().map(Row::new).collect();
     let mut matcher = Matcher { request, now: evidence.now, existing: &existing, rows, claimed: HashSet::new() };
+    matcher.answer_by_identities();
     matcher.answer_by_keys();
     for (place, row) in matcher.rows.iter_mut().enumerate() {
         row.unpaid_since = row.unpaid_since.iter().chain(evidence.refusals.get(&place)).min().copied();
@@ -77,6 +85,7 @@ pub fn check(request: &PaymentChecksRequest, evidence: &Evidence) -> Vec<Payment
     if !request.recorded_only {
         matcher.find_resemblances();
     }
+    let claims: Vec<_> = matcher.rows.iter().map(|row| (row.identity, row.needs_free_order)).collect();
     let mut checks = matcher.finish(&evidence.decisions);
     for (check, row) in checks.iter_mut().zip(&terms).filter(|(check, _)| check.status == Status::Resembles) {
         let other = check.payment.as_deref().filter(|other| other.remittance_digest.is_none() && !row.texts.is_empty());
@@ -86,19 +95,30 @@ pub fn check(request: &PaymentChecksRequest, evidence: &Evidence) -> Vec<Payment
             .map(|_| true);
     }
     compare_rows(&terms, &mut checks);
+    for (((check, row), terms), (identity, needs_free_order)) in
+        checks.iter_mut().zip(&request.payments).zip(&terms).zip(claims)
+    {
+        let is_other = identity != row.identity.as_ref().map(|stated| stated.0);
+        check.identity = identity.filter(|_| evidence.has_identities && is_other).map(IdentityText);
+        if needs_free_order && matches!(check.status, Status::New | Status::Resembles) {
+            check.free_order = declared::free_order(terms, identity);
+        }
+    }
     checks
 }
 
-/// Whether a row agrees with the payment that has its key in everything that both state.
-pub fn is_unchanged(row: &IntendedPayment, payment: &ExistingPayment) -> bool {
+/// Whether the payment that has a row's key answers for the row, so that nothing else need be read.
+pub fn is_unchanged(row: &IntendedPayment, payment: &ExistingPayment, now: u64) -> bool {
     let request = &PaymentChecksRequest::default();
     let (row, other) = (&Terms::of_row(row, request), &Terms::of_existing(payment));
-    Pair { request, now: 0, row, unpaid_since: None, other, payment }.differences().is_empty()
+    let pair = Pair { request, now, row, unpaid_since: None, other, payment };
+    row.identity.is_none() && pair.differences().is_empty() && !pair.may_reuse_key()
 }
 
-/// The order id under which a row is paid if another payment has its own.
-pub fn derived_id(row: &IntendedPayment, request: &PaymentChecksRequest) -> Option<IdText> {
-    free_order(&Terms::of_row(row, request))
+/// The order ids under which a row is paid if another payment has its own.
+pub fn derived_ids(row: &IntendedPayment, request: &PaymentChecksRequest) -> impl Iterator<Item = IdText> {
+    let row = Terms::of_row(row, request);
+    [free_order(&row), declared::free_order(&row, row.identity)].into_iter().flatten()
 }
 
 struct Existing<'a> {
@@ -116,6 +136,17 @@ struct Row<'a> {
     found: Option<(usize, Reason, Effect)>,
     /// Its result, if a key or a decision gives it.
     check: Option<PaymentCheck>,
+    /// The identity that its payment would claim.
+    identity: Option<Identity>,
+    /// Whether its order key belongs to another invoice, period or payday.
+    needs_free_order: bool,
+}
+
+impl<'a> Row<'a> {
+    const fn new(terms: &'a Terms<'a>) -> Self {
+        let identity = terms.identity;
+        Self { terms, own: None, unpaid_since: None, found: None, check: None, identity, needs_free_order: false }
+    }
 }
 
 /// What a resemblance means.
@@ -172,18 +203,24 @@ impl<'a> Matcher<'a> {
     }
 
     fn answer_by_keys(&mut self) {
+        // A payment that has answered for one row's identity may still have another row's key.
+        let by_identity = std::mem::take(&mut self.claimed);
         let index = self.index(|each| Some((each.terms.owner, each.terms.key?)));
         let has_ended = |each: &Existing<'_>| !each.payment.was_paid() && !each.payment.is_pending();
         // An attempt that ended unpaid has used no key, so it counts in any spelling.
         let ended = self.index(|each| {
             each.terms.key.filter(|_| has_ended(each)).map(|_| (each.terms.owner, &each.terms.run, &each.terms.id))
         });
+        self.claimed = by_identity;
         let mut rows = std::mem::take(&mut self.rows);
         for row in &mut rows {
             let attempts = ended.get(&(row.terms.owner, &row.terms.run, &row.terms.id));
             let Some(numbers) = row.terms.key.and_then(|key| index.get(&(row.terms.owner, key))).or(attempts) else {
                 continue;
             };
+            if self.has_reused_key(row, numbers.front().copied(), &index) || row.check.is_some() {
+                continue;
+            }
             row.unpaid_since = attempts
                 .into_iter()
                 .flatten()
@@ -299,7 +336,8 @@ impl<'a> Matcher<'a> {
                 while numbers.front().is_some_and(|first| self.claimed.contains(first)) {
                     numbers.pop_front();
                 }
-                let fits = |number: &usize| self.pair(row, *number).is_some_and(|pair| accepts(&pair));
+                let fits =
+                    |number: &usize| self.pair(row, *number).is_some_and(|pair| !pair.are_declared() && accepts(&pair));
                 numbers.iter().copied().find(|number| fits(number) && !self.claimed.contains(number))
             });
             row.found = found.map(|number| (number, reason, effect));
@@ -320,12 +358,14 @@ impl<'a> Matcher<'a> {
         // Approvers compare with what was paid meanwhile, whatever the order ids are.
         let by_key = self.request.paid_since.is_none();
 
+        self.find_undeclared_payments();
         self.round((Reason::Reference, Claims), names, &|pair| pair.has_same_money() && pair.repeats_invoice());
         if self.request.file {
             self.round((Reason::Details, Claims), money, &|pair| pair.has_same_run() && is_copy(pair));
             self.round((Reason::Details, Claims), names, &|pair| pair.has_same_money() && is_copy(pair));
             self.round((Reason::Amount, Claims), money, &is_copy);
             self.release_coincidences();
+            self.find_copy_with_other_ids();
         }
         self.round((Reason::Spelling, Claims), money, &|pair| by_key && pair.has_same_run() && pair.has_converted_id());
         self.round((Reason::Spelling, Claims), spelling, &|pair| {
@@ -344,6 +384,12 @@ impl<'a> Matcher<'a> {
         });
         self.round((Reason::Amount, Claims), money, &|pair| by_key && pair.may_settle_exception());
         self.round((Reason::Spelling, Shares), spelling, &|pair| by_key && !pair.has_same_key());
+        if self.request.repeats_earlier {
+            self.round((Reason::Amount, Claims), money, &|pair| {
+                let is_alike = !pair.references_differ() || pair.differs_only_in_ids();
+                is_alike && pair.other.key.is_some() && pair.has_same_text() && pair.is_current()
+            });
+        }
         self.round((Reason::Reference, Warns), names, &Pair::has_same_reference);
         self.round((Reason::Details, Warns), money, &|pair| {
             let is_returned = pair.payment.state == ExistingState::Returned && !pair.references_differ();
@@ -412,39 +458,5 @@ impl<'a> Matcher<'a> {
             });
         }
         checks
-    }
-}
-
-/// An unused id for a row whose own is taken. The same row gets the same one, so a retry pays nothing twice.
-fn free_order(row: &Terms<'_>) -> Option<IdText> {
-    let (_, id) = row.key?;
-    let kept = id.char_indices().take_while(|(at, next)| at + next.len_utf8() <= ID_BYTES_KEPT);
-    let start: String = kept.map(|(_, character)| character).collect();
-    let digest = hash::hash_of(Context::Name, &(id, row.parties, row.money, row.reference.as_deref())).to_string();
-    format!("{start}+{digest:.12}").parse().ok().map(IdText)
-}
-
-/// Compares the rows that would be paid with all other rows.
-fn compare_rows(rows: &[Terms<'_>], checks: &mut [PaymentCheck]) {
-    let is_new = |check: &PaymentCheck| {
-        check.status == Status::New || (check.status == Status::KeyConflict && check.free_order.is_some())
-    };
-    let mut all: Vec<_> = (0u32..).zip(rows).zip(checks).collect();
-    all.sort_by_key(|(_, check)| is_new(check));
-    let (mut named, mut equal) = (HashMap::new(), HashMap::new());
-    for ((place, row), check) in all {
-        let money = (row.parties, row.money, row.due);
-        let names = [row.reference.as_ref().map(|name| (None, name)), row.key.map(|_| (Some(&row.run), &row.id))];
-        let firsts = names.map(|name| Some(*named.entry((money, name?)).or_insert(place)));
-        let twin = *equal.entry((money, &row.reference, &row.texts)).or_insert(place);
-        let (status, reason, other) = match firsts.into_iter().flatten().find(|first| *first != place) {
-            _ if !is_new(check) => continue,
-            _ if row.key.is_some_and(|(_, id)| is_mangled(id)) => (Status::Resembles, Reason::MangledId, None),
-            Some(first) => (Status::Resembles, Reason::RepeatedRow, Some(first)),
-            None if twin != place && check.reason.is_none() => (Status::New, Reason::RepeatedRow, Some(twin)),
-            None => continue,
-        };
-        let free_order = check.free_order.take();
-        *check = PaymentCheck { status, reason: Some(reason), row: other, free_order, ..PaymentCheck::default() };
     }
 }

@@ -1,5 +1,6 @@
 //! When two payments may be the same one: the rules for references, texts and dates.
 
+use super::identities::canonical;
 use super::spelling::{fold, invoice_reference, is_converted, named_day, names_month, text_digests};
 use super::{ExistingPayment, ExistingState, IntendedPayment, PaymentChecksRequest};
 use crate::payment_check::RECENT_PERIOD;
@@ -8,6 +9,7 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::calendar::DAY;
 use syndic_types::hash::Digest;
+use syndic_types::identity::Identity;
 
 /// A payment that is due up to this long before the start of a day counts as that day's: its sender may be in another time zone.
 const ZONE_MARGIN: u64 = 3 * 60 * 60 * 1000;
@@ -35,6 +37,11 @@ pub(super) struct Terms<'a> {
     /// The remittance text of a row.
     text: &'a str,
     pub(super) due: Option<u64>,
+    pub(super) identity: Option<Identity>,
+    /// The canonical invoice number that a row declares, or those that an existing payment may have paid.
+    pub(super) invoices: Vec<String>,
+    /// The digests of the texts with which a row's invoice may have been paid.
+    pub(super) invoice_texts: Vec<Digest>,
 }
 
 impl<'a> Terms<'a> {
@@ -53,6 +60,9 @@ impl<'a> Terms<'a> {
             texts: text_digests(row.remittance.as_ref().map_or("", |text| text.0.as_str())),
             text: row.remittance.as_ref().map_or("", |text| text.0.as_str()),
             due: row.due.map(|due| due.0),
+            identity: row.declared_identity(),
+            invoices: row.invoice.iter().map(|invoice| canonical(invoice)).collect(),
+            invoice_texts: invoice_texts(row),
         }
     }
 
@@ -71,8 +81,32 @@ impl<'a> Terms<'a> {
             texts: payment.remittance_digest.iter().map(|digest| digest.0).collect(),
             text: "",
             due: payment.due.map(|due| due.0),
+            identity: payment.identity.as_ref().map(|identity| identity.0),
+            invoices: Vec::new(),
+            invoice_texts: Vec::new(),
         }
     }
+
+    /// The same, with the invoices that it may have paid if it has no identity.
+    pub(super) fn with_invoices(self, payment: &ExistingPayment) -> Self {
+        if self.identity.is_some() {
+            return self;
+        }
+        let names = payment.end_to_end_id.iter().chain(&payment.order).map(|name| canonical(name));
+        Self {
+            invoices: names.chain(payment.mentions.iter().cloned()).collect(),
+            invoice_texts: self.texts.clone(),
+            ..self
+        }
+    }
+}
+
+/// The digests of a row's invoice number as a text, and of the row's own text if that names the invoice.
+pub fn invoice_texts(row: &IntendedPayment) -> Vec<Digest> {
+    let Some(invoice) = &row.invoice else { return Vec::new() };
+    let text = row.remittance.as_ref().map(|text| text.0.as_str());
+    let naming = text.filter(|text| canonical(text).contains(&canonical(invoice)));
+    [invoice.as_str()].into_iter().chain(naming).flat_map(text_digests).collect()
 }
 
 /// A row beside an existing payment.
@@ -126,6 +160,42 @@ impl Pair<'_> {
 
     pub(super) fn references_differ(&self) -> bool {
         self.row.reference.as_ref().zip(self.other.reference.as_ref()).is_some_and(|(own, other)| own != other)
+    }
+
+    /// Whether both have identities, so that only those can connect them.
+    pub(super) const fn are_declared(&self) -> bool {
+        self.row.identity.is_some() && self.other.identity.is_some()
+    }
+
+    /// Whether a row that equals the payment of its key may be meant for a later payday, period or invoice.
+    pub(super) fn may_reuse_key(&self) -> bool {
+        let Some(paid) = self.payment.time.filter(|_| self.payment.was_paid() && !self.are_declared()) else {
+            return false;
+        };
+        let last_retry = paid.0.saturating_add(RECENT_PERIOD);
+        if self.row.identity.is_some() && self.row.invoices.iter().any(|own| self.other.invoices.contains(own)) {
+            return false;
+        }
+        self.row.due.is_some_and(|due| due > last_retry) || (self.row.identity.is_some() && self.now > last_retry)
+    }
+
+    /// Whether only their ids, which an exporter may have made up, tell a row from an order with its payee and amount.
+    pub(super) fn differs_only_in_ids(&self) -> bool {
+        let is_invoice =
+            |terms: &Terms<'_>| terms.end_to_end_id.is_some_and(|id| invoice_reference(None, id).is_some());
+        self.request.ids_may_be_generated
+            && self.other.key.is_some()
+            && self.has_same_text()
+            && !(is_invoice(self.row) && is_invoice(self.other))
+    }
+
+    /// Whether the other payment is pending for the row's stated date, or was made on or after it.
+    pub(super) fn has_same_date(&self) -> bool {
+        match self.row.due {
+            Some(_) => !self.dates_differ() && self.payment.state != ExistingState::Returned,
+            // An ISO 20022 file states a date, which its sender has overridden.
+            None => self.request.run_is_generated && self.is_current(),
+        }
     }
 
     /// The names of the details that both state, and that differ.

@@ -1,5 +1,7 @@
 //! Checkouts and the outcomes of payment requests, as JSON.
 
+pub mod orders;
+
 use super::FamilyJson;
 use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
@@ -54,11 +56,38 @@ pub enum InstructionJson {
         /// The payer.
         by: AccountText,
     },
+    /// `checkout-offer` for a mandate whose periods begin at local midnight. The payee signs. Needs protocol 6.
+    #[serde(rename = "checkout-subscription")]
+    #[schema(examples(json!({
+        "kind": "checkout-subscription", "payee": "AB11-1001", "period": "month", "utc_offset": 120, "arrears": 2
+    })))]
+    Subscription {
+        /// The request's payee.
+        payee: AccountText,
+        /// Where the customer goes afterwards. Every member can read it.
+        return_url: Option<ReturnUrlText>,
+        /// The period, in each of which at most the request's amount is collected.
+        period: PeriodText,
+        /// The offset of the local day from UTC, in minutes.
+        utc_offset: i16,
+        /// For how many later periods an amount that was not collected can still be; at most 12.
+        arrears: u8,
+    },
 }
 
 impl Written<Instruction> for InstructionJson {
     fn of(own: &Instruction) -> Self {
         match own {
+            &Instruction::Offer { payee, kind: Kind::Subscription { period, utc_offset, arrears }, ref return_url } => {
+                let return_url = given(return_url).map(ReturnUrlText);
+                Self::Subscription {
+                    payee: AccountText(payee),
+                    return_url,
+                    period: PeriodText(period),
+                    utc_offset,
+                    arrears,
+                }
+            }
             Instruction::Offer { payee, kind, return_url } => Self::Offer {
                 payee: AccountText(*payee),
                 return_url: given(return_url).map(ReturnUrlText),
@@ -89,6 +118,11 @@ impl Read<Instruction> for InstructionJson {
                 Instruction::Offer { payee: payee.0, kind, return_url }
             }
             Self::Accept { request, by } => Instruction::Accept { request: request.0, by: by.0 },
+            Self::Subscription { payee, return_url, period, utc_offset, arrears } => Instruction::Offer {
+                payee: payee.0,
+                kind: Kind::Subscription { period: period.0, utc_offset: *utc_offset, arrears: *arrears },
+                return_url: return_url.as_ref().map(|url| url.0.clone()).unwrap_or_default(),
+            },
         })
     }
 }
@@ -107,7 +141,14 @@ impl FamilyJson for InstructionJson {
                 let wanted = match kind {
                     Kind::Payment => "a payment".to_owned(),
                     Kind::Hold { lasts } => format!("a hold until {} seconds after the deadline", lasts / 1000),
-                    Kind::Mandate { period } => format!("a mandate for that amount each {period}"),
+                    Kind::Mandate { period } | Kind::Subscription { period, arrears: 0, .. } => {
+                        format!("a mandate for that amount each {period}")
+                    }
+                    Kind::Subscription { period, arrears, .. } => {
+                        format!(
+                            "a mandate for that amount each {period}, which can be collected up to {arrears} periods late"
+                        )
+                    }
                 };
                 let back = given(return_url).map(|url| format!(", leading back to {url:?}")).unwrap_or_default();
                 format!("{payee} makes that request a checkout for {wanted}{back}")
@@ -206,6 +247,10 @@ pub struct Checkout {
     pub hold_expires: Option<Whole>,
     /// The mandate's period, such as `month`.
     pub mandate_period: Option<String>,
+    /// For a subscription: the offset of its days from UTC, in minutes. Its periods count from the start of the day of `created`.
+    pub utc_offset: Option<i16>,
+    /// For a subscription: for how many later periods an amount that was not collected can still be.
+    pub arrears: Option<u8>,
     /// When it was done.
     pub done_at: Option<Whole>,
     /// The account that completed it. Only for a caller who may read that account or the payee's.
@@ -229,7 +274,13 @@ impl Checkout {
         let (kind, hold_expires, mandate_period) = match checkout.map_or(Kind::Payment, |own| own.kind) {
             Kind::Payment => (CheckoutKind::Payment, None, None),
             Kind::Hold { lasts } => (CheckoutKind::Hold, Some(Whole(request.until.saturating_add(lasts).get())), None),
-            Kind::Mandate { period } => (CheckoutKind::Mandate, None, Some(period.to_string())),
+            Kind::Mandate { period } | Kind::Subscription { period, .. } => {
+                (CheckoutKind::Mandate, None, Some(period.to_string()))
+            }
+        };
+        let (utc_offset, arrears) = match checkout.map(|own| own.kind) {
+            Some(Kind::Subscription { utc_offset, arrears, .. }) => (Some(utc_offset), Some(arrears)),
+            _ => (None, None),
         };
         let completion = checkout.and_then(|own| own.completion);
         let done = completion.map(|own| (own.by, own.at)).or(state.last).filter(|_| status == CheckoutStatus::Done);
@@ -250,6 +301,8 @@ impl Checkout {
             link: None,
             hold_expires,
             mandate_period,
+            utc_offset,
+            arrears,
             done_at: done.map(|(_, at)| Whole(at.get())),
             payer: done.map(|(by, _)| by.to_string()),
             payment: completion.filter(|_| kind == CheckoutKind::Payment).map(|own| own.instruction.to_string()),

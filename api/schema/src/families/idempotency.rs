@@ -9,6 +9,7 @@ use syndic_api_schema_derive::json;
 use syndic_types::codec::Text;
 use syndic_types::families::idempotency::{Event, IDEMPOTENCY_KEY_BYTES_MAX, Instruction, Refusal};
 use syndic_types::families::refusal::Money;
+use syndic_types::identity::Identity;
 use syndic_types::instruction::Actor;
 use syndic_types::transaction::TransactionId;
 
@@ -79,7 +80,11 @@ impl FamilyJson for InstructionJson {
     mirrored_family!(without events, with repeats);
 
     fn describe(Instruction::Claim { by, key }: &Instruction, _: &Money<'_>) -> String {
-        format!("idempotency key {key:?} of {by}")
+        match key.as_str().parse::<Identity>() {
+            Ok(Identity { attempt: 0, .. }) => format!("{by} pays this invoice or period only once"),
+            Ok(_) => format!("{by} pays this invoice or period AGAIN, after an earlier payment of it"),
+            Err(_) => format!("idempotency key {key:?} of {by}"),
+        }
     }
 
     fn details(_: &Instruction, _: Lookup<'_>) -> Details {
@@ -88,8 +93,8 @@ impl FamilyJson for InstructionJson {
 
     fn first_transaction(refusal: &Refusal) -> Option<TransactionId> {
         match refusal {
-            Refusal::Repeated(first) | Refusal::Conflict(first) => Some(*first),
-            Refusal::Malformed => None,
+            Refusal::Repeated(first) | Refusal::Conflict(first) | Refusal::IdentityPaid(first) => Some(*first),
+            Refusal::Malformed | Refusal::IdentityMalformed => None,
         }
     }
 }

@@ -1,6 +1,9 @@
 //! Payouts as JSON: their instructions, their events, and the answers of their routes.
 
 pub mod stored;
+mod views;
+
+pub use views::{LineProofQuery, Payout, PayoutPage, PayoutsQuery, ProvenLine};
 
 use super::FamilyJson;
 use crate::field_error::FieldError;
@@ -8,12 +11,13 @@ use crate::lookup::{Details, Lookup};
 use crate::number::Whole;
 use crate::payment_failure::PaymentFailure;
 use crate::text::{
-    AccountText, AssetText, DigestText, IdText, PaymentText, PublicKeyText, RemittanceText, RunText, listed,
+    AccountText, AssetText, DigestText, IdText, IdentityText, PaymentText, PublicKeyText, RemittanceText, RunText,
+    listed,
 };
 use stored::{PayoutHeader, PayoutLine};
 use syndic_api_schema_derive::json;
 use syndic_types::families::payout::{
-    self, Change, Chunk, Event, FileChunk, Header, Instruction, Line, Mode, PayoutId, Refusal, Status, Step, Totals,
+    Change, Chunk, Event, FileChunk, Header, Instruction, Line, Mode, PayoutId, Refusal, Status, Step, Totals,
 };
 use syndic_types::families::refusal::Money;
 use syndic_types::hash::parse_hex;
@@ -212,6 +216,51 @@ pub enum InstructionJson {
         /// The file's header, unchanged.
         header: PayoutHeader,
     },
+    /// `payout-chunk` for lines that claim identities. Needs protocol 6.
+    #[serde(rename = "payout-identified-chunk")]
+    #[schema(examples(json!({
+        "kind": "payout-identified-chunk", "payer": "AB11-1001", "payout": format!("{}:0", "7a".repeat(32)), "index": 0,
+        "chunks": 1, "path": [], "step": "pay", "identities": [format!("identity:{}00010000", "5e".repeat(20))]
+    })))]
+    IdentifiedChunk {
+        /// The account that pays.
+        payer: AccountText,
+        /// The instruction that opened the payout.
+        payout: PaymentText,
+        /// The chunk's number, from 0.
+        index: u32,
+        /// The number of chunks.
+        chunks: u32,
+        /// The siblings from the chunk's leaf upwards.
+        path: Vec<DigestText>,
+        /// What to do with the lines.
+        step: PayoutStep,
+        /// One for each line.
+        identities: Vec<IdentityText>,
+    },
+    /// `payout-store` for lines that claim identities. Needs protocol 6.
+    #[serde(rename = "payout-identified-store")]
+    #[schema(examples(json!({
+        "kind": "payout-identified-store", "payer": "AB11-1001", "payout": format!("{}:0", "7a".repeat(32)), "index": 0,
+        "chunks": 1, "path": [], "lines": [{"payer": "AB11-1001", "payee": "CD23-2002", "asset": "EUR", "amount": "250000",
+        "run": "2026-11", "order": "17"}], "identities": [format!("identity:{}00010000", "5e".repeat(20))]
+    })))]
+    IdentifiedStore {
+        /// The account that pays.
+        payer: AccountText,
+        /// The instruction that prepared the file.
+        payout: PaymentText,
+        /// The chunk's number, from 0.
+        index: u32,
+        /// The number of chunks.
+        chunks: u32,
+        /// The siblings from the chunk's leaf upwards.
+        path: Vec<DigestText>,
+        /// The chunk's lines.
+        lines: Vec<PayoutLine>,
+        /// One for each line.
+        identities: Vec<IdentityText>,
+    },
 }
 
 /// The events.
@@ -298,6 +347,31 @@ const fn parts(id: PayoutId) -> (AccountText, PaymentText) {
     (AccountText(id.payer), PaymentText(id.opened))
 }
 
+/// The identified form of an instruction that runs or stores a chunk.
+fn identified(plain: Instruction, identities: &[IdentityText]) -> Result<Instruction, FieldError> {
+    let identities = listed("identities", identities.iter().map(|identity| identity.0))?;
+    Ok(match plain {
+        Instruction::Chunk(chunk) => Instruction::IdentifiedChunk { chunk, identities },
+        Instruction::Store(chunk) => Instruction::IdentifiedStore { chunk, identities },
+        other => other,
+    })
+}
+
+impl InstructionJson {
+    fn with_identities(self, instruction: &Instruction) -> Self {
+        let identities = instruction.identities().iter().copied().map(IdentityText).collect();
+        match self {
+            Self::Chunk { payer, payout, index, chunks, path, step } => {
+                Self::IdentifiedChunk { payer, payout, index, chunks, path, step, identities }
+            }
+            Self::Store { payer, payout, index, chunks, path, lines } => {
+                Self::IdentifiedStore { payer, payout, index, chunks, path, lines, identities }
+            }
+            other => other,
+        }
+    }
+}
+
 impl FamilyJson for InstructionJson {
     type Instruction = Instruction;
     type Refusal = Refusal;
@@ -349,6 +423,12 @@ impl FamilyJson for InstructionJson {
                 payout: PayoutId { payer: payer.0, opened: payout.0 },
                 header: header_of(header)?,
             },
+            Self::IdentifiedChunk { payer, payout, index, chunks, path, step, identities } => {
+                identified(Self::Chunk { payer, payout, index, chunks, path, step }.read()?, &identities)?
+            }
+            Self::IdentifiedStore { payer, payout, index, chunks, path, lines, identities } => {
+                identified(Self::Store { payer, payout, index, chunks, path, lines }.read()?, &identities)?
+            }
         })
     }
 
@@ -392,6 +472,12 @@ impl FamilyJson for InstructionJson {
                 let (payer, payout) = parts(payout);
                 Self::Release { payer, payout, header: (&header).into() }
             }
+            Instruction::IdentifiedChunk { chunk, .. } => {
+                Self::write(&Instruction::Chunk(chunk)).with_identities(instruction)
+            }
+            Instruction::IdentifiedStore { chunk, .. } => {
+                Self::write(&Instruction::Store(chunk)).with_identities(instruction)
+            }
         }
     }
 
@@ -412,7 +498,8 @@ impl FamilyJson for InstructionJson {
             Instruction::Prepare { header, .. } => {
                 format!("{} prepares a file of {}, {}", header.payer, header_text(header, money), window_text(header))
             }
-            Instruction::Store(FileChunk { payout, path, lines }) => format!(
+            Instruction::Store(FileChunk { payout, path, lines })
+            | Instruction::IdentifiedStore { chunk: FileChunk { payout, path, lines }, .. } => format!(
                 "store {} lines as chunk {} of {} of file {}",
                 lines.len(),
                 path.position.saturating_add(1),
@@ -426,7 +513,8 @@ impl FamilyJson for InstructionJson {
                 header_text(header, money),
                 window_text(header)
             ),
-            Instruction::Chunk(Chunk { payout, path, step }) => {
+            Instruction::Chunk(Chunk { payout, path, step })
+            | Instruction::IdentifiedChunk { chunk: Chunk { payout, path, step }, .. } => {
                 let verb = match step {
                     Step::Pay => "pay",
                     Step::Stage => "stage",
@@ -459,118 +547,5 @@ impl FamilyJson for InstructionJson {
 
     fn first_transaction(refusal: &Refusal) -> Option<TransactionId> {
         if let Refusal::ChunkRepeated(first) | Refusal::OrderPending(first) = refusal { Some(*first) } else { None }
-    }
-}
-
-/// Which payouts to list.
-#[json(query)]
-pub struct PayoutsQuery {
-    /// The account that pays.
-    pub payer: AccountText,
-    /// Only those of this run.
-    pub run: Option<RunText>,
-    /// The `next` of the page before.
-    pub after: Option<PaymentText>,
-}
-
-/// A payout.
-#[json]
-pub struct Payout {
-    /// The instruction that opened it.
-    pub payout: PaymentText,
-    /// The run of its order keys.
-    pub run: RunText,
-    /// Its status. An open payout accepts no chunk after `until`.
-    pub status: PayoutStatus,
-    /// Whether no line is paid unless all are.
-    pub all_or_nothing: bool,
-    /// The number of lines.
-    pub count: u32,
-    /// How many of them were paid.
-    pub paid: u32,
-    /// What the lines add up to.
-    pub totals: Vec<PayoutTotal>,
-    /// The end of its window, in milliseconds since 1970.
-    pub until: Whole,
-}
-
-impl Payout {
-    /// The JSON form of a state entry.
-    pub fn of(id: PayoutId, state: &payout::Payout) -> Self {
-        Self {
-            payout: PaymentText(id.opened),
-            run: RunText(state.header.run.clone()),
-            status: state.status.into(),
-            all_or_nothing: state.header.mode == Mode::AllOrNothing,
-            count: state.header.count,
-            paid: state.paid,
-            totals: totals_of(&state.header.totals),
-            until: Whole(state.header.until.get()),
-        }
-    }
-}
-
-/// A page of payouts, in no particular order.
-#[json]
-pub struct PayoutPage {
-    /// The payouts.
-    pub payouts: Vec<Payout>,
-    /// Pass it as `after` for the next page. Absent on the last page.
-    pub next: Option<PaymentText>,
-}
-
-/// The line to prove.
-#[json(query)]
-pub struct LineProofQuery {
-    /// The transaction that paid or refused the line, a colon, and the line's instruction index.
-    pub payment: PaymentText,
-    /// The epoch of the validator set that the verifier trusts. Defaults to the genesis epoch.
-    pub since: Option<String>,
-}
-
-/// A line of a payout, as a proof has it.
-#[json]
-pub struct ProvenLine {
-    /// The transaction that ran it, and its instruction index.
-    pub payment: PaymentText,
-    /// When, in milliseconds since 1970.
-    pub time: Whole,
-    /// Whether it was paid.
-    pub is_paid: bool,
-    /// The account that pays.
-    pub payer: AccountText,
-    /// The account that is paid.
-    pub payee: AccountText,
-    /// The asset.
-    pub asset: AssetText,
-    /// The amount, in minor units.
-    pub amount: Whole,
-    /// The run of the order key.
-    pub run: RunText,
-    /// The order id.
-    pub order: IdText,
-    /// The payer's reference.
-    pub end_to_end_id: Option<IdText>,
-    /// The text for the payee.
-    pub remittance: Option<RemittanceText>,
-}
-
-impl ProvenLine {
-    /// A line, counted from 0, of a chunk that was run.
-    pub(crate) fn of(line: &Line, place: u32, done: &payout::Done) -> Self {
-        let instruction = u8::try_from(place.saturating_add(1)).unwrap_or(u8::MAX);
-        Self {
-            payment: PaymentText(syndic_types::instruction::PaymentId { transaction: done.transaction, instruction }),
-            time: Whole(done.time.get()),
-            is_paid: done.is_paid(place),
-            payer: AccountText(line.payer),
-            payee: AccountText(line.payee),
-            asset: AssetText(line.asset),
-            amount: Whole(line.amount.get()),
-            run: RunText(line.order.run.clone()),
-            order: IdText(line.order.id.clone()),
-            end_to_end_id: line.end_to_end_id.clone().map(IdText),
-            remittance: line.remittance.clone().map(RemittanceText),
-        }
     }
 }

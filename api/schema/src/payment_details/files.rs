@@ -114,9 +114,10 @@ impl<E, F: FnMut(TransactionId) -> Result<Option<Recorded>, E>> Reader<F> {
                 _ => None,
             },
             (Some(Instruction::Payout(first)), Some(Instruction::Payout(own)), _) => match (&**first, &**own) {
-                (payout::Instruction::Chunk(chunk), payout::Instruction::Line(line))
-                    if is_wanted(line.payer) || is_wanted(line.payee) =>
-                {
+                (
+                    payout::Instruction::Chunk(chunk) | payout::Instruction::IdentifiedChunk { chunk, .. },
+                    payout::Instruction::Line(line),
+                ) if is_wanted(line.payer) || is_wanted(line.payee) => {
                     let before = (chunk.path.position as usize).saturating_mul(payout::CHUNK_LINES);
                     let (payout, number) = (chunk.payout, before.saturating_add(place).saturating_sub(1));
                     Some(self.of_line(payout, number)?)

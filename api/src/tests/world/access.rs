@@ -188,7 +188,8 @@ const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balan
     /v1/cards /v1/campaigns /v1/reservations /v1/payments /v1/claims /v1/consents /v1/reserved-units \
     /v1/payment-checks/order /v1/payment-checks/recent /v1/approvals /v1/approval /v1/stored-files /v1/stored-files/lines \
     /v1/bank/cases /v1/till-records /v1/notices /v1/pulls/{pull} \
-    /v1/bank-requests /v1/holds /v1/payment-checks/run /v1/returned-payments /v1/outstanding-payments";
+    /v1/bank-requests /v1/holds /v1/payment-checks/run /v1/returned-payments /v1/outstanding-payments \
+    /v1/shop-order /v1/checkout-plan /v1/mandates/allowance";
 const PUBLIC: &str = "/v1/checkouts/{request} /v1/cards/{card} /v1/gifts/{gift}/claimants /v1/gifts/{gift}/delivery \
     /v1/status /v1/transactions /v1/transactions/prepare /v1/transactions/{transaction} /v1/assets \
     /v1/assets/{asset} /v1/proofs/steps /v1/gifts/{gift} /v1/offers /v1/offers/{offer} /v1/vouchers /v1/vouchers/{asset} \

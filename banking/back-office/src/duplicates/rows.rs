@@ -34,7 +34,7 @@ impl Findings {
             check.row = check.row.and_then(|row| u32::try_from(*places.get(row as usize)?).ok());
             if is_protected(&check) && check.free_order.is_none() {
                 self.used.insert(*place);
-            } else if check.reason.is_some() {
+            } else if check.reason.is_some() || check.free_order.is_some() || check.identity.is_some() {
                 self.checks.insert(*place, check);
             }
         }

@@ -322,6 +322,7 @@ mod tests {
             execution: None,
             payee_name: None,
             routed: None,
+            declared: None,
         };
         let missing = BTreeSet::from([account(2), account(3)]);
         let mut accounts = Accounts { missing, ..Accounts::default() };

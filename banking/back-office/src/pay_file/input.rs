@@ -9,7 +9,11 @@ use std::path::{Path, PathBuf};
 use syndic_payment_files::input::{self, Options};
 use syndic_types::institution::InstitutionCode;
 
+pub use syndic_payment_files::declaration::{Declaration, Pays, SECRET_BYTES_MIN, period_of};
 pub use syndic_payment_files::input::Reading;
+
+/// How a source declares what it pays.
+pub const DECLARE_HINT: &str = "save its layout with `syndic file inspect FILE --pays invoices|periods|ids --save-layout LAYOUT`, and pass --layout";
 
 /// A payment file, and how to read it.
 #[derive(Debug)]
@@ -34,6 +38,8 @@ pub struct FileArguments {
     pub ignore_titles: bool,
     /// Accept one statement entry for each payment although an ISO 20022 file asks for batch booking.
     pub book_separately: bool,
+    /// For a source that pays periods: the period, in its one form.
+    pub period: Option<String>,
 }
 
 /// A payment file that is open.
@@ -118,6 +124,10 @@ impl Input<'_> {
             if amount.asset_column.is_none() && arguments.asset.is_some() {
                 amount.asset.clone_from(&arguments.asset);
             }
+        }
+        let periods = reading.layout.pays.as_ref().filter(|declaration| declaration.kind == Pays::Periods);
+        if periods.is_none() && arguments.period.is_some() {
+            return Err(arguments.fault("--period needs a layout that pays periods").hint(DECLARE_HINT));
         }
         Ok(reading)
     }

@@ -3,6 +3,7 @@
 //! No two orders of a file have the same payer and id: the ledger would pay the first only.
 
 use super::columns::{Accepted, Columns, Doubts, Fault, shared_id};
+use super::declared::{Declared, supplier_of};
 use super::input::Reading;
 use super::layout::{ColumnLayout, Party};
 use crate::naming::{Directory, Part};
@@ -17,6 +18,7 @@ use syndic_types::codec::{self, Text};
 use syndic_types::families::mandate::{self, Collect, MANDATE_REFERENCE_BYTES_MAX, MandateId};
 use syndic_types::families::payout::Line;
 use syndic_types::hash::{self, Context, Digest};
+use syndic_types::identity::Identity;
 use syndic_types::instruction::{
     Instruction, ORDER_ID_BYTES_MAX, Order as OrderKey, REMITTANCE_BYTES_MAX, RUN_LABEL_BYTES_MAX,
 };
@@ -44,6 +46,8 @@ pub struct Order {
     /// The name that the file gives for `payee`. It is sent only with an order that leaves the ledger.
     pub payee_name: Option<Box<str>>,
     pub routed: Option<Box<Routed>>,
+    /// What it pays, if its source declares that.
+    pub declared: Option<Box<Declared>>,
 }
 
 /// What only an order has that leaves the ledger.
@@ -106,8 +110,24 @@ impl Order {
 
     /// The transaction that pays it by its route.
     pub fn instructions(&self, run: &Text<RUN_LABEL_BYTES_MAX>) -> Result<Vec<Instruction>, RouteError> {
-        let Some(own) = &self.routed else { return Ok(vec![self.instruction(run)]) };
-        own.route.instructions(transfer_of(self.payout_line(run)), &own.details, own.secret.as_ref())
+        let mut all = match &self.routed {
+            Some(own) => {
+                own.route.instructions(transfer_of(self.payout_line(run)), &own.details, own.secret.as_ref())?
+            }
+            None => vec![self.instruction(run)],
+        };
+        all.extend(self.identity().map(|identity| identity.claim(self.payer)));
+        Ok(all)
+    }
+
+    /// The identity that its payment claims.
+    pub fn identity(&self) -> Option<Identity> {
+        self.declared.as_ref().filter(|own| own.is_enforced)?.identity
+    }
+
+    /// How messages name it.
+    pub fn name(&self) -> String {
+        self.declared.as_ref().map_or_else(|| format!("order {:?}", self.id.as_str()), |own| own.name())
     }
 
     /// The order as the ledger sees it, which cannot read the payee and the text of a deposit.
@@ -159,6 +179,8 @@ pub struct Known<'a> {
     pub directory: &'a Directory,
     /// The platform that collects direct debits for the payees.
     pub creditor: Option<AccountId>,
+    /// The period that the command names.
+    pub period: Option<&'a str>,
 }
 
 /// Reads all rows; `progress` is told of each.
@@ -167,8 +189,16 @@ pub fn read(reading: &Reading<'_>, known: &Known<'_>, progress: impl Fn()) -> Re
     let mut file = OrderFile { unused_columns: columns.unused(), ..OrderFile::default() };
     let resolved = RefCell::default();
     let is_same = |cell: &str, bank: &str, text: &str| known.directory.is_same(cell, bank, text);
+    let (mut suppliers, mut credit_notes) = (Vec::new(), HashMap::new());
     let read = columns.each_order(&is_same, |row, accepted| {
         progress();
+        if let Some(declaration) = reading.layout.identities() {
+            let supplier = supplier_of(&columns, row, declaration);
+            match columns.amount(row).is_ok_and(|amount| amount.starts_with('-')) {
+                true => drop(credit_notes.insert(supplier, row.line)),
+                false => suppliers.push((row.line, supplier)),
+            }
+        }
         let cells = Cells { columns: &columns, row, known, resolved: &resolved };
         match accepted.and_then(|Accepted { amount, doubts }| Ok((cells.order(&amount)?, doubts))) {
             Ok((order, doubts)) => {
@@ -179,11 +209,13 @@ pub fn read(reading: &Reading<'_>, known: &Known<'_>, progress: impl Fn()) -> Re
         }
     });
     read.map_err(|fault| fault.to_string())?;
+    stop_credited(&mut file, &suppliers, &credit_notes);
     file.orders.shrink_to_fit();
     if reading.may_share_ids() {
         file.shared = separate_shared_ids(&mut file.orders)?;
     }
-    let mut sorted: Vec<&Order> = file.orders.iter().collect();
+    // `declared::identify` gives these rows other ids.
+    let mut sorted: Vec<&Order> = file.orders.iter().filter(|order| order.declared.is_none()).collect();
     sorted.sort_unstable_by(|one, other| (&one.id, one.payer, one.line).cmp(&(&other.id, other.payer, other.line)));
     let column = reading.layout.order.as_ref().map(|order| order.column.clone()).unwrap_or_default();
     let faults = file.faults.len();
@@ -200,6 +232,18 @@ pub fn read(reading: &Reading<'_>, known: &Known<'_>, progress: impl Fn()) -> Re
         file.orders.retain(|order| file.faults.binary_search_by_key(&order.line, |fault| fault.line).is_err());
     }
     Ok(file)
+}
+
+/// A credit note is not set off, so its supplier's other rows must not be paid in full either.
+fn stop_credited(file: &mut OrderFile, suppliers: &[(usize, String)], credit_notes: &HashMap<String, usize>) {
+    let stopped: HashMap<usize, usize> =
+        suppliers.iter().filter_map(|(line, supplier)| Some((*line, *credit_notes.get(supplier)?))).collect();
+    let faults = &mut file.faults;
+    file.orders.retain(|order| {
+        let reason =
+            |note| format!("row {note} is a credit note of the same supplier: deduct it from an invoice, or delete it");
+        stopped.get(&order.line).map(|note| faults.push(Fault::on_line(order.line, "", reason(note)))).is_none()
+    });
 }
 
 /// Gives each payee its own id where one payer has a reference for several. Returns the lines of those orders.
@@ -259,7 +303,14 @@ impl Cells<'_> {
             }
             Err(reason) => return Err(Fault::at(row, column, format!("{written:?}: {reason}"))),
         };
-        let id = self.required(layout.order.as_ref(), "the order has no id")?;
+        let declared =
+            layout.identities().map(|own| Declared::of(self.columns, row, own, self.known.period)).transpose()?;
+        let id = match declared {
+            Some(_) => {
+                self.text(layout.order.as_ref(), self.columns.text(row, layout.order.as_ref()))?.unwrap_or_default()
+            }
+            None => self.required(layout.order.as_ref(), "the order has no id")?,
+        };
         // Both are looked up before either fails, so that the first reading collects every alias.
         let (from, to) = (self.account(&layout.payer), self.account(&layout.payee));
         let (from, to) = (from?, to?);
@@ -281,6 +332,7 @@ impl Cells<'_> {
                 .text(layout.end_to_end_id.as_ref(), self.columns.text(row, layout.end_to_end_id.as_ref()))?,
             debit: None,
             routed: None,
+            declared: declared.map(Box::new),
             execution: self.columns.execution(row)?,
             payee_name: Some(self.columns.text(row, layout.payee_name.as_ref()))
                 .filter(|name| !name.is_empty())

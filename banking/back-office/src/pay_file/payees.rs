@@ -320,6 +320,7 @@ mod tests {
             execution: None,
             payee_name: name.map(Box::from),
             routed: None,
+            declared: None,
         }
     }
 

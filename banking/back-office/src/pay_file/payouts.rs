@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use syndic_client::api::families::payout::{PAYOUTS, PayoutPage, PayoutStatus, PayoutsQuery};
 use syndic_client::api::text::{AccountText, RunText};
-use syndic_client::tasks::{payout_header, payout_totals};
+use syndic_client::tasks::{bind_identities, payout_header, payout_totals};
 use syndic_types::account::AccountId;
 use syndic_types::families::payout::{CHUNK_LINES, Chunk, Instruction, Mode, PayoutId, Step};
 use syndic_types::numbers::Timestamp;
@@ -117,7 +117,9 @@ impl Sender<'_> {
                 (Timestamp::ZERO, until),
                 mode,
             );
-            let (header, roots) = made.ok_or_else(|| Failure::usage(format!("the orders of {payer} fit no payout")))?;
+            let (mut header, mut roots) =
+                made.ok_or_else(|| Failure::usage(format!("the orders of {payer} fit no payout")))?;
+            bind_identities(&mut header, &mut roots, orders, |(_, order)| order.identity());
             let keys = self.signers.get(&payer).map(Vec::as_slice).unwrap_or_default();
             let index =
                 publish(self.client, (payer, keys), orders.iter().map(|(_, order)| *order), self.patience).await;

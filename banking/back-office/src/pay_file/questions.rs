@@ -6,7 +6,7 @@ use crate::pay_file::orders::Order;
 use crate::tables::{formulas, read_pairs};
 use std::collections::HashMap;
 use std::path::Path;
-use syndic_client::api::duplicates::PaymentCheck;
+use syndic_client::api::duplicates::{PaymentCheck, PaymentCheckReason as Reason};
 use syndic_types::hash::{self, Context};
 
 /// What a clerk says about a row.
@@ -32,7 +32,15 @@ impl Question<'_> {
     /// Names the row and the payment, so that an answer does not apply to an edited row, another run or another payment.
     fn id(&self, run: &str) -> String {
         let keys: Vec<&str> = self.check.decision_keys.iter().map(|key| key.0.as_str()).collect();
-        format!("Q{:.16}", hash::hash_of(Context::Name, &(run, self.order.digest(), keys)).to_string())
+        // The default run of a declared source changes with the day.
+        let run = if self.order.declared.is_some() { "" } else { run };
+        let mut digest = hash::hash_of(Context::Name, &(run, self.order.digest(), keys));
+        // These are not recorded, and recur with the same row on a later payday or after another return.
+        if matches!(self.check.reason, Some(Reason::Key | Reason::Returned)) || self.order.declared.is_some() {
+            let identity = self.order.declared.as_ref().and_then(|own| own.identity);
+            digest = hash::hash_of(Context::Name, &(digest, identity, self.check.free_order.as_ref().map(|id| &id.0)));
+        }
+        format!("Q{:.16}", digest.to_string())
     }
 }
 

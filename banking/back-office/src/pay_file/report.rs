@@ -331,6 +331,7 @@ mod tests {
             execution: None,
             payee_name: None,
             routed: None,
+            declared: None,
         }
     }
 

@@ -2,6 +2,7 @@
 
 mod checking;
 mod deciding;
+mod identities;
 mod judging;
 mod pulling;
 pub mod rejection;
@@ -132,8 +133,18 @@ async fn pay(connect: Connect<'_>, command: &PayFile, purpose: Purpose) -> Resul
     let (client, mut input) = (connect()?, command.input.open()?);
     let book = AssetBook::load(&client).await?;
     let decimals_of = |asset: AssetCode| book.known_decimals(asset.as_str()).unwrap_or_default();
-    let Checked { run, written, mut orders, faults, doubts, mut accounts, keys, mut warnings, protocol } =
-        command.check(&client, &book, &input, purpose).await?;
+    let Checked {
+        run,
+        written,
+        mut orders,
+        faults,
+        doubts,
+        mut accounts,
+        keys,
+        mut warnings,
+        protocol,
+        may_have_generated_ids,
+    } = command.check(&client, &book, &input, purpose).await?;
     let distant: Vec<Order> = orders.extract_if(.., |order| order.is_pull()).collect();
     let creditors = accounts.signers(&distant, &keys);
     let pulls = Pulls::new(&client, &run, &distant, &creditors, Duration::from_secs(command.timeout))?;
@@ -171,7 +182,7 @@ async fn pay(connect: Connect<'_>, command: &PayFile, purpose: Purpose) -> Resul
     let payments = Payments { client: &client, run: &run, noted: &noted, assets: &book };
     warnings.extend(command.track(&payments, &distant, &input, &mut pulled_before).await);
     let Judged { mut outcomes, mut earlier, edited, decided, verdict: judged } =
-        command.judge(&payments, &mut orders, (&input, &plan, &written.questions)).await?;
+        command.judge(&payments, &mut orders, (&input, &plan, &written.questions), may_have_generated_ids).await?;
     plan.check_dates(&outcomes)?;
     let judged = match judged {
         Ok(()) => command.check_waiting(&plan, &payments, &orders, &outcomes).await,
@@ -254,6 +265,7 @@ async fn pay(connect: Connect<'_>, command: &PayFile, purpose: Purpose) -> Resul
     let mut sent = command.send(sender(&signers, &journal, &progress), &mut to_send, &accounts, protocol).await?;
     progress.finish();
     payments.settle(&orders, &mut sent).await;
+    command.settle_identities(&payments, &orders, &mut sent).await;
     if protocol >= checking::PAYOUTS_SINCE {
         let unrecorded = command.record_refusals(&payments, (&orders, &sent), &signers).await;
         note_warnings(unrecorded.as_slice());

@@ -269,7 +269,10 @@ impl Sender<'_> {
                 Parcel::Control(payer, instructions) => (keys_of(payer), instructions.clone()),
                 Parcel::Chunk(chunk, orders, key) => {
                     let lines = orders.iter().map(|(_, order)| payout::Instruction::Line(order.payout_line(self.run)));
-                    let all = std::iter::once(payout::Instruction::Chunk(chunk.clone())).chain(lines);
+                    let identities = Vec::from_iter(orders.iter().filter_map(|(_, order)| order.identity()));
+                    let first =
+                        payout::Instruction::running(chunk.clone(), identities.try_into().map_err(Failure::usage)?);
+                    let all = std::iter::once(first).chain(lines);
                     (std::slice::from_ref(*key), all.map(Instruction::from).collect())
                 }
             };

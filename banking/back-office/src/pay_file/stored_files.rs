@@ -27,7 +27,10 @@ use syndic_client::outbound::Delivery;
 use syndic_client::tasks::chunk_roots;
 use syndic_rules::exceptions::approval_command;
 use syndic_types::families::approvals::{self, Reference};
+use syndic_types::families::payout::{CHUNK_LINES, chunk_leaf};
 use syndic_types::families::payout::{Header, Line, PayoutId};
+use syndic_types::hash::Digest;
+use syndic_types::identity::Identity;
 use syndic_types::instruction::Instruction;
 use syndic_types::instruction::{Actor, PaymentId};
 use syndic_types::numbers::Timestamp;
@@ -153,16 +156,24 @@ pub fn cancel_command(file: PayoutId) -> String {
     format!("syndic scheduled cancel {} --payer {}", file.opened, file.payer)
 }
 
+/// The leaves of a header's Merkle tree. There is an identity for each line, or for none.
+fn leaves_of(header: &Header, lines: &[Line], identities: &[Identity]) -> Vec<Digest> {
+    let roots = chunk_roots(&header.salt, lines, Line::clone).into_iter();
+    let of_chunks = identities.chunks(CHUNK_LINES).chain(std::iter::repeat(&[][..]));
+    roots.zip(of_chunks).map(|(root, own)| chunk_leaf(root, own)).collect()
+}
+
 /// Whether these are exactly the lines that a header commits to.
-fn are_lines_of(header: &Header, lines: &[Line]) -> bool {
-    lines.len() == header.count as usize && receipts_root(&chunk_roots(&header.salt, lines, Line::clone)) == header.root
+fn are_lines_of(header: &Header, lines: &[Line], identities: &[Identity]) -> bool {
+    lines.len() == header.count as usize && receipts_root(&leaves_of(header, lines, identities)) == header.root
 }
 
 /// All lines of a file, checked against the Merkle root of its header.
 pub async fn checked_lines(client: &Client, file: PayoutId, header: &Header) -> Result<Vec<StoredLine>, Failure> {
-    let stored = client.stored_lines(file).await?;
+    let page = client.identified_lines(file).await?;
+    let (stored, identities) = (page.lines, Vec::from_iter(page.identities.iter().map(|identity| identity.0)));
     let lines: Vec<Line> = stored.iter().map(|each| Line::from(&each.line)).collect();
-    if are_lines_of(header, &lines) {
+    if are_lines_of(header, &lines, &identities) {
         return Ok(stored);
     }
     if lines.len() < header.count as usize {

@@ -124,6 +124,7 @@ impl Inquiry<'_> {
         }
         let is_returned = |payment: &&TrackedPayment| payment.status == PaymentStatus::Returned;
         let owed = self.unsettled(returned.payments.iter().filter(is_returned).cloned().collect(), outstanding).await?;
+        let elsewhere = self.paid_elsewhere(&owed).await?;
         let owed: BTreeSet<_> = owed.into_iter().map(|payment| payment.id).collect();
         let (paid_again, mut others): (Vec<_>, Vec<_>) =
             returned.payments.iter().partition(|payment| is_returned(payment) && !owed.contains(&payment.id));
@@ -137,7 +138,7 @@ impl Inquiry<'_> {
                 let action = self.recall_action(gateway.as_ref(), payment, is_payer).await?;
                 action.map(|action| self.of_payment("recalled", payment, is_payer, action))
             } else {
-                self.of_returned(payment)
+                self.of_returned(payment, payment.id.as_ref().and_then(|id| elsewhere.get(id)))
             });
         }
         let mut refused = last_attempts(refused.payments);
@@ -258,7 +259,7 @@ impl Inquiry<'_> {
     }
 
     /// None for the party that gave the money back: it has nothing left to do.
-    fn of_returned(&self, payment: &TrackedPayment) -> Option<Exception> {
+    fn of_returned(&self, payment: &TrackedPayment, later: Option<&TrackedPayment>) -> Option<Exception> {
         let is_payer = self.owns(payment.originator.as_ref());
         let is_payee = self.owns(payment.beneficiary.as_ref()) || self.owns(payment.creditor.as_ref());
         let (kind, is_payer, action) = match (payment.status, payment.kind) {
@@ -273,10 +274,22 @@ impl Inquiry<'_> {
                 "settle it in your books, and ask the payer before you collect it again".to_owned(),
             ),
             (_, PaymentRecordKind::DirectDebit) => return None,
-            _ if is_payer => ("returned", true, self.if_returned(payment)),
+            _ if is_payer => (
+                "returned",
+                true,
+                later.map_or_else(|| self.if_returned(payment), |later| self.if_paid_elsewhere(later)),
+            ),
             _ => return None,
         };
         Some(self.of_payment(kind, payment, is_payer, action))
+    }
+
+    fn if_paid_elsewhere(&self, later: &TrackedPayment) -> String {
+        format!(
+            "the same reference and amount were paid to {} at {}: if that is the payee's new account, do not pay it again",
+            name(later.beneficiary.as_ref()),
+            self.period.zone.text(later.time.0)
+        )
     }
 
     fn of_refused(&self, payment: &TrackedPayment) -> Exception {

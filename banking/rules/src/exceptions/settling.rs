@@ -115,19 +115,37 @@ impl Inquiry<'_> {
         Ok(credits)
     }
 
-    /// The unreturned payments that have the parties and the reference of a failed one.
+    /// For each returned payment that has one, a later payment of its reference and amount to another account. That settles
+    /// nothing, because two suppliers can use one invoice number.
+    pub(super) async fn paid_elsewhere(&self, returned: &[TrackedPayment]) -> Result<BTreeMap<String, TrackedPayment>> {
+        let own: Vec<_> = returned.iter().filter(|each| self.owns(each.originator.as_ref())).cloned().collect();
+        let terms = |each: &TrackedPayment| owed(each).map(|(payer, _, id)| (payer, id, each.asset.0, each.amount.0));
+        let mut later: BTreeMap<_, Vec<TrackedPayment>> = BTreeMap::new();
+        for payment in self.paid_since(&own).await? {
+            later.entry(terms(&payment)).or_default().push(payment);
+        }
+        let elsewhere = |payment: &TrackedPayment| {
+            let others = later.get(&Some(terms(payment)?))?;
+            let other =
+                others.iter().find(|other| other.time > payment.time && other.beneficiary != payment.beneficiary)?;
+            Some((payment.id.clone()?, other.clone()))
+        };
+        Ok(own.iter().filter_map(elsewhere).collect())
+    }
+
+    /// The unreturned payments that have the payer and the reference of a failed one.
     async fn paid_since(&self, failed: &[TrackedPayment]) -> Result<Vec<TrackedPayment>> {
-        let mut wanted: BTreeMap<AccountId, BTreeSet<Invoice>> = BTreeMap::new();
+        let mut wanted: BTreeMap<AccountId, BTreeSet<(AccountId, String)>> = BTreeMap::new();
         for key in failed.iter().filter_map(owed) {
             if let Some(own) = [key.0, key.1].into_iter().find(|party| self.owns(Some(&AccountText(*party)))) {
-                wanted.entry(own).or_default().insert(key);
+                wanted.entry(own).or_default().insert((key.0, key.2));
             }
         }
         let from = failed.iter().map(|payment| payment.time).min();
         let mut paid = Vec::new();
         for (account, invoices) in wanted {
             let ids: BTreeSet<_> =
-                invoices.iter().map(|key| (invoices.len() <= SEARCHED_MAX).then(|| key.2.clone())).collect();
+                invoices.iter().map(|key| (invoices.len() <= SEARCHED_MAX).then(|| key.1.clone())).collect();
             for end_to_end_id in ids {
                 let account = Some(AccountText(account));
                 let limit = Some(BOOKINGS_LIMIT_MAX);
@@ -135,7 +153,8 @@ impl Inquiry<'_> {
                 let source = self.source;
                 let Some(records) = found(all_pages!(source.payments(query).payments))? else { continue };
                 let is_wanted = |each: &TrackedPayment| {
-                    each.kind != PaymentRecordKind::Return && owed(each).is_some_and(|key| invoices.contains(&key))
+                    each.kind != PaymentRecordKind::Return
+                        && owed(each).is_some_and(|key| invoices.contains(&(key.0, key.2)))
                 };
                 paid.extend(records.into_iter().map(TrackedPayment::paid).filter(is_wanted));
             }

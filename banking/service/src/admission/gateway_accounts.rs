@@ -117,7 +117,9 @@ fn use_of(instruction: &Instruction) -> Option<Use> {
         }),
         Instruction::Payout(own) => match &**own {
             payout::Instruction::Line(line) => payment(line.payer, line.payee),
-            payout::Instruction::Store(chunk) => chunk.lines.iter().find_map(|line| payment(line.payer, line.payee)),
+            payout::Instruction::Store(chunk) | payout::Instruction::IdentifiedStore { chunk, .. } => {
+                chunk.lines.iter().find_map(|line| payment(line.payer, line.payee))
+            }
             _ => None,
         },
         Instruction::Policy(own) => match &**own {
@@ -181,7 +183,7 @@ fn holdings_of(instruction: &Instruction) -> Vec<Use> {
         }
         Instruction::Payout(own) => match &**own {
             payout::Instruction::Line(line) => add(line.asset, Some(line.payer), line.payee),
-            payout::Instruction::Store(chunk) => {
+            payout::Instruction::Store(chunk) | payout::Instruction::IdentifiedStore { chunk, .. } => {
                 for line in &chunk.lines {
                     add(line.asset, Some(line.payer), line.payee);
                 }

@@ -4,6 +4,7 @@
 //! `syndic_api_schema::duplicates`.
 
 mod history;
+mod identities;
 pub(crate) mod terms;
 
 use super::order_keys::{UsedKey, paid_order};
@@ -20,7 +21,7 @@ use syndic_api_schema::duplicates::{
 };
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_record::PaymentRecordKind;
-use syndic_api_schema::text::DigestText;
+use syndic_api_schema::text::{DigestText, IdentityText};
 use syndic_ledger::outstanding::{Outstanding, Source, Stage};
 use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
@@ -29,6 +30,7 @@ use syndic_types::families::payment_order::{OrderKind, Paid, id_prefix};
 use syndic_types::instruction::{Actor, Instruction, Order, Transfer, TransferAmount};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::payment_record::PaymentRecordId;
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::state::{KeyPrefix, StateValue};
 use syndic_types::used_keys;
 
@@ -77,12 +79,14 @@ impl Service {
             open,
         };
         let by_claims = found.read_keys()?;
+        found.read_identities()?;
         found.read_unpaid()?;
         if request.recorded_only {
             found.open.retain(|(place, _)| found.decisions.contains_key(place));
         }
         found.read_runs()?;
         let gap = if request.recorded_only && found.open.is_empty() { None } else { found.read_history().err() };
+        found.add_identities_of_history()?;
         let payments = found.paid.into_values().chain(found.unpaid).collect();
         let mut answer = PaymentChecksAnswer::default();
         answer.height = Whole(snapshot.head().height.get());
@@ -94,12 +98,16 @@ impl Service {
                 decisions: found.decisions,
                 refusals: found.refusals,
                 named: found.named,
+                has_identities: ProtocolConfig::for_version(self.shared.epoch().terms.parameters.protocol)
+                    .payments_have_identities,
             },
         );
         for (place, check) in answer.checks.iter_mut().enumerate() {
             by_claims.get(&place).into_iter().for_each(|claimed| check.clone_from(claimed));
         }
         let is_answered_by_state = |check: &PaymentCheck| match check.status {
+            // Only the history shows whether it was returned.
+            _ if check.reason == Some(PaymentCheckReason::Identity) => false,
             PaymentCheckStatus::Paid => true,
             PaymentCheckStatus::KeyConflict if !request.file => true,
             PaymentCheckStatus::Pending | PaymentCheckStatus::Cancelled => {
@@ -112,10 +120,15 @@ impl Service {
     }
 }
 
-fn existing_of(owner: AccountId, paid: &Paid) -> ExistingPayment {
+fn existing_of(owner: AccountId, used: &UsedKey) -> Option<ExistingPayment> {
+    let paid = used.paid.as_ref()?;
     let mut payment = ExistingPayment::of_known(super::order_keys::known_paid(owner, paid), paid.details.collected_for);
     payment.key_until = Some(Whole(paid.until.get()));
-    payment
+    payment.identity = used.identity.map(IdentityText);
+    if paid.order.id.as_str().is_empty() && used.identity.is_some() {
+        (payment.run, payment.order, payment.key_until) = (None, None, None);
+    }
+    Some(payment)
 }
 
 /// The transfer that the task `pay` would make of a row.
@@ -133,8 +146,9 @@ fn transfer_of(row: &IntendedPayment) -> Option<Instruction> {
 }
 
 impl<'a> Gathering<'a> {
-    fn add_order(&mut self, owner: AccountId, paid: &Paid) {
-        self.paid.insert(PaymentRecordId { instruction: paid.payment, part: 0 }, existing_of(owner, paid));
+    fn add_order(&mut self, owner: AccountId, used: &UsedKey) {
+        let id = PaymentRecordId { instruction: used.payment, part: 0 };
+        self.paid.extend(existing_of(owner, used).map(|payment| (id, payment)));
     }
 
     /// The use of an account's idempotency key, if the ledger remembers one.
@@ -166,20 +180,22 @@ impl<'a> Gathering<'a> {
                 check.status = if is_same { PaymentCheckStatus::Paid } else { PaymentCheckStatus::KeyConflict };
                 check.reason = Some(PaymentCheckReason::Key);
                 check.transaction = Some(DigestText(first.transaction.0));
+                if is_same && self.paid_another_invoice(row, first.transaction) {
+                    (check.status, check.differs) = (PaymentCheckStatus::KeyConflict, vec!["invoice".to_owned()]);
+                }
                 continue;
             }
             let used = row.key().map(|order| paid_order(self.snapshot, owner, kind, &order)).transpose()?.flatten();
-            if let Some(paid) = used.and_then(|used| used.paid) {
-                self.add_order(owner, &paid);
-                if matching::is_unchanged(row, &existing_of(owner, &paid)) {
+            if let Some(used) = &used
+                && let Some((paid, existing)) = used.paid.as_ref().zip(existing_of(owner, used))
+            {
+                self.add_order(owner, used);
+                if matching::is_unchanged(row, &existing, self.now.get()) {
                     continue;
                 }
-                let derived =
-                    matching::derived_id(row, self.request).map(|id| Order { id: id.0, run: paid.order.run.clone() });
-                if let Some(used) =
-                    derived.map(|order| paid_order(self.snapshot, owner, kind, &order)).transpose()?.flatten()
-                {
-                    used.paid.iter().for_each(|paid| self.add_order(owner, paid));
+                for id in matching::derived_ids(row, self.request) {
+                    let order = Order { id: id.0, run: paid.order.run.clone() };
+                    paid_order(self.snapshot, owner, kind, &order)?.iter().for_each(|used| self.add_order(owner, used));
                 }
             }
             if let Some(order) = row.key().filter(|_| !self.request.file && !self.request.recorded_only)
@@ -254,8 +270,9 @@ impl<'a> Gathering<'a> {
         is_wanted: &dyn Fn(&Paid) -> bool,
     ) -> Result<(), Failure> {
         for entry in self.snapshot.scan(StatePrefix::Of(prefix), None)?.take(limit) {
-            if let Some(paid) = UsedKey::of(entry?.1, self.now).and_then(|used| used.paid).filter(is_wanted) {
-                self.add_order(owner, &paid);
+            if let Some(used) = UsedKey::of(entry?.1, self.now).filter(|used| used.paid.as_ref().is_some_and(is_wanted))
+            {
+                self.add_order(owner, &used);
             }
         }
         Ok(())
@@ -309,6 +326,7 @@ impl<'a> Gathering<'a> {
                 *lines.get_or_insert(0) += u32::from(is_unpaid);
             }
         }
+        let identities = all.first().map(|first| self.identities_of(first.entry)).transpose()?.unwrap_or_default();
         for each in all {
             let state = match each.state {
                 Stage::Draft => ExistingState::Draft,
@@ -324,6 +342,7 @@ impl<'a> Gathering<'a> {
             payment.source =
                 each.id.filter(|_| each.source == Source::File).map(|file| file.to_string()).or(each.approval.clone());
             payment.source_lines = lines;
+            payment.identity = identities.of(each).map(IdentityText);
             payment.replaced_by = replaced_by.clone();
             self.unpaid.push(payment);
         }

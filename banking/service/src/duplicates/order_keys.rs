@@ -10,6 +10,7 @@ use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
 use syndic_types::families::payment_order::{Details, Key, OrderKind, Paid, State, id_prefix, remittance_digest, slot};
 use syndic_types::hash::Digest;
+use syndic_types::identity::Identity;
 use syndic_types::instruction::{Order, PaymentId};
 use syndic_types::numbers::Timestamp;
 use syndic_types::payment_record::Payment;
@@ -30,20 +31,22 @@ pub struct UsedKey {
     pub until: Timestamp,
     /// None if the key is older than protocol 4.
     pub paid: Option<Paid>,
+    pub identity: Option<Identity>,
 }
 
 impl UsedKey {
     /// None once its retention has ended, whether or not it was deleted.
     pub fn of(value: StateValue, now: Timestamp) -> Option<Self> {
         let record = order_record(&value).filter(|record| now < record.until)?;
-        let paid = match value {
+        let (paid, identity) = match value {
             StateValue::PaymentOrder(state) => match *state {
-                State::Paid(paid) => Some(paid),
-                _ => None,
+                State::Paid(paid) => (Some(paid), None),
+                State::Identified(paid, identity) => (Some(paid), Some(identity)),
+                _ => (None, None),
             },
-            _ => None,
+            _ => (None, None),
         };
-        Some(Self { payment: record.payment, until: record.until, paid })
+        Some(Self { payment: record.payment, until: record.until, paid, identity })
     }
 }
 

@@ -13,6 +13,7 @@ use syndic_types::families::idempotency::{self, fingerprint, task_order};
 use syndic_types::families::payment_return::{self, Action as Returning};
 use syndic_types::families::{approvals, hold, mandate, restricted_key};
 use syndic_types::hash::Digest;
+use syndic_types::identity::Identity;
 use syndic_types::instruction::{Instruction, Order};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::state::{StateKey, StateValue};
@@ -35,7 +36,7 @@ impl Request {
     /// None if it has several keys, other than a task's key and fingerprint.
     fn of(instructions: &[Instruction]) -> Option<Self> {
         let mut request = Self { claim: None, fingerprint: None, body: Vec::new() };
-        for (place, instruction) in instructions.iter().enumerate() {
+        for (place, instruction) in Identity::strip(instructions).iter().enumerate() {
             match instruction {
                 Instruction::Idempotency(claim) if request.claim.is_none() => request.claim = Some((**claim).clone()),
                 Instruction::Idempotency(claim) => {

@@ -49,12 +49,9 @@ pub async fn get_checkout(
             if !caller.scope.has(state.request.to) && !caller.scope.has_named(checkout.payer.as_deref()) {
                 checkout.payer = None;
                 checkout.payment = None;
-            } else if let (CheckoutStatus::Done, None, Some((by, at))) =
-                (checkout.status, &checkout.payment, state.last)
-            {
-                checkout.payment = last_payment(service, id, by, at)?.map(|payment| payment.to_string());
+                return Ok(checkout);
             }
-            return Ok(checkout);
+            return with_payment(service, checkout, id, &state);
         }
         Err(no_request())
     };
@@ -91,6 +88,29 @@ pub async fn list_checkouts(
         Ok(checkouts.into())
     };
     service.scan(read).await
+}
+
+/// A request as its payee sees it.
+pub(super) fn read_checkout(
+    service: &Service,
+    snapshot: &StateSnapshot<'_>,
+    id: PaymentId,
+    state: &RequestState,
+    public_url: Option<&str>,
+) -> Result<Checkout, Failure> {
+    with_payment(service, describe(service, snapshot, id, state, public_url)?, id, state)
+}
+
+fn with_payment(
+    service: &Service,
+    mut checkout: Checkout,
+    id: PaymentId,
+    state: &RequestState,
+) -> Result<Checkout, Failure> {
+    if let (CheckoutStatus::Done, None, Some((by, at))) = (checkout.status, &checkout.payment, state.last) {
+        checkout.payment = last_payment(service, id, by, at)?.map(|payment| payment.to_string());
+    }
+    Ok(checkout)
 }
 
 fn describe(

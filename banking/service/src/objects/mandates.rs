@@ -7,9 +7,11 @@ use crate::state::cursor::ScanCursor;
 use crate::state::ledger_view::LedgerView;
 use crate::state::pagination::{PageLimit, dotted_cursor, scan_page};
 use std::sync::Arc;
+use syndic_api_schema::families::checkout::orders::{Allowance, AllowanceQuery};
 use syndic_api_schema::families::mandate::{Ceiling, LimitUsage, Mandate, MandatePage, MandateStatus, MandatesQuery};
 use syndic_api_schema::families::standing_order::{StandingOrder, StandingOrderPage, StandingOrdersQuery};
-use syndic_api_schema::text::{AssetText, DigestText};
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::text::{AssetText, DigestText, PeriodText};
 use syndic_node_core::process::clock;
 use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
@@ -59,6 +61,38 @@ pub async fn list_mandates(service: Arc<Service>, query: MandatesQuery) -> Resul
         Ok(MandatePage { mandates, next, ..page })
     };
     service.scan(read).await
+}
+
+/// What a mandate's periodic limits allow now.
+pub async fn get_allowance(service: Arc<Service>, query: AllowanceQuery) -> Result<Allowance, Failure> {
+    let id = MandateId { payer: query.payer.0, creditor: query.creditor.0, reference: query.reference.0 };
+    let read = move |service: &Service| {
+        let snapshot = service.shared.store.snapshot()?;
+        let found = snapshot.get(&StateKey::Mandate(id.key()))?.and_then(mandate_of);
+        let mandate = found.ok_or_else(|| Failure::not_found("there is no such mandate"))?;
+        let (mut allowance, now) = (Allowance::default(), clock::now());
+        if let Some(StateValue::Mandate(state)) = snapshot.get(&StateKey::Mandate(id.arrears_key()))?
+            && let mandate::State::Arrears(arrears) = *state
+        {
+            allowance.arrears = Whole(arrears.at(&mandate, now).total().get());
+            allowance.arrears_periods = arrears.periods;
+        }
+        let present = |meter: &mandate::Meter| {
+            let series = meter.series(mandate.terms.from, mandate.terms.utc_offset);
+            let meter = meter.in_period(series.index_at(now));
+            let is_exhausted = meter.limit.count.is_some_and(|most| meter.count >= most);
+            let left = if is_exhausted { 0 } else { meter.limit.amount?.saturating_sub(meter.amount.get()).get() };
+            Some((left, series, meter.index))
+        };
+        if let Some((left, series, index)) = mandate.meters.iter().filter_map(present).min_by_key(|(left, ..)| *left) {
+            allowance.period = Some(PeriodText(series.period));
+            allowance.period_start = Some(Whole(series.start(index).get()));
+            allowance.period_end = Some(Whole(series.start(index.saturating_add(1)).get()));
+            allowance.left = Some(Whole(left));
+        }
+        Ok(allowance)
+    };
+    service.long_read(read).await
 }
 
 /// A mandate that its payer has suspended is reported as paused: the same instruction resumes both.

@@ -46,7 +46,7 @@ impl Service {
         let mut batches = BatchReader::new(self);
         let signed = location.and_then(|at| batches.transaction(&payment.transaction, &at));
         let mut instructions = signed.iter().flat_map(|signed| &signed.content.instructions).filter_map(own);
-        let Some(Instruction::Chunk(chunk)) = instructions.next() else { return Ok(None) };
+        let Some(chunk) = instructions.next().and_then(Instruction::chunk) else { return Ok(None) };
         let lines: Vec<&Line> = instructions
             .filter_map(|each| if let Instruction::Line(line) = each { Some(line) } else { None })
             .collect();

@@ -9,11 +9,11 @@ use crate::state::pagination::{PageLimit, scan_page};
 use crate::statuses::stored_files::{self, as_file, files_of, status_of};
 use std::sync::Arc;
 use syndic_api_schema::families::payout::stored::{
-    StoredFile, StoredFilePage, StoredFileStatus, StoredFilesQuery, StoredLine, StoredLinePage, StoredLineStatus,
-    StoredLinesQuery,
+    IdentifiedLinePage, StoredFile, StoredFilePage, StoredFileStatus, StoredFilesQuery, StoredLine, StoredLinePage,
+    StoredLineStatus, StoredLinesQuery,
 };
 use syndic_api_schema::number::Whole;
-use syndic_api_schema::text::{PaymentText, PublicKeyText};
+use syndic_api_schema::text::{IdentityText, PaymentText, PublicKeyText};
 use syndic_types::families::payout::{CHUNK_LINES, File, Key, Line, PayoutId, Progress, Stored};
 use syndic_types::instruction::PaymentId;
 use syndic_types::state::StateKey;
@@ -81,7 +81,7 @@ fn file_json(
 }
 
 /// Lists the lines of a stored file, each with its status.
-pub async fn list_stored_lines(service: Arc<Service>, query: StoredLinesQuery) -> Result<StoredLinePage, Failure> {
+pub async fn list_stored_lines(service: Arc<Service>, query: StoredLinesQuery) -> Result<IdentifiedLinePage, Failure> {
     let id = PayoutId { payer: query.payer.0, opened: query.payout.0 };
     let first: u32 = query.after.as_deref().map(|after| parsed("after", after)).transpose()?.unwrap_or(0);
     let read = move |service: &Service| {
@@ -92,14 +92,15 @@ pub async fn list_stored_lines(service: Arc<Service>, query: StoredLinesQuery) -
         let is_live = status_of(&snapshot, &file)?.is_live();
         let chunks = file.header.chunks();
         let end = first.saturating_add(CHUNKS_PER_PAGE).min(chunks);
-        let mut lines = Vec::new();
+        let (mut lines, mut identities) = (Vec::new(), Vec::new());
         for index in first..end {
             if let Some(stored) = stored_files::chunk(&snapshot, id, index)? {
                 let placed = (0..u8::MAX).zip(&stored.chunk.lines);
                 lines.extend(placed.map(|(place, line)| line_json(&stored, place, line, is_live)));
+                identities.extend(stored_files::identities(&snapshot, id.opened, index)?.into_iter().map(IdentityText));
             }
         }
-        Ok(StoredLinePage { lines, next: (end < chunks).then(|| end.to_string()) })
+        Ok(IdentifiedLinePage::new(StoredLinePage { lines, next: (end < chunks).then(|| end.to_string()) }, identities))
     };
     service.long_read(read).await
 }

@@ -81,3 +81,15 @@ pub fn status_of(snapshot: &StateSnapshot<'_>, file: &File) -> Result<StoredFile
         FileStatus::Released => StoredFileStatus::Running,
     })
 }
+
+/// The identities of a stored or staged chunk; none if its lines have none.
+pub(crate) fn identities(
+    snapshot: &StateSnapshot<'_>,
+    opened: syndic_types::instruction::PaymentId,
+    index: u32,
+) -> Result<Vec<syndic_types::identity::Identity>, Failure> {
+    let Some(StateValue::Payout(state)) = snapshot.get(&StateKey::Payout(Key::Identities(opened, index)))? else {
+        return Ok(Vec::new());
+    };
+    Ok(if let State::Identities(own) = *state { own.identities.into_vec() } else { Vec::new() })
+}

@@ -34,7 +34,7 @@ pub(crate) type Place = (Height, u32);
 
 /// A payment, and the transactions that returned or recalled it, oldest first.
 pub(crate) struct Tracked {
-    instruction: PaymentId,
+    pub instruction: PaymentId,
     part: Option<u16>,
     pub payment: TrackedPayment,
     pub changes: Vec<Place>,
@@ -285,6 +285,21 @@ impl<'a> Tracker<'a> {
             }));
         }
         Ok(all)
+    }
+
+    /// Whether the payer has sent back, for good, one of the returns at some places of a transaction's payments.
+    pub(crate) fn has_returned_return(&mut self, original: TransactionId, places: &[Place]) -> Result<bool, Failure> {
+        for place in places {
+            let own = self.reversals_at(*place)?.into_iter().filter(|each| each.original.transaction == original);
+            for id in own.filter_map(|each| each.by) {
+                let is_sent_back =
+                    |each: &Tracked| each.instruction == id.instruction && each.payment.returned.is_some();
+                if self.payments(id.instruction.transaction, true)?.iter().any(is_sent_back) {
+                    return Ok(true);
+                }
+            }
+        }
+        Ok(false)
     }
 
     /// The refused payments of the transaction at a place.

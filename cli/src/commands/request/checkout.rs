@@ -5,12 +5,15 @@ use syndic_back_office::assets::AssetBook;
 use syndic_back_office::failure::Failure;
 use syndic_back_office::failure::parse;
 use syndic_client::api::families::checkout::{Checkout, CheckoutStatus};
+use syndic_client::client::Client;
+use syndic_client::tasks::MandateName;
 use syndic_client::time_text::{duration, utc};
 use syndic_types::account::AccountId;
 use syndic_types::calendar::Period;
 use syndic_types::families::checkout::{self, Kind};
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::request::PaymentRequest;
 
 #[derive(Debug, Args)]
@@ -41,11 +44,20 @@ impl CheckoutArguments {
 }
 
 /// The hold or the mandate that a checkout asks for, and its acceptance. The ledger compares them with the offer.
-pub(super) fn acceptance(id: PaymentId, offered: &Checkout, by: AccountId) -> Result<Vec<Instruction>, Failure> {
-    let kind = match (offered.hold_expires, &offered.mandate_period) {
-        (Some(expires), _) => Kind::Hold { lasts: expires.0.saturating_sub(offered.until.0) },
-        (None, Some(period)) => Kind::Mandate { period: parse("period", period)? },
-        (None, None) => Kind::Payment,
+/// A payer who has the mandate already changes its plan.
+pub(super) async fn acceptance(
+    client: &Client,
+    id: PaymentId,
+    offered: &Checkout,
+    by: AccountId,
+) -> Result<Vec<Instruction>, Failure> {
+    let kind = match (offered.hold_expires, &offered.mandate_period, offered.utc_offset) {
+        (Some(expires), ..) => Kind::Hold { lasts: expires.0.saturating_sub(offered.until.0) },
+        (None, Some(period), None) => Kind::Mandate { period: parse("period", period)? },
+        (None, Some(period), Some(utc_offset)) => {
+            Kind::Subscription { period: parse("period", period)?, utc_offset, arrears: offered.arrears.unwrap_or(0) }
+        }
+        (None, None, _) => Kind::Payment,
     };
     let request = PaymentRequest {
         to: parse("payee", &offered.to)?,
@@ -57,9 +69,21 @@ pub(super) fn acceptance(id: PaymentId, offered: &Checkout, by: AccountId) -> Re
         reference: parse("reference", offered.reference.as_deref().unwrap_or_default())?,
         note: parse("note", offered.note.as_deref().unwrap_or_default())?,
     };
-    let wanted = kind.acceptance::<Instruction>(&request, Timestamp::new(offered.created.0), by).ok_or_else(|| {
-        Failure::usage("this request asks for no hold or mandate").hint("pay it with `syndic request pay`")
-    })?;
+    let mut wanted =
+        kind.acceptance::<Instruction>(&request, Timestamp::new(offered.created.0), by).ok_or_else(|| {
+            Failure::usage("this request asks for no hold or mandate").hint("pay it with `syndic request pay`")
+        })?;
+    if let Some(change) = kind.change_of_plan(&request, by)
+        && ProtocolConfig::for_version(client.status().await?.protocol.in_force).checkouts_change_plans
+        && offered.status == CheckoutStatus::Open
+        && client
+            .get_mandate(MandateName::new(by, request.to, request.reference.as_str()))
+            .await
+            .map_err(Failure::usage)?
+            .is_some()
+    {
+        wanted = change.into();
+    }
     Ok(vec![wanted, checkout::Instruction::Accept { request: id, by }.into()])
 }
 
@@ -70,7 +94,13 @@ pub(super) fn describe(found: &Checkout, book: &AssetBook) -> String {
         .map_or_else(|| format!("any amount of {}", found.asset), |amount| book.text(amount.0, &found.asset));
     let wanted = match (found.hold_expires, &found.mandate_period) {
         (Some(expires), _) => format!("a hold of {amount} until {}", time(expires.0)),
-        (None, Some(period)) => format!("a mandate for up to {amount} each {period}"),
+        (None, Some(period)) => {
+            let late = found
+                .arrears
+                .filter(|periods| *periods > 0)
+                .map(|periods| format!(", which can be collected up to {periods} periods late"));
+            format!("a mandate for up to {amount} each {period}{}", late.unwrap_or_default())
+        }
         (None, None) => amount,
     };
     let status = match found.status {

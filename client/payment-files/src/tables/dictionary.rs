@@ -43,6 +43,14 @@ pub const END_TO_END: &str = "endtoendid endtoend e2eid e2e reference ref paymen
 pub const INVOICE: &str = "invoice invoiceno invoicenumber invoicenr invoiceid invoiceref invoicereference \
      invno supplierinvoice vendorinvoice billno billnumber rechnung rechnungsnummer rechnungsnr facture \
      numérodefacture factura 发票号 发票号码 发票编号";
+/// The headings from which a declaration is proposed.
+pub const SUPPLIER: &str = "supplierno suppliernumber supplierid suppliercode vendorno vendornumber vendorid vendorcode \
+     creditorno lieferantennummer lieferantennr kreditorennummer 供应商编号 供应商编码";
+pub const EMPLOYEE: &str = "employeeid employeeno employeenumber staffno staffnumber staffid personnelno personnelnumber \
+     payrollno contractno contractnumber memberno personalnummer personalnr vertragsnummer 工号 员工编号 合同编号";
+pub const PERIOD: &str =
+    "period payperiod payrollperiod month paymonth abrechnungsmonat monat zeitraum 月份 工资月份 所属期";
+pub const PART: &str = "part partno instalment instalmentno installment installmentno teilzahlung 期数";
 /// Staff and row numbers, which recur in every file and are no references.
 pub const ROW_NUMBER: &str = "employeeid staffno no number serialno seq 工号 序号";
 /// The first choices for the order id. This list never changes, because a file must keep its ids in every release.

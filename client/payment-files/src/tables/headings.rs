@@ -81,6 +81,9 @@ pub fn best<'a>(
             best = Some((score, Headed { table, headings, titles }));
         }
     }
+    if best.as_ref().is_some_and(|(_, headed)| headed.table.has_more_rows(&headed.headings, ROWS_MAX)) {
+        return Err(too_many_rows());
+    }
     best.map(|(_, headed)| headed)
         .ok_or_else(|| error.unwrap_or_else(|| "the file is empty: it needs a header row".to_owned()))
 }

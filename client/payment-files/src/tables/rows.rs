@@ -50,6 +50,18 @@ impl Table for Text<'_> {
         stream(self.text, self.delimiter, self.quote, each).map_err(|error| error.to_string())
     }
 
+    fn has_more_rows(&self, headings: &Row, count: usize) -> bool {
+        let mut lines = self.text.lines().skip(headings.line.saturating_sub(1));
+        let header = lines.next().unwrap_or_default();
+        let mut is_quoted = false;
+        let mut rows = lines.filter(|line| {
+            let begins_row = !is_quoted;
+            is_quoted ^= self.quote.is_some_and(|quote| line.matches(quote).count() % 2 == 1);
+            begins_row && *line != header && line.contains(char::is_alphanumeric)
+        });
+        rows.nth(count).is_some()
+    }
+
     fn delimiter(&self) -> Option<char> {
         Some(self.delimiter)
     }

@@ -6,7 +6,6 @@ use crate::simulation::Simulation;
 use reqwest::Method;
 use serde_json::Value;
 use std::os::unix::fs::PermissionsExt;
-use std::path::Path;
 use std::process::Command;
 use syndic_client::interbank::{Line, LineKind, Party, Reason, Uetr};
 use syndic_iso20022::interbank::{self as iso, Header, Original};
@@ -122,7 +121,7 @@ pub(super) fn codes(document: &str) -> String {
 }
 
 pub(super) fn script(name: &str) -> Command {
-    Command::new(Path::new(env!("CARGO_MANIFEST_DIR")).join("../scripts").join(name))
+    Command::new(std::env::current_dir().unwrap().join("../scripts").join(name))
 }
 
 pub(super) fn output_of(command: &mut Command) -> String {

@@ -72,6 +72,16 @@ fn a_checkout_is_audited_and_then_deleted_with_its_request() {
 }
 
 #[test]
+fn from_protocol_6_cancelling_a_completed_checkout_says_so() {
+    for (protocol, code) in [(5, "request_over"), (6, "request_paid")] {
+        for steps in [" | answer B 5", "; checkout A 9000 | offered 9000 B; check-out B"] {
+            Script::of(protocol).play(&format!("{ASK}{steps} | cancel => {code}"));
+        }
+        Script::of(protocol).play(&format!("{ASK} | cancel | cancel => request_over"));
+    }
+}
+
+#[test]
 fn the_effects_are_the_recorded_ones() {
     let page = include_str!("../../../../docs/reference/ledger/effect-digests.md");
     let payment = format!("{ASK}; checkout A payment https://shop.example | answer B 5");

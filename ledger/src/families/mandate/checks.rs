@@ -43,6 +43,11 @@ pub(super) fn mandates_keep_their_limits(change: &TransactionChange<'_>) -> bool
             keeps_terms(before, after, change) && pairs.all(|(before, after)| is_within(before, after))
         }
         (Some(State::Mandate(_)), _) => false,
+        (_, Some(State::Arrears(after))) => {
+            let is_in_reach =
+                |(period, _): &(u64, Amount)| (1..=after.periods.into()).contains(&after.next.saturating_sub(*period));
+            after.owed.iter().all(is_in_reach) && after.owed.is_sorted_by(|one, next| one.0 < next.0)
+        }
         (Some(State::Ceiling(before, earlier)), Some(State::Ceiling(after, offset))) => {
             earlier != offset || is_within(before, after)
         }

@@ -1,7 +1,7 @@
 //! Collections and their refunds.
 //!
 //! - a collection is paid in full or refused, and only a paid one counts against the limits;
-//! - unused room is not carried over, and a refund gives none back;
+//! - unused room is carried over only as the arrears of a subscription, and a refund gives none back;
 //! - the creditor pays a refund without signing, or else its guarantee does. A sub-merchant never does: it signed nothing;
 //! - a proxy account holds only payments in transit, so the payer's bank guarantees the refunds of such a creditor.
 
@@ -13,7 +13,7 @@ use syndic_types::asset::AssetCode;
 use syndic_types::calendar::Series;
 use syndic_types::codec::List;
 use syndic_types::families::mandate::{
-    Change, Collect, Collection, Key, Mandate, MandateId, Meter, REFUND_WINDOW, Refusal, Scheme, State,
+    Arrears, Change, Collect, Collection, Key, Mandate, MandateId, Meter, REFUND_WINDOW, Refusal, Scheme, State,
     guarantee_account,
 };
 use syndic_types::families::payment_order::{Details, OrderKind, remittance_digest};
@@ -23,26 +23,32 @@ use syndic_types::instruction::{Actor, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::state::{EndingKey, StateKey};
 
-/// A meter with one more collection on it.
-fn metered(meter: Meter, series: Series, now: Timestamp, collect: &Collect) -> Result<Meter, (Refusal, Timestamp)> {
+/// A meter with one more collection on it. Only the part beyond the arrears counts.
+fn metered(
+    meter: Meter,
+    series: Series,
+    now: Timestamp,
+    collect: &Collect,
+    arrears: Amount,
+) -> Result<Meter, (Refusal, Timestamp)> {
     let meter = meter.in_period(series.index_at(now));
     let (period, ends) = (meter.limit.period, series.start(meter.index.saturating_add(1)));
     if meter.limit.count.is_some_and(|most| meter.count >= most) {
         return Err((Refusal::OverCount(period, ends), ends));
     }
-    let left = meter.limit.amount.map(|most| most.saturating_sub(meter.amount.get()));
+    let left = meter.limit.amount.map(|most| most.saturating_sub(meter.amount.get()).saturating_add(arrears.get()));
     if let Some(left) = left.filter(|left| collect.amount > *left) {
         return Err((Refusal::OverAmount(collect.asset, left, period, ends), ends));
     }
     Ok(Meter {
-        amount: meter.amount.saturating_add(collect.amount.get()),
+        amount: meter.amount.saturating_add(collect.amount.saturating_sub(arrears.get()).get()),
         count: meter.count.saturating_add(1),
         ..meter
     })
 }
 
 /// A mandate with one more collection, if its terms allow that.
-fn with_collection(mandate: Mandate, collect: &Collect, now: Timestamp) -> Result<Mandate, Refusal> {
+fn with_collection(mandate: Mandate, collect: &Collect, now: Timestamp, arrears: Amount) -> Result<Mandate, Refusal> {
     let Mandate { id, terms, .. } = &mandate;
     if now < terms.from {
         return Err(Refusal::NotYet(terms.from));
@@ -68,7 +74,7 @@ fn with_collection(mandate: Mandate, collect: &Collect, now: Timestamp) -> Resul
     if let Some(next) = mandate.collected.map(|last| last.saturating_add(terms.interval)).filter(|next| now < *next) {
         return Err(Refusal::TooSoon(next));
     }
-    let count = |meter: &Meter| metered(*meter, meter.series(terms.from, terms.utc_offset), now, collect);
+    let count = |meter: &Meter| metered(*meter, meter.series(terms.from, terms.utc_offset), now, collect, arrears);
     let meters = mandate.meters.iter().map(count).collect::<Result<Vec<_>, _>>().map_err(|(refusal, _)| refusal)?;
     // Neither list has grown.
     let (meters, announcements) =
@@ -84,11 +90,17 @@ impl Execution<'_, '_> {
         // First, so that a repeat learns that it was made, whatever became of the mandate since.
         self.check_order(order)?;
         self.check_collection_key(id.creditor, &collect.order)?;
-        let mandate = with_collection(self.usable_mandate(id)?, collect, self.now).map_err(refused)?;
+        let arrears = self.arrears(id)?;
+        let owed = arrears.as_ref().map_or(Amount::ZERO, Arrears::total);
+        let mandate = with_collection(self.usable_mandate(id)?, collect, self.now, owed).map_err(refused)?;
+        if let Some(arrears) = arrears {
+            self.put_arrears(id, Some(arrears.after(amount)))?;
+        }
         self.check_kyc(id.payer, mandate.terms.kyc_level)?;
         let ceiling = Key::Ceiling(id.payer, asset);
         if let Some(&State::Ceiling(meter, offset)) = self.overlay.mandate(ceiling)? {
-            let meter = metered(meter, Series::of_calendar(meter.limit.period, offset), self.now, collect);
+            let meter =
+                metered(meter, Series::of_calendar(meter.limit.period, offset), self.now, collect, Amount::ZERO);
             // The creditor does not learn what other creditors have collected.
             let meter = meter.map_err(|(_, ends)| refused(Refusal::OverCeiling(ends)))?;
             self.put_mandate_entry(ceiling, Some(State::Ceiling(meter, offset)))?;

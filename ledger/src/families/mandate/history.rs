@@ -169,6 +169,7 @@ impl Rebuild for Facts {
             ),
             State::Ceiling(meter, utc_offset) => Self::Ceiling(meter.limit, *utc_offset),
             State::Guarantee(account, left) => Self::Guarantee(*account, *left),
+            State::Arrears(_) => return None,
         })
     }
 

@@ -15,11 +15,13 @@ fn state_of(value: Option<&StateValue>) -> Option<&State> {
 /// No transaction changes a paid order that is still remembered, forgets how far a standing order has paid, or runs a date early.
 pub(super) fn nothing_is_paid_twice(change: &TransactionChange<'_>) -> bool {
     change.touched.iter().all(|touched| match (state_of(touched.before), state_of(touched.after)) {
-        (Some(State::Paid(before)), Some(State::Paid(_))) => before.until <= change.now,
+        (Some(State::Paid(before) | State::Identified(before, _)), Some(State::Paid(_) | State::Identified(..))) => {
+            before.until <= change.now
+        }
         (Some(State::Ended(before)), Some(State::Ended(after))) => {
             before.until <= change.now || before.last_date < after.last_date
         }
-        (Some(State::Paid(_) | State::Ended(_)), _) => false,
+        (Some(State::Paid(_) | State::Identified(..) | State::Ended(_)), _) => false,
         (_, Some(State::Dated(Dated { order, dates }))) => {
             let run = order.next.saturating_sub(1) as usize;
             run < dates.len() && dates.iter().take(run).all(|date| *date <= change.now)
@@ -38,7 +40,12 @@ impl Audit for Auditor {
     fn take(&mut self, key: &StateKey, value: &StateValue, found: &mut Vec<Violation>) {
         let Some(state) = state_of(Some(value)) else { return };
         let finding = match (key, state) {
-            (StateKey::PaymentOrder(Key::Paid(owner, stored)), State::Paid(paid)) => {
+            (StateKey::PaymentOrder(Key::Paid(_, stored)), State::Identified(_, identity))
+                if *stored == identity.slot() =>
+            {
+                None
+            }
+            (StateKey::PaymentOrder(Key::Paid(owner, stored)), State::Paid(paid) | State::Identified(paid, _)) => {
                 let kind = paid.details.collected_for.map_or(OrderKind::Payment, |_| OrderKind::Collection);
                 let (run, id) = (&paid.order.run, &paid.order.id);
                 (*stored != slot(kind, &paid.order))

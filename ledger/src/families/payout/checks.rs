@@ -59,7 +59,7 @@ pub(super) fn files_keep_their_lines(change: &TransactionChange<'_>) -> bool {
         (Some(State::Stored(before)), Some(State::Stored(after))) => {
             before.chunk == after.chunk && !matches!(before.progress, Progress::Ran { .. })
         }
-        (Some(State::File(_) | State::Stored(_)), _) => false,
+        (Some(State::File(_) | State::Stored(_)), _) | (Some(State::Identities(_)), Some(_)) => false,
         _ => true,
     })
 }

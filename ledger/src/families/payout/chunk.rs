@@ -4,18 +4,27 @@ use super::{refused, stored};
 use crate::execution::authority::keys_digest;
 use crate::execution::expiry::{self, is_over};
 use crate::execution::orders::OrderKey;
-use crate::execution::{Execution, Stop, attempted};
+use crate::execution::{Execution, Stop, attempted, listed};
 use syndic_types::account::AccountId;
-use syndic_types::codec::List;
+use syndic_types::codec::{List, Version};
 use syndic_types::families::payment::Failure;
 use syndic_types::families::payout::{
-    CHUNK_LINES, Change, Chunk, Done, Header, Instruction, Key, Line, Mode, Payout, Refusal, Staged, State, Status,
-    Step, Totals, leaves,
+    CHUNK_LINES, Change, Chunk, ChunkIdentities, Done, Header, Instruction, Key, Line, Mode, Payout, PayoutId, Refusal,
+    Staged, State, Status, Step, Totals, chunk_leaf, leaves,
 };
 use syndic_types::hash::Digest;
+use syndic_types::identity::Identity;
 use syndic_types::instruction::{Actor, Instruction as AnyInstruction};
+use syndic_types::numbers::Timestamp;
 use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
 use syndic_types::state::{EndingKey, StateKey};
+
+/// The lines of a chunk, and an identity for each of them or for none.
+#[derive(Clone, Copy)]
+struct Body<'a> {
+    lines: &'a [&'a Line],
+    identities: &'a [Identity],
+}
 
 /// The lines of a chunk's transaction, which has nothing else.
 fn lines_of(instructions: &[AnyInstruction]) -> Option<Vec<&Line>> {
@@ -38,16 +47,21 @@ pub(super) fn subtract(totals: &Totals, lines: &[&Line]) -> Option<Totals> {
 }
 
 /// Gives the root of the lines, if they are exactly those of the chunk that the payer signed.
-pub(super) fn proven_root(header: &Header, path: &ReceiptPath, lines: &[&Line]) -> Result<Digest, Stop> {
+pub(super) fn proven_root(
+    header: &Header,
+    path: &ReceiptPath,
+    lines: &[&Line],
+    identities: &[Identity],
+) -> Result<Digest, Stop> {
     let index = path.position;
     let before = (index as usize).saturating_mul(CHUNK_LINES);
     let is_whole = !lines.is_empty() && lines.len() == (header.count as usize).saturating_sub(before).min(CHUNK_LINES);
-    if !is_whole {
+    if !is_whole || ![0, lines.len()].contains(&identities.len()) {
         return Err(refused(Refusal::ChunkMalformed));
     }
     let root = receipts_root(&leaves(&header.salt, index, lines.iter().copied()));
     let is_signed = path.count == header.chunks()
-        && path.root(root) == Some(header.root)
+        && path.root(chunk_leaf(root, identities)) == Some(header.root)
         && lines.iter().all(|line| line.payer == header.payer && line.order.run == header.run);
     if is_signed { Ok(root) } else { Err(refused(Refusal::NotSigned)) }
 }
@@ -57,14 +71,14 @@ const fn key_of(chunk: &Chunk) -> Key {
 }
 
 impl Execution<'_, '_> {
-    pub(super) fn payout_chunk(&mut self, chunk: &Chunk) -> Result<(), Stop> {
-        self.run_chunk(chunk, Self::pay_lines)
+    pub(super) fn payout_chunk(&mut self, chunk: &Chunk, identities: &[Identity]) -> Result<(), Stop> {
+        self.run_chunk(chunk, identities, Self::pay_lines)
     }
 
     /// Makes the checks of a chunk's step `Pay`, and leaves its lines unpaid. The overlay must be discarded.
-    pub(crate) fn check_chunk(&mut self, chunk: &Chunk) -> Result<(), Stop> {
-        self.run_chunk(chunk, |execution, mut payout, chunk, lines, _| {
-            execution.accept_chunk(&mut payout, chunk, lines).map(drop)
+    pub(crate) fn check_chunk(&mut self, chunk: &Chunk, identities: &[Identity]) -> Result<(), Stop> {
+        self.run_chunk(chunk, identities, |execution, mut payout, chunk, body, _| {
+            execution.accept_chunk(&mut payout, chunk, body.lines).map(drop)
         })
     }
 
@@ -72,10 +86,13 @@ impl Execution<'_, '_> {
     fn run_chunk(
         &mut self,
         chunk: &Chunk,
-        pay: impl FnOnce(&mut Self, Payout, &Chunk, &[&Line], Digest) -> Result<(), Stop>,
+        stated: &[Identity],
+        pay: impl FnOnce(&mut Self, Payout, &Chunk, Body<'_>, Digest) -> Result<(), Stop>,
     ) -> Result<(), Stop> {
         let lines = lines_of(self.instructions).filter(|_| self.instruction == 0);
         let lines = lines.ok_or(refused(Refusal::ChunkMalformed))?;
+        let kept = self.kept_identities(chunk)?;
+        let body = Body { lines: &lines, identities: kept.as_ref().map_or(stated, |kept| &kept.identities) };
         let Some(payout) = stored(self.overlay, chunk.payout)? else {
             // A cancelled payout can be deleted before its staged chunks are discarded.
             return match self.overlay.payout(key_of(chunk))? {
@@ -84,7 +101,7 @@ impl Execution<'_, '_> {
                         && staged.chunk.payout == chunk.payout
                         && staged.lines.iter().eq(lines.iter().copied()) =>
                 {
-                    self.discard(chunk, &lines)
+                    self.discard(chunk, body)
                 }
                 _ => Err(refused(Refusal::Unknown)),
             };
@@ -92,7 +109,7 @@ impl Execution<'_, '_> {
         if (chunk.step == Step::Pay) != (payout.header.mode == Mode::LineByLine) {
             return Err(refused(Refusal::ChunkMalformed));
         }
-        let root = proven_root(&payout.header, &chunk.path, &lines)?;
+        let root = proven_root(&payout.header, &chunk.path, &lines, body.identities)?;
         let is_staged = match self.overlay.payout(key_of(chunk))? {
             Some(State::Staged(_)) if chunk.step == Step::Settle => true,
             Some(State::Staged(Staged { transaction, .. }) | State::Done(Done { transaction, .. })) => {
@@ -102,13 +119,13 @@ impl Execution<'_, '_> {
         };
         let is_expired = is_over(payout.header.until, self.now);
         match (payout.status, chunk.step) {
-            (Status::Committed, Step::Settle) if is_staged => self.settle(payout, chunk, &lines, root),
-            (Status::Cancelled, _) if is_staged => self.discard(chunk, &lines),
-            (Status::Open, _) if is_staged && is_expired => self.discard(chunk, &lines),
+            (Status::Committed, Step::Settle) if is_staged => self.settle(payout, chunk, body, root),
+            (Status::Cancelled, _) if is_staged => self.discard(chunk, body),
+            (Status::Open, _) if is_staged && is_expired => self.discard(chunk, body),
             (Status::Cancelled, _) => Err(refused(Refusal::Cancelled)),
             _ if is_expired => Err(refused(Refusal::Expired(payout.header.until))),
-            (Status::Open, Step::Pay) => pay(self, payout, chunk, &lines, root),
-            (Status::Open, Step::Stage) => self.stage(payout, chunk, &lines),
+            (Status::Open, Step::Pay) => pay(self, payout, chunk, body, root),
+            (Status::Open, Step::Stage) => self.stage(payout, chunk, body),
             _ => Err(refused(Refusal::NotCommitted)),
         }
     }
@@ -133,10 +150,13 @@ impl Execution<'_, '_> {
     /// Runs each line as the instruction that it is. A refusal leaves the place of its line.
     fn each_line(
         &mut self,
-        lines: &[&Line],
+        Body { lines, identities }: Body<'_>,
         mut run: impl FnMut(&mut Self, &Line, OrderKey<'_>) -> Result<(), Stop>,
     ) -> Result<(), Stop> {
-        let orders = OrderKey::of_payments(lines.iter().map(|line| (line.payer, &line.order)), self.config);
+        let mut orders = OrderKey::of_payments(lines.iter().map(|line| (line.payer, &line.order)), self.config);
+        for (order, identity) in orders.iter_mut().zip(identities) {
+            *order = order.with_identity(Some(*identity));
+        }
         let payees = lines.iter().map(|line| StateKey::Account(line.payee));
         let holdings = lines.iter().map(|line| StateKey::Holding(line.payee, line.asset));
         self.overlay.read_ahead(payees.chain(holdings).chain(OrderKey::entries(&orders)))?;
@@ -148,10 +168,10 @@ impl Execution<'_, '_> {
         Ok(())
     }
 
-    fn pay_lines(&mut self, mut payout: Payout, chunk: &Chunk, lines: &[&Line], root: Digest) -> Result<(), Stop> {
-        let is_last = self.accept_chunk(&mut payout, chunk, lines)?;
+    fn pay_lines(&mut self, mut payout: Payout, chunk: &Chunk, body: Body<'_>, root: Digest) -> Result<(), Stop> {
+        let is_last = self.accept_chunk(&mut payout, chunk, body.lines)?;
         let (mut paid, mut failures) = (Vec::new(), Vec::new());
-        self.each_line(lines, |execution, line, order| {
+        self.each_line(body, |execution, line, order| {
             let checked = execution.check_order(order);
             match attempted(checked.and_then(|()| execution.pay((line.payer, line.payee), line.asset, line.amount)))? {
                 Ok(()) => {
@@ -168,16 +188,21 @@ impl Execution<'_, '_> {
         self.finish_chunk(payout, chunk, root, &paid, failures, is_last)
     }
 
-    fn stage(&mut self, mut payout: Payout, chunk: &Chunk, lines: &[&Line]) -> Result<(), Stop> {
-        let is_last = self.accept_chunk(&mut payout, chunk, lines)?;
-        self.each_line(lines, |execution, line, order| {
+    fn stage(&mut self, mut payout: Payout, chunk: &Chunk, body: Body<'_>) -> Result<(), Stop> {
+        let is_last = self.accept_chunk(&mut payout, chunk, body.lines)?;
+        self.each_line(body, |execution, line, order| {
             execution.check_order(order)?;
             execution.parties((line.payer, line.payee), line.asset, line.amount)?;
-            execution.put_payout(Key::Claim(line.payer, order.digest), Some(State::Claim(chunk.payout.opened)))?;
+            order
+                .claims()
+                .try_for_each(|claim| execution.put_payout(claim, Some(State::Claim(chunk.payout.opened))))?;
             execution.count_staged(line.payee, 1)
         })?;
+        if !body.identities.is_empty() && self.kept_identities(chunk)?.is_none() {
+            self.put_identities(chunk.payout, chunk.path.position, body.identities, Timestamp::ZERO)?;
+        }
         // A transaction has no more lines than the list holds.
-        let lines = List::try_from(lines.iter().copied().cloned().collect::<Vec<_>>()).unwrap_or_default();
+        let lines = List::try_from(body.lines.iter().copied().cloned().collect::<Vec<_>>()).unwrap_or_default();
         let staged = Staged { chunk: chunk.clone(), lines, transaction: self.transaction, time: self.now };
         self.put_payout(key_of(chunk), Some(State::Staged(staged)))?;
         if is_last {
@@ -187,33 +212,65 @@ impl Execution<'_, '_> {
     }
 
     /// A payee that was frozen since it was checked is paid all the same, and the funds arrive frozen.
-    fn settle(&mut self, mut payout: Payout, chunk: &Chunk, lines: &[&Line], root: Digest) -> Result<(), Stop> {
+    fn settle(&mut self, mut payout: Payout, chunk: &Chunk, body: Body<'_>, root: Digest) -> Result<(), Stop> {
         self.standing(chunk.payout.payer)?.may_receive()?;
-        payout.reserved = subtract(&payout.reserved, lines).ok_or(refused(Refusal::TotalsDiffer))?;
+        payout.reserved = subtract(&payout.reserved, body.lines).ok_or(refused(Refusal::TotalsDiffer))?;
         let mut paid = Vec::new();
-        self.each_line(lines, |execution, line, order| {
+        self.each_line(body, |execution, line, order| {
             execution.pay_committed((line.payer, line.payee), line.asset, line.amount)?;
             let slot = execution.put_line(order, line)?;
             paid.push((execution.instruction, slot));
             execution.unstage(chunk, line, order)
         })?;
+        self.forget_identities(chunk)?;
         let is_last = payout.reserved.is_empty();
         self.finish_chunk(payout, chunk, root, &paid, Vec::new(), is_last)
     }
 
-    fn discard(&mut self, chunk: &Chunk, lines: &[&Line]) -> Result<(), Stop> {
-        self.each_line(lines, |execution, line, order| execution.unstage(chunk, line, order))?;
+    fn discard(&mut self, chunk: &Chunk, body: Body<'_>) -> Result<(), Stop> {
+        self.each_line(body, |execution, line, order| execution.unstage(chunk, line, order))?;
+        self.forget_identities(chunk)?;
         self.report_payout(chunk.payout, Change::Discarded);
         self.put_payout(key_of(chunk), None)
     }
 
     fn unstage(&mut self, chunk: &Chunk, line: &Line, order: OrderKey<'_>) -> Result<(), Stop> {
-        let claim = Key::Claim(line.payer, order.digest);
-        // A later payout may have taken over a void claim.
-        if self.overlay.payout(claim)? == Some(&State::Claim(chunk.payout.opened)) {
-            self.put_payout(claim, None)?;
+        for claim in order.claims() {
+            // A later payout may have taken over a void claim.
+            if self.overlay.payout(claim)? == Some(&State::Claim(chunk.payout.opened)) {
+                self.put_payout(claim, None)?;
+            }
         }
         self.count_staged(line.payee, -1)
+    }
+
+    /// The identities with which a chunk was stored or staged.
+    fn kept_identities(&mut self, chunk: &Chunk) -> Result<Option<ChunkIdentities>, Stop> {
+        if !self.config.payments_have_identities {
+            return Ok(None);
+        }
+        let found = self.overlay.payout(Key::Identities(chunk.payout.opened, chunk.path.position))?;
+        Ok(if let Some(State::Identities(own)) = found { Some(own.clone()) } else { None })
+    }
+
+    pub(super) fn put_identities(
+        &mut self,
+        payout: PayoutId,
+        index: u32,
+        identities: &[Identity],
+        until: Timestamp,
+    ) -> Result<Key, Stop> {
+        let key = Key::Identities(payout.opened, index);
+        let kept = ChunkIdentities { version: Version, payout, identities: listed(identities.iter().copied()), until };
+        self.put_payout(key, Some(State::Identities(kept))).map(|()| key)
+    }
+
+    /// Deletes the identities of a chunk that is no longer staged, unless its stored file still needs them.
+    fn forget_identities(&mut self, chunk: &Chunk) -> Result<(), Stop> {
+        if self.kept_identities(chunk)?.is_some_and(|kept| is_over(kept.until, self.now)) {
+            self.put_payout(Key::Identities(chunk.payout.opened, chunk.path.position), None)?;
+        }
+        Ok(())
     }
 
     fn count_staged(&mut self, payee: AccountId, change: i64) -> Result<(), Stop> {

@@ -21,6 +21,7 @@ use syndic_types::families::payout::{
     STORED_RETENTION, State, Status, Step, Stored, stored_lines_max,
 };
 use syndic_types::families::restricted_key::Permission;
+use syndic_types::identity::Identity;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::RefusalReason;
@@ -53,6 +54,7 @@ pub(crate) fn unpaid_file_kept_until(
     let id = match (key, overlay.payout(key)?) {
         (Key::File(id), _) => id,
         (_, Some(State::Stored(stored))) => stored.chunk.payout,
+        (_, Some(State::Identities(own))) => own.payout,
         _ => return Ok(None),
     };
     let unpaid = file_of(overlay, id)?.filter(|file| file.status != FileStatus::Completed);
@@ -145,10 +147,10 @@ impl Execution<'_, '_> {
         self.put_file(id, file)
     }
 
-    pub(super) fn store_chunk(&mut self, chunk: &FileChunk) -> Result<(), Stop> {
+    pub(super) fn store_chunk(&mut self, chunk: &FileChunk, identities: &[Identity]) -> Result<(), Stop> {
         let (id, lines) = (chunk.payout, chunk.lines.iter().collect::<Vec<&Line>>());
         let mut file = file_of(self.overlay, id)?.ok_or(refused(Refusal::Unknown))?;
-        proven_root(&file.header, &chunk.path, &lines)?;
+        proven_root(&file.header, &chunk.path, &lines, identities)?;
         let key = Key::Stored(id.opened, chunk.path.position);
         if self.overlay.payout(key)?.is_some() {
             return Err(refused(Refusal::AlreadyStored));
@@ -162,6 +164,10 @@ impl Execution<'_, '_> {
         let stored = Stored { version: Version, chunk: chunk.clone(), progress: Progress::Waiting, until };
         self.put_payout(key, Some(State::Stored(Box::new(stored))))?;
         expiry::note(self.overlay, until, EndingKey::Entry(StateKey::Payout(key)))?;
+        if !identities.is_empty() {
+            let key = self.put_identities(id, chunk.path.position, identities, until)?;
+            expiry::note(self.overlay, until, EndingKey::Entry(StateKey::Payout(key)))?;
+        }
         self.concerned.push(id.payer);
         self.put_file(id, file)
     }

@@ -8,6 +8,7 @@ use syndic_types::families::payout::{
     Change, Chunk, FileChunk, Header, Instruction, Key, Mode, PayoutId, STORED_RETENTION, State, Status, Step,
 };
 use syndic_types::hash::Digest;
+use syndic_types::identity::Identity;
 use syndic_types::instruction::Instruction as Any;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::EventKind;
@@ -50,15 +51,20 @@ fn file(header: &Header, stored: u32, is_released: bool) -> Facts {
     }
 }
 
-fn store(entries: &mut Replay, chunk: &FileChunk) {
-    let mut facts = None;
+fn store(entries: &mut Replay, chunk: &FileChunk, identities: &[Identity]) {
+    let mut until = None;
     entries.change(StateKey::Payout(Key::File(chunk.payout)), |file| {
         if let Facts::File { stored, kept_until, .. } = file {
             *stored = stored.saturating_add(1);
-            facts = Some(Facts::Stored { chunk: digest(chunk), kept_until: *kept_until });
+            until = Some(*kept_until);
         }
     });
-    entries.set(StateKey::Payout(Key::Stored(chunk.payout.opened, chunk.path.position)), facts);
+    let facts = |chunk| until.map(|kept_until| Facts::Stored { chunk, kept_until });
+    let (opened, index) = (chunk.payout.opened, chunk.path.position);
+    entries.set(StateKey::Payout(Key::Stored(opened, index)), facts(digest(chunk)));
+    if !identities.is_empty() {
+        entries.set(StateKey::Payout(Key::Identities(opened, index)), facts(digest(&identities)));
+    }
 }
 
 fn release(entries: &mut Replay, id: PayoutId, header: &Header, now: Fact<Timestamp>) {
@@ -100,12 +106,16 @@ impl Rebuild for Facts {
                     let id = PayoutId { payer: header.payer, opened: applied.id };
                     entries.put(StateKey::Payout(Key::Payout(id)), Self::Payout(opened(header)));
                 }
-                Instruction::Chunk(chunk) => take_chunk(entries, chunk, applied),
+                Instruction::Chunk(chunk) | Instruction::IdentifiedChunk { chunk, .. } => {
+                    take_chunk(entries, chunk, applied)
+                }
                 Instruction::Prepare { header, .. } => {
                     let id = PayoutId { payer: header.payer, opened: applied.id };
                     entries.put(StateKey::Payout(Key::File(id)), file(header, 0, false));
                 }
-                Instruction::Store(chunk) => store(entries, chunk),
+                Instruction::Store(chunk) | Instruction::IdentifiedStore { chunk, .. } => {
+                    store(entries, chunk, instruction.identities())
+                }
                 Instruction::Release { payout, header } => release(entries, *payout, header, applied.now),
                 Instruction::Line(_) | Instruction::Cancel(_) => {}
             }
@@ -122,7 +132,7 @@ impl Rebuild for Facts {
     fn is_in(&self, key: &StateKey, partition: Partition) -> bool {
         match key {
             StateKey::Payout(Key::File(id)) => partition.contains(&id.opened),
-            StateKey::Payout(Key::Stored(opened, _)) => partition.contains(opened),
+            StateKey::Payout(Key::Stored(opened, _) | Key::Identities(opened, _)) => partition.contains(opened),
             _ => partition.contains(key),
         }
     }
@@ -137,7 +147,10 @@ impl Rebuild for Facts {
             State::Done(done) => Some(Self::Done(done.transaction, Known(done.time))),
             State::File(own) => Some(file(&own.header, own.stored, own.next > 0)),
             State::Stored(own) => Some(Self::Stored { chunk: digest(&own.chunk), kept_until: own.until }),
-            State::Claim(_) | State::Incoming(_) => None,
+            State::Identities(own) if own.until != Timestamp::ZERO => {
+                Some(Self::Stored { chunk: digest(&&*own.identities), kept_until: own.until })
+            }
+            State::Claim(_) | State::Incoming(_) | State::Identities(_) => None,
         }
     }
 

@@ -85,7 +85,9 @@ impl Rebuild for Facts {
                 payment_order::State::Ended(ended) => {
                     Some(Self::Ended { terms: digest(&(&ended.terms, ended.dates)), until: Known(ended.until) })
                 }
-                payment_order::State::Paid(_) | payment_order::State::Day(_) => None,
+                payment_order::State::Paid(_) | payment_order::State::Identified(..) | payment_order::State::Day(_) => {
+                    None
+                }
             },
             _ => None,
         }

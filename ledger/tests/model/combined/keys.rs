@@ -184,6 +184,8 @@ impl Model {
                 payout::Instruction::Chunk(_) | payout::Instruction::Line(_) => return vec![],
                 payout::Instruction::Prepare { .. }
                 | payout::Instruction::Store(_)
+                | payout::Instruction::IdentifiedChunk { .. }
+                | payout::Instruction::IdentifiedStore { .. }
                 | payout::Instruction::Release { .. } => unreachable!("the model is of protocol 3"),
             },
             Any::Policy(own) => match &**own {

@@ -25,6 +25,8 @@ macro_rules! kinds {
                 | Family::Payout(
                     payout::Instruction::Prepare { .. }
                     | payout::Instruction::Store(_)
+                    | payout::Instruction::IdentifiedChunk { .. }
+                    | payout::Instruction::IdentifiedStore { .. }
                     | payout::Instruction::Release { .. }
                 ) => None,
                 // The checkers of the guarantees cover what protocols 4 and 5 add.

@@ -199,9 +199,11 @@ impl Model {
                 }
                 Ok(())
             }
-            Instruction::Prepare { .. } | Instruction::Store(_) | Instruction::Release { .. } => {
-                unreachable!("the model is of protocol 3")
-            }
+            Instruction::Prepare { .. }
+            | Instruction::Store(_)
+            | Instruction::Release { .. }
+            | Instruction::IdentifiedChunk { .. }
+            | Instruction::IdentifiedStore { .. } => unreachable!("the model is of protocol 3"),
         }
     }
 }

@@ -35,6 +35,7 @@ from syndic.wire import (
     HEIGHT,
     HOLD_ID,
     HOLD_TERMS,
+    IDENTITY,
     INTERBANK_CHANNEL,
     INTERBANK_MODE,
     KEY_SET,
@@ -99,6 +100,7 @@ from syndic.wire import (
     Height,
     HoldId,
     HoldTerms,
+    Identity,
     InterbankChannel,
     InterbankMode,
     KeySet,
@@ -376,6 +378,13 @@ class FailureNotAllowed:
     """
 
 
+@dataclass(frozen=True)
+class FailureIdentityPaid:
+    """This transaction paid the line's identity."""
+
+    value: TransactionId
+
+
 #: Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a standing
 #: order.
 Failure: TypeAlias = (
@@ -386,6 +395,7 @@ Failure: TypeAlias = (
     | FailureOrderRepeated
     | FailureOrderPending
     | FailureNotAllowed
+    | FailureIdentityPaid
 )
 FAILURE: codec.Codec[Failure] = codec.Union(
     "Failure",
@@ -397,6 +407,7 @@ FAILURE: codec.Codec[Failure] = codec.Union(
         4: codec.Struct(FailureOrderRepeated, value=TRANSACTION_ID),
         5: codec.Struct(FailureOrderPending, value=TRANSACTION_ID),
         6: codec.Struct(FailureNotAllowed),
+        7: codec.Struct(FailureIdentityPaid, value=TRANSACTION_ID),
     },
 )
 
@@ -3184,9 +3195,23 @@ class PayoutKeyStored:
     value: int
 
 
+@dataclass(frozen=True, kw_only=True)
+class PayoutKeyIdentities:
+    """The identities of a stored or staged chunk."""
+
+    payment_id: PaymentId
+    value: int
+
+
 #: The state keys.
 PayoutKey: TypeAlias = (
-    PayoutKeyPayout | PayoutKeyChunk | PayoutKeyClaim | PayoutKeyIncoming | PayoutKeyFile | PayoutKeyStored
+    PayoutKeyPayout
+    | PayoutKeyChunk
+    | PayoutKeyClaim
+    | PayoutKeyIncoming
+    | PayoutKeyFile
+    | PayoutKeyStored
+    | PayoutKeyIdentities
 )
 PAYOUT_KEY: codec.Codec[PayoutKey] = codec.Union(
     "PayoutKey",
@@ -3197,6 +3222,7 @@ PAYOUT_KEY: codec.Codec[PayoutKey] = codec.Union(
         3: codec.Struct(PayoutKeyIncoming, value=ACCOUNT_ID),
         4: codec.Struct(PayoutKeyFile, value=PAYOUT_ID),
         5: codec.Struct(PayoutKeyStored, payment_id=PAYMENT_ID, value=codec.U32),
+        6: codec.Struct(PayoutKeyIdentities, payment_id=PAYMENT_ID, value=codec.U32),
     },
 )
 
@@ -3238,8 +3264,18 @@ class MandateKeyGuarantee:
     asset: str
 
 
+@dataclass(frozen=True, kw_only=True)
+class MandateKeyArrears:
+    """The arrears of a subscription. It has the fields of its mandate's key."""
+
+    account: AccountId
+    digest: Digest
+
+
 #: The state keys.
-MandateKey: TypeAlias = MandateKeyMandate | MandateKeyCollection | MandateKeyCeiling | MandateKeyGuarantee
+MandateKey: TypeAlias = (
+    MandateKeyMandate | MandateKeyCollection | MandateKeyCeiling | MandateKeyGuarantee | MandateKeyArrears
+)
 MANDATE_KEY: codec.Codec[MandateKey] = codec.Union(
     "MandateKey",
     {
@@ -3247,6 +3283,7 @@ MANDATE_KEY: codec.Codec[MandateKey] = codec.Union(
         1: codec.Struct(MandateKeyCollection, value=PAYMENT_ID),
         2: codec.Struct(MandateKeyCeiling, account=ACCOUNT_ID, asset=codec.ASSET),
         3: codec.Struct(MandateKeyGuarantee, account=ACCOUNT_ID, asset=codec.ASSET),
+        4: codec.Struct(MandateKeyArrears, account=ACCOUNT_ID, digest=DIGEST),
     },
 )
 
@@ -3486,7 +3523,7 @@ class PaymentOrderKeyEnded:
 
 @dataclass(frozen=True, kw_only=True)
 class PaymentOrderKeyPaid:
-    """A paid order, by its owner and its `slot`. It is not in the state tree."""
+    """A paid order or identity, by its owner and its `slot`. It is not in the state tree."""
 
     account: AccountId
     digest: Digest
@@ -6224,14 +6261,34 @@ class IdempotencyRefusalMalformed:
     """The key is empty, or the transaction names it twice."""
 
 
+@dataclass(frozen=True)
+class IdempotencyRefusalIdentityPaid:
+    """This transaction paid the identity."""
+
+    value: TransactionId
+
+
+@dataclass(frozen=True)
+class IdempotencyRefusalIdentityMalformed:
+    """The claim of an identity is not the last instruction, or its owner does not make exactly one payment."""
+
+
 #: Why a key can't be claimed.
-IdempotencyRefusal: TypeAlias = IdempotencyRefusalRepeated | IdempotencyRefusalConflict | IdempotencyRefusalMalformed
+IdempotencyRefusal: TypeAlias = (
+    IdempotencyRefusalRepeated
+    | IdempotencyRefusalConflict
+    | IdempotencyRefusalMalformed
+    | IdempotencyRefusalIdentityPaid
+    | IdempotencyRefusalIdentityMalformed
+)
 IDEMPOTENCY_REFUSAL: codec.Codec[IdempotencyRefusal] = codec.Union(
     "IdempotencyRefusal",
     {
         0: codec.Struct(IdempotencyRefusalRepeated, value=TRANSACTION_ID),
         1: codec.Struct(IdempotencyRefusalConflict, value=TRANSACTION_ID),
         2: codec.Struct(IdempotencyRefusalMalformed),
+        3: codec.Struct(IdempotencyRefusalIdentityPaid, value=TRANSACTION_ID),
+        4: codec.Struct(IdempotencyRefusalIdentityMalformed),
     },
 )
 
@@ -6984,6 +7041,27 @@ MANDATE: codec.Codec[Mandate] = codec.Struct(
 )
 
 
+@dataclass(frozen=True, kw_only=True)
+class MandateArrears:
+    """What a mandate with one periodic limit may collect beyond that limit. Internal to Syndic's crates."""
+
+    #: For how many periods after its own an amount can be collected.
+    periods: int
+    #: The first period that `owed` does not cover.
+    next: int
+    #: The periods with something left, oldest first, and how much.
+    owed: Sequence[tuple[int, Amount]]
+
+
+MANDATE_ARREARS: codec.Codec[MandateArrears] = codec.Struct(
+    MandateArrears,
+    version=codec.Version(1),
+    periods=codec.U8,
+    next=codec.U64,
+    owed=codec.List(12, codec.Tuple(codec.U64, AMOUNT)),
+)
+
+
 @dataclass(frozen=True)
 class MandateRefusalMalformed:
     """The terms or limits can't be meant."""
@@ -7240,8 +7318,17 @@ class MandateStateGuarantee:
     amount: Amount
 
 
+@dataclass(frozen=True)
+class MandateStateArrears:
+    """The arrears of a subscription."""
+
+    value: MandateArrears
+
+
 #: The state values. A later format is a further variant.
-MandateState: TypeAlias = MandateStateMandate | MandateStateCollection | MandateStateCeiling | MandateStateGuarantee
+MandateState: TypeAlias = (
+    MandateStateMandate | MandateStateCollection | MandateStateCeiling | MandateStateGuarantee | MandateStateArrears
+)
 MANDATE_STATE: codec.Codec[MandateState] = codec.Union(
     "MandateState",
     {
@@ -7249,6 +7336,7 @@ MANDATE_STATE: codec.Codec[MandateState] = codec.Union(
         1: codec.Struct(MandateStateCollection, value=MANDATE_COLLECTION),
         2: codec.Struct(MandateStateCeiling, meter=MANDATE_METER, value=codec.I16),
         3: codec.Struct(MandateStateGuarantee, account=ACCOUNT_ID, amount=AMOUNT),
+        4: codec.Struct(MandateStateArrears, value=MANDATE_ARREARS),
     },
 )
 
@@ -9629,9 +9717,23 @@ class PaymentOrderStateDay:
     value: PaymentOrderUsedKeys
 
 
+@dataclass(frozen=True, kw_only=True)
+class PaymentOrderStateIdentified:
+    """A payment with an identity. It is stored under the identity's slot, and under that of its order key if it has
+    one.
+    """
+
+    paid: PaymentOrderPaid
+    identity: Identity
+
+
 #: The state values. A later format is a further variant.
 PaymentOrderState: TypeAlias = (
-    PaymentOrderStatePaid | PaymentOrderStateDated | PaymentOrderStateEnded | PaymentOrderStateDay
+    PaymentOrderStatePaid
+    | PaymentOrderStateDated
+    | PaymentOrderStateEnded
+    | PaymentOrderStateDay
+    | PaymentOrderStateIdentified
 )
 PAYMENT_ORDER_STATE: codec.Codec[PaymentOrderState] = codec.Union(
     "PaymentOrderState",
@@ -9640,6 +9742,7 @@ PAYMENT_ORDER_STATE: codec.Codec[PaymentOrderState] = codec.Union(
         1: codec.Struct(PaymentOrderStateDated, value=PAYMENT_ORDER_DATED),
         2: codec.Struct(PaymentOrderStateEnded, value=PAYMENT_ORDER_ENDED),
         3: codec.Struct(PaymentOrderStateDay, value=PAYMENT_ORDER_USED_KEYS),
+        4: codec.Struct(PaymentOrderStateIdentified, paid=PAYMENT_ORDER_PAID, identity=IDENTITY),
     },
 )
 
@@ -9731,6 +9834,28 @@ PAYOUT: codec.Codec[Payout] = codec.Struct(
     chunks=codec.U32,
     paid=codec.U32,
     status=PAYOUT_STATUS,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class PayoutChunkIdentities:
+    """The identities of the lines of a stored or staged chunk. Internal to Syndic's crates."""
+
+    #: The payout.
+    payout: PayoutId
+    #: One for each line.
+    identities: Sequence[Identity]
+    #: Until when a stored chunk is kept (exclusive); zero if the chunk is only staged. They outlast it while it is
+    #: staged.
+    until: Timestamp
+
+
+PAYOUT_CHUNK_IDENTITIES: codec.Codec[PayoutChunkIdentities] = codec.Struct(
+    PayoutChunkIdentities,
+    version=codec.Version(1),
+    payout=PAYOUT_ID,
+    identities=codec.List(63, IDENTITY),
+    until=TIMESTAMP,
 )
 
 
@@ -9963,6 +10088,13 @@ class PayoutStateStored:
     value: PayoutStored
 
 
+@dataclass(frozen=True)
+class PayoutStateIdentities:
+    """The identities of a stored or staged chunk."""
+
+    value: PayoutChunkIdentities
+
+
 #: The state values. A later format is a further variant.
 PayoutState: TypeAlias = (
     PayoutStatePayout
@@ -9972,6 +10104,7 @@ PayoutState: TypeAlias = (
     | PayoutStateIncoming
     | PayoutStateFile
     | PayoutStateStored
+    | PayoutStateIdentities
 )
 PAYOUT_STATE: codec.Codec[PayoutState] = codec.Union(
     "PayoutState",
@@ -9983,6 +10116,7 @@ PAYOUT_STATE: codec.Codec[PayoutState] = codec.Union(
         4: codec.Struct(PayoutStateIncoming, value=codec.U64),
         5: codec.Struct(PayoutStateFile, value=PAYOUT_FILE),
         6: codec.Struct(PayoutStateStored, value=PAYOUT_STORED),
+        7: codec.Struct(PayoutStateIdentities, value=PAYOUT_CHUNK_IDENTITIES),
     },
 )
 

@@ -1691,6 +1691,29 @@ PAYOUT_FILE_CHUNK: codec.Codec[PayoutFileChunk] = codec.Struct(
 )
 
 
+@dataclass(frozen=True, kw_only=True)
+class Identity:
+    """What a payment pays."""
+
+    #: A hash of the invoice number, or of the source, the period and the employee.
+    subject: bytes
+    #: A hash of the supplier.
+    party: bytes
+    #: The number of the instalment, from 1.
+    part: int
+    #: How many earlier payments of it were returned.
+    attempt: int
+
+
+IDENTITY: codec.Codec[Identity] = codec.Struct(
+    Identity,
+    subject=codec.Fixed(12),
+    party=codec.Fixed(8),
+    part=codec.U16,
+    attempt=codec.U16,
+)
+
+
 @dataclass(frozen=True)
 class PayoutInstructionOpen:
     """Authorises the lines. The payer signs."""
@@ -1744,6 +1767,22 @@ class PayoutInstructionRelease:
     header: PayoutHeader
 
 
+@dataclass(frozen=True, kw_only=True)
+class PayoutInstructionIdentifiedChunk:
+    """`Chunk` for lines that claim identities. Once they are staged or stored, `Chunk` does too."""
+
+    chunk: PayoutChunk
+    identities: Sequence[Identity]
+
+
+@dataclass(frozen=True, kw_only=True)
+class PayoutInstructionIdentifiedStore:
+    """`Store` for lines that claim identities."""
+
+    chunk: PayoutFileChunk
+    identities: Sequence[Identity]
+
+
 #: The instructions.
 PayoutInstruction: TypeAlias = (
     PayoutInstructionOpen
@@ -1753,6 +1792,8 @@ PayoutInstruction: TypeAlias = (
     | PayoutInstructionPrepare
     | PayoutInstructionStore
     | PayoutInstructionRelease
+    | PayoutInstructionIdentifiedChunk
+    | PayoutInstructionIdentifiedStore
 )
 PAYOUT_INSTRUCTION: codec.Codec[PayoutInstruction] = codec.Union(
     "PayoutInstruction",
@@ -1764,6 +1805,8 @@ PAYOUT_INSTRUCTION: codec.Codec[PayoutInstruction] = codec.Union(
         4: codec.Struct(PayoutInstructionPrepare, header=PAYOUT_HEADER, by=PUBLIC_KEY),
         5: codec.Struct(PayoutInstructionStore, value=PAYOUT_FILE_CHUNK),
         6: codec.Struct(PayoutInstructionRelease, payout=PAYOUT_ID, header=PAYOUT_HEADER),
+        7: codec.Struct(PayoutInstructionIdentifiedChunk, chunk=PAYOUT_CHUNK, identities=codec.List(63, IDENTITY)),
+        8: codec.Struct(PayoutInstructionIdentifiedStore, chunk=PAYOUT_FILE_CHUNK, identities=codec.List(63, IDENTITY)),
     },
 )
 
@@ -4119,14 +4162,27 @@ class CheckoutKindMandate:
     period: Period
 
 
+@dataclass(frozen=True, kw_only=True)
+class CheckoutKindSubscription:
+    """The same with periods that begin at local midnight. Needs protocol 6."""
+
+    #: Periods count from the start of the day on which the request was created.
+    period: Period
+    #: The offset of that day from UTC, in minutes.
+    utc_offset: int
+    #: For how many later periods an amount that was not collected in its own can still be collected.
+    arrears: int
+
+
 #: What a checkout asks for.
-CheckoutKind: TypeAlias = CheckoutKindPayment | CheckoutKindHold | CheckoutKindMandate
+CheckoutKind: TypeAlias = CheckoutKindPayment | CheckoutKindHold | CheckoutKindMandate | CheckoutKindSubscription
 CHECKOUT_KIND: codec.Codec[CheckoutKind] = codec.Union(
     "CheckoutKind",
     {
         0: codec.Struct(CheckoutKindPayment),
         1: codec.Struct(CheckoutKindHold, lasts=codec.U64),
         2: codec.Struct(CheckoutKindMandate, period=PERIOD),
+        3: codec.Struct(CheckoutKindSubscription, period=PERIOD, utc_offset=codec.I16, arrears=codec.U8),
     },
 )
 

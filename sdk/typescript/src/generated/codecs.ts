@@ -640,6 +640,7 @@ export const CheckoutKind: c.Codec<t.CheckoutKind> = /* @__PURE__ */ c.lazy(() =
     Payment: [0],
     Hold: [1, c.struct({ lasts: c.u64 })],
     Mandate: [2, c.struct({ period: Period })],
+    Subscription: [3, c.struct({ period: Period, utcOffset: c.i16, arrears: c.u8 })],
   }),
 );
 
@@ -1328,6 +1329,7 @@ export const Failure: c.Codec<t.Failure> = /* @__PURE__ */ c.lazy(() =>
     OrderRepeated: [4, c.struct({ value: TransactionId })],
     OrderPending: [5, c.struct({ value: TransactionId })],
     NotAllowed: [6],
+    IdentityPaid: [7, c.struct({ value: TransactionId })],
   }),
 );
 
@@ -1685,6 +1687,8 @@ export const IdempotencyRefusal: c.Codec<t.IdempotencyRefusal> = /* @__PURE__ */
     Repeated: [0, c.struct({ value: TransactionId })],
     Conflict: [1, c.struct({ value: TransactionId })],
     Malformed: [2],
+    IdentityPaid: [3, c.struct({ value: TransactionId })],
+    IdentityMalformed: [4],
   }),
 );
 
@@ -1694,6 +1698,15 @@ export const IdempotencyState: c.Codec<t.IdempotencyState> = /* @__PURE__ */ c.l
     transaction: TransactionId,
     instructions: Digest,
     until: Timestamp,
+  }),
+);
+
+export const Identity: c.Codec<t.Identity> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    subject: c.fixed(12),
+    party: c.fixed(8),
+    part: c.u16,
+    attempt: c.u16,
   }),
 );
 
@@ -2167,6 +2180,15 @@ export const MandateAnnouncement: c.Codec<t.MandateAnnouncement> = /* @__PURE__ 
   c.struct({ order: Order, amount: Amount, due: Timestamp, isRefused: c.bool }),
 );
 
+export const MandateArrears: c.Codec<t.MandateArrears> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    periods: c.u8,
+    next: c.u64,
+    owed: c.list(12, c.tuple(c.u64, Amount)),
+  }),
+);
+
 export const MandateChange: c.Codec<t.MandateChange> = /* @__PURE__ */ c.lazy(() =>
   c.union({
     Granted: [0],
@@ -2240,6 +2262,7 @@ export const MandateKey: c.Codec<t.MandateKey> = /* @__PURE__ */ c.lazy(() =>
     Collection: [1, c.struct({ value: PaymentId })],
     Ceiling: [2, c.struct({ account: AccountId, asset: w.asset })],
     Guarantee: [3, c.struct({ account: AccountId, asset: w.asset })],
+    Arrears: [4, c.struct({ account: AccountId, digest: Digest })],
   }),
 );
 
@@ -2305,6 +2328,7 @@ export const MandateState: c.Codec<t.MandateState> = /* @__PURE__ */ c.lazy(() =
     Collection: [1, MandateCollection],
     Ceiling: [2, c.struct({ meter: MandateMeter, value: c.i16 })],
     Guarantee: [3, c.struct({ account: AccountId, amount: Amount })],
+    Arrears: [4, MandateArrears],
   }),
 );
 
@@ -2529,6 +2553,7 @@ export const PaymentOrderState: c.Codec<t.PaymentOrderState> = /* @__PURE__ */ c
     Dated: [1, PaymentOrderDated],
     Ended: [2, PaymentOrderEnded],
     Day: [3, PaymentOrderUsedKeys],
+    Identified: [4, c.struct({ paid: PaymentOrderPaid, identity: Identity })],
   }),
 );
 
@@ -2655,6 +2680,15 @@ export const PayoutChunk: c.Codec<t.PayoutChunk> = /* @__PURE__ */ c.lazy(() =>
   c.struct({ payout: PayoutId, path: ReceiptPath, step: PayoutStep }),
 );
 
+export const PayoutChunkIdentities: c.Codec<t.PayoutChunkIdentities> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    payout: PayoutId,
+    identities: c.list(63, Identity),
+    until: Timestamp,
+  }),
+);
+
 export const PayoutDone: c.Codec<t.PayoutDone> = /* @__PURE__ */ c.lazy(() =>
   c.struct({
     transaction: TransactionId,
@@ -2731,6 +2765,8 @@ export const PayoutInstruction: c.Codec<t.PayoutInstruction> = /* @__PURE__ */ c
     Prepare: [4, c.struct({ header: PayoutHeader, by: PublicKey })],
     Store: [5, PayoutFileChunk],
     Release: [6, c.struct({ payout: PayoutId, header: PayoutHeader })],
+    IdentifiedChunk: [7, c.struct({ chunk: PayoutChunk, identities: c.list(63, Identity) })],
+    IdentifiedStore: [8, c.struct({ chunk: PayoutFileChunk, identities: c.list(63, Identity) })],
   }),
 );
 
@@ -2742,6 +2778,7 @@ export const PayoutKey: c.Codec<t.PayoutKey> = /* @__PURE__ */ c.lazy(() =>
     Incoming: [3, c.struct({ value: AccountId })],
     File: [4, PayoutId],
     Stored: [5, c.struct({ paymentId: PaymentId, value: c.u32 })],
+    Identities: [6, c.struct({ paymentId: PaymentId, value: c.u32 })],
   }),
 );
 
@@ -2815,6 +2852,7 @@ export const PayoutState: c.Codec<t.PayoutState> = /* @__PURE__ */ c.lazy(() =>
     Incoming: [4, c.struct({ value: c.u64 })],
     File: [5, PayoutFile],
     Stored: [6, PayoutStored],
+    Identities: [7, PayoutChunkIdentities],
   }),
 );
 

@@ -888,6 +888,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/checkout-plan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Says what a shop has to send so that its order has one payable link with these terms. */
+        get: operations["plan_checkout"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/checkouts": {
         parameters: {
             query?: never;
@@ -1583,6 +1600,23 @@ export interface paths {
          * @description With `payer` only that account's mandates are read; otherwise all mandates are read through, page by page.
          */
         get: operations["list_mandates"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/mandates/allowance": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns the present period of a mandate, what is left of it, and the arrears of a subscription. */
+        get: operations["get_mandate_allowance"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2671,6 +2705,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/shop-order": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns the state of a shop's order, with what was paid, refunded and is left to refund. */
+        get: operations["get_shop_order"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/shops": {
         parameters: {
             query?: never;
@@ -3688,6 +3739,27 @@ export interface components {
             /** @description The aliases. A request can have 1000, in any spelling. */
             aliases: string[];
         };
+        /**
+         * @description What a mandate's periodic limits allow now. Amounts are in minor units. A mandate without a limit on the amount of a period
+         *     has only `arrears` and `arrears_periods`.
+         */
+        Allowance: {
+            /** @description What earlier periods have left. A collection uses that first. */
+            arrears: components["schemas"]["Whole"];
+            /**
+             * Format: int32
+             * @description For how many later periods an amount that was not collected can still be.
+             */
+            arrears_periods: number;
+            /** @description What is left for the present period. */
+            left?: components["schemas"]["Whole"];
+            /** @description The period of the limit that has least left, such as `month`. */
+            period?: components["schemas"]["PeriodText"];
+            /** @description When the next one begins. */
+            period_end?: components["schemas"]["Whole"];
+            /** @description When the present period began, in milliseconds since 1970. */
+            period_start?: components["schemas"]["Whole"];
+        };
         /** @description An announced collection. */
         AnnouncedCollection: {
             /** @description Its amount, in minor units. */
@@ -3720,10 +3792,12 @@ export interface components {
             blocked?: components["schemas"]["Obstacle"];
             /** @description The transaction that executed it. */
             executed_in?: components["schemas"]["DigestText"];
-            /** @description Its instructions, decoded from `terms`. In JSON it is empty if `instructions_v5` is present. */
+            /** @description Its instructions, decoded from `terms`. In JSON it is empty if `instructions_v5` or `instructions_v6` is present. */
             instructions: components["schemas"]["InstructionFields"][];
             /** @description The instructions, if one of them needs protocol 5, which clients of release 0.3.0 cannot read. */
             instructions_v5?: components["schemas"]["InstructionFields"][];
+            /** @description The instructions, if one of them needs protocol 6, which clients of release 0.4.0 cannot read. */
+            instructions_v6?: components["schemas"]["InstructionFields"][];
             /** @description Each of its instructions in words. */
             meaning: string[];
             /** @description The key that rejected it. */
@@ -5161,6 +5235,11 @@ export interface components {
         Checkout: {
             /** @description What is paid, held, or at most collected in a period, in minor units; absent if the payer chooses it. */
             amount?: components["schemas"]["Whole"];
+            /**
+             * Format: int32
+             * @description For a subscription: for how many later periods an amount that was not collected can still be.
+             */
+            arrears?: number;
             /** @description The asset code. */
             asset: string;
             /** @description When it was created. A mandate's periods count from this time. */
@@ -5203,6 +5282,11 @@ export interface components {
             to_label?: string;
             /** @description The deadline (exclusive). */
             until: components["schemas"]["Whole"];
+            /**
+             * Format: int32
+             * @description For a subscription: the offset of its days from UTC, in minutes. Its periods count from the start of the day of `created`.
+             */
+            utc_offset?: number;
         };
         /**
          * @description Completes a checkout with the hold or the mandate that the previous instruction makes. The payer signs. Needs protocol 5.
@@ -5257,10 +5341,62 @@ export interface components {
             return_url?: components["schemas"]["ReturnUrlText"];
         };
         /**
+         * @description What the shop has to send: in one transaction, `request-cancel` if there is `cancels`, then `request-create`, the offer, and the
+         *     claim of `key`. If that is refused with `request_paid`, `request_over` or a used key, it asks again.
+         */
+        CheckoutPlan: {
+            /** @description The open request that the new one replaces. */
+            cancels?: components["schemas"]["PaymentText"];
+            /** @description The order's newest checkout. */
+            checkout?: components["schemas"]["Checkout"];
+            /** @description The idempotency key that makes the new request the order's link. */
+            key?: components["schemas"]["IdempotencyKeyText"];
+            /** @description Whether to send anything. If not, `checkout` is open with these terms, or done. */
+            needs_link: boolean;
+            /**
+             * Format: int32
+             * @description For a subscription: the offset of its days from UTC, in minutes.
+             */
+            utc_offset?: number;
+        };
+        /**
          * @description The outcome of a request, by the time of the last block. Only `open` can change.
          * @enum {string}
          */
         CheckoutStatus: "open" | "done" | "expired" | "cancelled";
+        /**
+         * @description `checkout-offer` for a mandate whose periods begin at local midnight. The payee signs. Needs protocol 6.
+         * @example {
+         *       "arrears": 2,
+         *       "kind": "checkout-subscription",
+         *       "payee": "AB11-1001",
+         *       "period": "month",
+         *       "utc_offset": 120
+         *     }
+         */
+        CheckoutSubscriptionInstruction: {
+            /**
+             * Format: int32
+             * @description For how many later periods an amount that was not collected can still be; at most 12.
+             */
+            arrears: number;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "checkout-subscription";
+            /** @description The request's payee. */
+            payee: components["schemas"]["AccountText"];
+            /** @description The period, in each of which at most the request's amount is collected. */
+            period: components["schemas"]["PeriodText"];
+            /** @description Where the customer goes afterwards. Every member can read it. */
+            return_url?: components["schemas"]["ReturnUrlText"];
+            /**
+             * Format: int32
+             * @description The offset of the local day from UTC, in minutes.
+             */
+            utc_offset: number;
+        };
         /** @description The name of a claim, as `GET /v1/claims` gives it. */
         ClaimName: {
             /** @description Its holder. */
@@ -6734,6 +6870,8 @@ export interface components {
             due?: components["schemas"]["Whole"];
             /** @description The end-to-end id. */
             end_to_end_id?: string;
+            /** @description The identity that it has claimed, or will claim. */
+            identity?: components["schemas"]["IdentityText"];
             /** @description Until when the ledger refuses its order key. Absent if it does not, or if the key was not looked up. */
             key_until?: components["schemas"]["Whole"];
             /** @description Its kind, if that is known. */
@@ -7785,6 +7923,11 @@ export interface components {
         };
         /** @description An idempotency key, such as a UUID. At most 64 bytes of UTF-8. */
         IdempotencyKeyText: string;
+        /**
+         * Format: payment-identity
+         * @description The identity of a payment, in the form of an idempotency key.
+         */
+        IdentityText: string;
         /** @description An institution. */
         Institution: {
             /** @description The candidates to which the institution delegates its stake. */
@@ -7860,7 +8003,7 @@ export interface components {
             institution: string;
         };
         /** @description An instruction, by its `kind`. Later versions add kinds. */
-        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["ApprovalsApproveInstruction"] | components["schemas"]["ApprovalsExecuteInstruction"] | components["schemas"]["ApprovalsRejectInstruction"] | components["schemas"]["ApprovalsSubmitInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["CardCancelInstruction"] | components["schemas"]["CardConvertInstruction"] | components["schemas"]["CardIssueInstruction"] | components["schemas"]["CardPayInstruction"] | components["schemas"]["CardRefundInstruction"] | components["schemas"]["CardReissueInstruction"] | components["schemas"]["CheckoutAcceptInstruction"] | components["schemas"]["CheckoutOfferInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DirectAcceptInstruction"] | components["schemas"]["DirectClaimInstruction"] | components["schemas"]["DirectCreditInstruction"] | components["schemas"]["DirectDepositInstruction"] | components["schemas"]["DirectExpireInstruction"] | components["schemas"]["DirectMessageInstruction"] | components["schemas"]["DirectRefuseInstruction"] | components["schemas"]["DirectRejectInstruction"] | components["schemas"]["DirectoryAdoptInstruction"] | components["schemas"]["DirectoryAnnounceInstruction"] | components["schemas"]["DirectoryOpenProxyInstruction"] | components["schemas"]["DirectoryPublishInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["InterbankAcceptInstruction"] | components["schemas"]["InterbankExpireInstruction"] | components["schemas"]["InterbankRejectInstruction"] | components["schemas"]["InterbankSendInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["NoticePullCodeInstruction"] | components["schemas"]["NoticePullMandateInstruction"] | components["schemas"]["NoticeRefuseInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentOrderCreateDatedInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PayoutPrepareInstruction"] | components["schemas"]["PayoutReleaseInstruction"] | components["schemas"]["PayoutStoreInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["RightsConsentInstruction"] | components["schemas"]["RightsGrantInstruction"] | components["schemas"]["RightsRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandbySetInstruction"] | components["schemas"]["StandbyTakeOverInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
+        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["ApprovalsApproveInstruction"] | components["schemas"]["ApprovalsExecuteInstruction"] | components["schemas"]["ApprovalsRejectInstruction"] | components["schemas"]["ApprovalsSubmitInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["CardCancelInstruction"] | components["schemas"]["CardConvertInstruction"] | components["schemas"]["CardIssueInstruction"] | components["schemas"]["CardPayInstruction"] | components["schemas"]["CardRefundInstruction"] | components["schemas"]["CardReissueInstruction"] | components["schemas"]["CheckoutAcceptInstruction"] | components["schemas"]["CheckoutOfferInstruction"] | components["schemas"]["CheckoutSubscriptionInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DirectAcceptInstruction"] | components["schemas"]["DirectClaimInstruction"] | components["schemas"]["DirectCreditInstruction"] | components["schemas"]["DirectDepositInstruction"] | components["schemas"]["DirectExpireInstruction"] | components["schemas"]["DirectMessageInstruction"] | components["schemas"]["DirectRefuseInstruction"] | components["schemas"]["DirectRejectInstruction"] | components["schemas"]["DirectoryAdoptInstruction"] | components["schemas"]["DirectoryAnnounceInstruction"] | components["schemas"]["DirectoryOpenProxyInstruction"] | components["schemas"]["DirectoryPublishInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["InterbankAcceptInstruction"] | components["schemas"]["InterbankExpireInstruction"] | components["schemas"]["InterbankRejectInstruction"] | components["schemas"]["InterbankSendInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["NoticePullCodeInstruction"] | components["schemas"]["NoticePullMandateInstruction"] | components["schemas"]["NoticeRefuseInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentOrderCreateDatedInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutIdentifiedChunkInstruction"] | components["schemas"]["PayoutIdentifiedStoreInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PayoutPrepareInstruction"] | components["schemas"]["PayoutReleaseInstruction"] | components["schemas"]["PayoutStoreInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["RightsConsentInstruction"] | components["schemas"]["RightsGrantInstruction"] | components["schemas"]["RightsRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandbySetInstruction"] | components["schemas"]["StandbyTakeOverInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
         /**
          * @description An instruction: its `kind`, and the fields that `InstructionKind` lists for that kind. Any other field is
          *     rejected. Amounts are in minor units, and times are in milliseconds since 1970.
@@ -7936,7 +8079,7 @@ export interface components {
             keep?: components["schemas"]["Whole"];
             keys?: components["schemas"]["WeightedKey"][] | unknown;
             /** @enum {string} */
-            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "card-cancel" | "card-convert" | "card-issue" | "card-pay" | "card-refund" | "card-reissue" | "checkout-accept" | "checkout-offer" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "direct-accept" | "direct-claim" | "direct-credit" | "direct-deposit" | "direct-expire" | "direct-message" | "direct-refuse" | "direct-reject" | "directory-adopt" | "directory-announce" | "directory-open-proxy" | "directory-publish" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "interbank-accept" | "interbank-expire" | "interbank-reject" | "interbank-send" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "notice-pull-code" | "notice-pull-mandate" | "notice-refuse" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-line" | "payout-open" | "payout-prepare" | "payout-release" | "payout-store" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "rights-consent" | "rights-grant" | "rights-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standby-set" | "standby-take-over" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
+            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "card-cancel" | "card-convert" | "card-issue" | "card-pay" | "card-refund" | "card-reissue" | "checkout-accept" | "checkout-offer" | "checkout-subscription" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "direct-accept" | "direct-claim" | "direct-credit" | "direct-deposit" | "direct-expire" | "direct-message" | "direct-refuse" | "direct-reject" | "directory-adopt" | "directory-announce" | "directory-open-proxy" | "directory-publish" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "interbank-accept" | "interbank-expire" | "interbank-reject" | "interbank-send" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "notice-pull-code" | "notice-pull-mandate" | "notice-refuse" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-identified-chunk" | "payout-identified-store" | "payout-line" | "payout-open" | "payout-prepare" | "payout-release" | "payout-store" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "rights-consent" | "rights-grant" | "rights-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standby-set" | "standby-take-over" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
             /** @description The account's display name. */
             label?: string;
             /** @description The asset's display name. */
@@ -8087,8 +8230,17 @@ export interface components {
             end_to_end_id?: string;
             /** @description The payer's idempotency key, for a plain transfer such as the task `pay` makes. */
             idempotency_key?: components["schemas"]["IdempotencyKeyText"];
+            /** @description Its identity, if the caller derives that itself. Otherwise it follows from `invoice`. */
+            identity?: components["schemas"]["IdentityText"];
+            /** @description The number of the invoice that it pays, of at most 64 bytes. An earlier payment of any age counts. */
+            invoice?: string;
             /** @description The order id of its order key. */
             order?: components["schemas"]["IdText"];
+            /**
+             * Format: int32
+             * @description With `invoice`: the number of the instalment; 1 by default.
+             */
+            part?: number;
             /** @description The account that is credited. Absent only for a distribution to the holders of an asset. */
             payee?: components["schemas"]["AccountText"];
             /** @description The account that is debited. */
@@ -8097,6 +8249,8 @@ export interface components {
             remittance?: components["schemas"]["RemittanceText"];
             /** @description The run label of its order key. */
             run?: components["schemas"]["RunText"];
+            /** @description With `invoice`: the supplier's number in the payer's books. Without it, the account stands for the supplier. */
+            supplier?: string;
         };
         /**
          * @description Settles a bundle without its rejected lines. The receiver's settlement account signs. Needs protocol 4.
@@ -10004,6 +10158,11 @@ export interface components {
             differs?: string[];
             /** @description If another payment has its order key: the order id under which it can be paid instead, or was. */
             free_order?: components["schemas"]["IdText"];
+            /**
+             * @description From protocol 6: the idempotency key that the payment claims in its last instruction, unless that is the `identity`
+             *     of the request.
+             */
+            identity?: components["schemas"]["IdentityText"];
             /** @description The other payment, if this node has its details. */
             payment?: components["schemas"]["ExistingPayment"];
             /** @description Its grounds. */
@@ -10024,7 +10183,7 @@ export interface components {
          * @description What connects an intended payment with another.
          * @enum {string}
          */
-        PaymentCheckReason: "key" | "decision" | "spelling" | "reference" | "details" | "amount" | "correction" | "repeated-row" | "mangled-id";
+        PaymentCheckReason: "key" | "decision" | "spelling" | "reference" | "details" | "amount" | "correction" | "repeated-row" | "mangled-id" | "identity" | "returned";
         /**
          * @description The verdict on an intended payment.
          * @enum {string}
@@ -10043,6 +10202,8 @@ export interface components {
             file?: boolean;
             /** @description Whether the end-to-end ids only number the rows, and so are no invoice references. */
             ids_are_row_numbers?: boolean;
+            /** @description Whether the exporting program may have made up the end-to-end ids, so that a copy of a file can have other ones. */
+            ids_may_be_generated?: boolean;
             /** @description Up to 5000 stored files or approval requests, by their `source`, that are being replaced or revived. */
             ignore?: string[];
             /** @description For payments that await approval: when they were submitted. Only payments that were made since then count. */
@@ -10051,6 +10212,8 @@ export interface components {
             payments: components["schemas"]["IntendedPayment"][];
             /** @description Whether only keys, decisions and cancellations count. `new` then says nothing about other payments, and needs no history. */
             recorded_only?: boolean;
+            /** @description Whether the caller says that the file repeats an earlier one. Dates then tell no row from a recent payment. */
+            repeats_earlier?: boolean;
             /** @description Whether the exporting program chose the run label, so that a date in it says nothing about the payments. */
             run_is_generated?: boolean;
             /** @description Whether the caller has made sure that the file has every paid order of its run unchanged, so that none has moved. */
@@ -10135,7 +10298,10 @@ export interface components {
         PaymentFailure: {
             /** @description The account that is missing, closed or frozen. */
             cause?: string;
-            /** @description `no_account`, `account_closed`, `account_frozen`, `short`, `order_repeated`, `order_pending` or `payment_not_allowed`. */
+            /**
+             * @description `no_account`, `account_closed`, `account_frozen`, `short`, `order_repeated`, `order_pending`, `identity_paid` or
+             *     `payment_not_allowed`.
+             */
             code: string;
             /** @description The transaction that paid the order, or that opened the payout which may still pay it. */
             payment_transaction?: components["schemas"]["DigestText"];
@@ -10522,6 +10688,99 @@ export interface components {
             totals: components["schemas"]["PayoutTotal"][];
             /** @description Until when they can be paid. */
             until: components["schemas"]["Whole"];
+        };
+        /**
+         * @description `payout-chunk` for lines that claim identities. Needs protocol 6.
+         * @example {
+         *       "chunks": 1,
+         *       "identities": [
+         *         "identity:5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e00010000"
+         *       ],
+         *       "index": 0,
+         *       "kind": "payout-identified-chunk",
+         *       "path": [],
+         *       "payer": "AB11-1001",
+         *       "payout": "7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a:0",
+         *       "step": "pay"
+         *     }
+         */
+        PayoutIdentifiedChunkInstruction: {
+            /**
+             * Format: int32
+             * @description The number of chunks.
+             */
+            chunks: number;
+            /** @description One for each line. */
+            identities: components["schemas"]["IdentityText"][];
+            /**
+             * Format: int32
+             * @description The chunk's number, from 0.
+             */
+            index: number;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "payout-identified-chunk";
+            /** @description The siblings from the chunk's leaf upwards. */
+            path: components["schemas"]["DigestText"][];
+            /** @description The account that pays. */
+            payer: components["schemas"]["AccountText"];
+            /** @description The instruction that opened the payout. */
+            payout: components["schemas"]["PaymentText"];
+            /** @description What to do with the lines. */
+            step: components["schemas"]["PayoutStep"];
+        };
+        /**
+         * @description `payout-store` for lines that claim identities. Needs protocol 6.
+         * @example {
+         *       "chunks": 1,
+         *       "identities": [
+         *         "identity:5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e00010000"
+         *       ],
+         *       "index": 0,
+         *       "kind": "payout-identified-store",
+         *       "lines": [
+         *         {
+         *           "amount": "250000",
+         *           "asset": "EUR",
+         *           "order": "17",
+         *           "payee": "CD23-2002",
+         *           "payer": "AB11-1001",
+         *           "run": "2026-11"
+         *         }
+         *       ],
+         *       "path": [],
+         *       "payer": "AB11-1001",
+         *       "payout": "7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a:0"
+         *     }
+         */
+        PayoutIdentifiedStoreInstruction: {
+            /**
+             * Format: int32
+             * @description The number of chunks.
+             */
+            chunks: number;
+            /** @description One for each line. */
+            identities: components["schemas"]["IdentityText"][];
+            /**
+             * Format: int32
+             * @description The chunk's number, from 0.
+             */
+            index: number;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "payout-identified-store";
+            /** @description The chunk's lines. */
+            lines: components["schemas"]["PayoutLine"][];
+            /** @description The siblings from the chunk's leaf upwards. */
+            path: components["schemas"]["DigestText"][];
+            /** @description The account that pays. */
+            payer: components["schemas"]["AccountText"];
+            /** @description The instruction that prepared the file. */
+            payout: components["schemas"]["PaymentText"];
         };
         /** @description One payment of a stored file. Its payer and run are those of the file. */
         PayoutLine: {
@@ -11775,7 +12034,7 @@ export interface components {
          * @description Why the ledger refused a transaction. Later versions add codes.
          * @enum {string}
          */
-        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "hold_asset_not_paused" | "capture_deferred" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "payment_code_used" | "payment_code_limit" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "foreign_bank_code" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "payout_too_many_lines" | "payout_chunk_stored" | "payout_not_stored" | "payout_header_differs" | "payout_released" | "payout_chunk_not_due" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "agreement_division_uneven" | "agreement_not_only_payee" | "account_has_agreements" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "nothing_to_close_out" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "no_reservation" | "policy_instruction_misplaced" | "attesters_malformed" | "attester_not_trusted" | "delivery_expired" | "delivery_unusable" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "distribution_over_limit" | "distribution_delay_malformed" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "consent_suspended" | "institution_not_removed" | "no_claim" | "claim_units_not_free" | "principal_due" | "no_firm_quote" | "quote_is_firm" | "approval_malformed" | "no_approval_request" | "approval_repeated" | "approval_conflict" | "approval_executed" | "approval_rejected" | "approval_expired" | "approval_void" | "approval_already_given" | "approval_incomplete" | "approval_instructions_differ" | "standing_order_dates_malformed" | "standing_order_repeated" | "standing_order_conflict" | "no_standby" | "link_key_not_proved" | "take_over_wrong_epoch" | "take_over_repeated" | "interbank_malformed" | "interbank_wrong_sequence" | "interbank_channel_full" | "interbank_no_sealing_key" | "interbank_wrong_readers" | "interbank_no_bundle" | "interbank_bundle_closed" | "interbank_bundle_expired" | "interbank_bundle_not_expired" | "interbank_line_repeated" | "interbank_line_not_proved" | "interbank_rejected_above_total" | "asset_prefix_malformed" | "asset_prefix_taken" | "no_shop_grant" | "no_recovery_consent" | "key_recovery_disputed" | "staff_key_as_holder" | "cash_account_stays_open" | "checkout_malformed" | "return_url_invalid" | "checkout_terms_differ" | "card_unknown" | "card_unsuitable" | "card_ended" | "card_short" | "card_changed" | "card_refund_exceeded" | "profile_line_version" | "profile_numbers" | "profile_name_malformed" | "profile_url_malformed" | "ibans_taken" | "number_is_private" | "number_is_shared" | "pull_request_differs" | "direct_malformed" | "direct_not_settlement_account" | "direct_wrong_readers" | "direct_no_deposit" | "direct_deposit_closed" | "direct_deposit_expired" | "direct_deposit_open" | "direct_deposits_open" | "direct_no_recall" | "reference_reused";
+        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "identity_paid" | "identity_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "hold_asset_not_paused" | "capture_deferred" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "payment_code_used" | "payment_code_limit" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "foreign_bank_code" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "payout_too_many_lines" | "payout_chunk_stored" | "payout_not_stored" | "payout_header_differs" | "payout_released" | "payout_chunk_not_due" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "agreement_division_uneven" | "agreement_not_only_payee" | "account_has_agreements" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "nothing_to_close_out" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "no_reservation" | "policy_instruction_misplaced" | "attesters_malformed" | "attester_not_trusted" | "delivery_expired" | "delivery_unusable" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "distribution_over_limit" | "distribution_delay_malformed" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "consent_suspended" | "institution_not_removed" | "no_claim" | "claim_units_not_free" | "principal_due" | "no_firm_quote" | "quote_is_firm" | "approval_malformed" | "no_approval_request" | "approval_repeated" | "approval_conflict" | "approval_executed" | "approval_rejected" | "approval_expired" | "approval_void" | "approval_already_given" | "approval_incomplete" | "approval_instructions_differ" | "standing_order_dates_malformed" | "standing_order_repeated" | "standing_order_conflict" | "no_standby" | "link_key_not_proved" | "take_over_wrong_epoch" | "take_over_repeated" | "interbank_malformed" | "interbank_wrong_sequence" | "interbank_channel_full" | "interbank_no_sealing_key" | "interbank_wrong_readers" | "interbank_no_bundle" | "interbank_bundle_closed" | "interbank_bundle_expired" | "interbank_bundle_not_expired" | "interbank_line_repeated" | "interbank_line_not_proved" | "interbank_rejected_above_total" | "asset_prefix_malformed" | "asset_prefix_taken" | "no_shop_grant" | "no_recovery_consent" | "key_recovery_disputed" | "staff_key_as_holder" | "cash_account_stays_open" | "checkout_malformed" | "return_url_invalid" | "checkout_terms_differ" | "card_unknown" | "card_unsuitable" | "card_ended" | "card_short" | "card_changed" | "card_refund_exceeded" | "profile_line_version" | "profile_numbers" | "profile_name_malformed" | "profile_url_malformed" | "ibans_taken" | "number_is_private" | "number_is_shared" | "pull_request_differs" | "direct_malformed" | "direct_not_settlement_account" | "direct_wrong_readers" | "direct_no_deposit" | "direct_deposit_closed" | "direct_deposit_expired" | "direct_deposit_open" | "direct_deposits_open" | "direct_no_recall" | "reference_reused";
         /** @description A line of a bundle that the receiver rejects, with the Merkle proof of its amount. */
         RejectedBundleLine: {
             /** @description Its amount, in minor units. */
@@ -12649,6 +12908,28 @@ export interface components {
         };
         /** @description The public name of a shop. At most 70 bytes of UTF-8. */
         ShopNameText: string;
+        /** @description The state of an order. Amounts are in minor units of its checkout's asset. */
+        ShopOrder: {
+            /** @description Its newest checkout. Every earlier one ended unpaid. */
+            checkout?: components["schemas"]["Checkout"];
+            /** @description What its hold still reserves. */
+            held: components["schemas"]["Whole"];
+            /** @description What was paid or captured. The collections under a mandate do not count. */
+            paid: components["schemas"]["Whole"];
+            /** @description The payment or the capture to refund. */
+            payment?: string;
+            /** @description What is left to refund. */
+            refundable: components["schemas"]["Whole"];
+            /** @description What was refunded of that. */
+            refunded: components["schemas"]["Whole"];
+            /** @description How far it has come. */
+            status: components["schemas"]["ShopOrderStatus"];
+        };
+        /**
+         * @description How far an order has come.
+         * @enum {string}
+         */
+        ShopOrderStatus: "unpaid" | "open" | "authorised" | "paid" | "refunded" | "released";
         /**
          * @description The status of a redemption code.
          * @enum {string}
@@ -13236,8 +13517,10 @@ export interface components {
             /** @description Its status. */
             status: components["schemas"]["StoredLineStatus"];
         };
-        /** @description A page of a file's lines, in their order. The lines of a chunk that is not stored are left out. */
+        /** @description A page of a stored file's lines, in the file's order. */
         StoredLinePage: {
+            /** @description The identity of each line, if the file has identities. The header's root covers them. */
+            identities?: components["schemas"]["IdentityText"][];
             /** @description The lines. */
             lines: components["schemas"]["StoredLine"][];
             /** @description Pass it as `after` for the next page. Absent on the last page. */
@@ -13380,10 +13663,12 @@ export interface components {
         TransactionContent: {
             /** @description The instructions, if the newest of them needs protocol 4, which clients of release 0.2.0 cannot read. */
             all_instructions?: components["schemas"]["InstructionFields"][];
-            /** @description The instructions. In JSON it is empty if `all_instructions` or `instructions_v5` is present. */
+            /** @description The instructions. In JSON it is empty if `all_instructions`, `instructions_v5` or `instructions_v6` is present. */
             instructions: components["schemas"]["InstructionFields"][];
             /** @description The instructions, if one of them needs protocol 5, which clients of release 0.3.0 cannot read. */
             instructions_v5?: components["schemas"]["InstructionFields"][];
+            /** @description The instructions, if one of them needs protocol 6, which clients of release 0.4.0 cannot read. */
+            instructions_v6?: components["schemas"]["InstructionFields"][];
             /** @description A human-readable description of each instruction. */
             meaning: string[];
             /** @description The client's reference, 32 hexadecimal digits. */
@@ -23020,6 +23305,196 @@ export interface operations {
             };
         };
     };
+    plan_checkout: {
+        parameters: {
+            query: {
+                /** @description The shop's account. */
+                account: components["schemas"]["AccountText"];
+                /** @description The shop's name for the order: 1 to 128 bytes. Without it, the plan is always for a new link. */
+                order?: string;
+                /** @description The asset. */
+                asset: components["schemas"]["AssetText"];
+                /** @description The amount, in minor units. */
+                amount: components["schemas"]["Whole"];
+                /** @description The reference that the customer sees. */
+                reference: components["schemas"]["IdText"];
+                /** @description A text for the customer. */
+                note?: components["schemas"]["RemittanceText"];
+                /** @description Where the customer goes afterwards. */
+                return_url?: components["schemas"]["ReturnUrlText"];
+                /** @description For a hold: how many milliseconds it lasts beyond the deadline. */
+                hold_for?: components["schemas"]["Whole"];
+                /** @description For a mandate: its period. */
+                period?: components["schemas"]["PeriodText"];
+                /** @description For a subscription: the IANA time zone whose days begin its periods. Needs protocol 6. */
+                time_zone?: string;
+                /** @description With `time_zone`: for how many later periods an amount that was not collected can still be; at most 12. */
+                arrears?: number;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The plan. It changes nothing. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CheckoutPlan"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     list_checkouts: {
         parameters: {
             query: {
@@ -29091,6 +29566,180 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["MandatePage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_mandate_allowance: {
+        parameters: {
+            query: {
+                /** @description The account that is debited. */
+                payer: components["schemas"]["AccountText"];
+                /** @description The account that collects. */
+                creditor: components["schemas"]["AccountText"];
+                /** @description The mandate's reference. */
+                reference: components["schemas"]["IdText"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What the periodic limits allow now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Allowance"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -39190,6 +39839,178 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ShopGrantPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_shop_order: {
+        parameters: {
+            query: {
+                /** @description The shop's account. */
+                account: components["schemas"]["AccountText"];
+                /** @description The shop's name for the order: 1 to 128 bytes, compared exactly. */
+                order: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The order. One that never had a link is `unpaid`. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShopOrder"];
                 };
             };
             /** @description `malformed`: the request is invalid. */

@@ -1206,6 +1206,16 @@ export type CheckoutKind =
       type: 'Mandate';
       /** Periods count from the creation of the request. */
       period: Period;
+    }
+  /** The same with periods that begin at local midnight. Needs protocol 6. */
+  | {
+      type: 'Subscription';
+      /** Periods count from the start of the day on which the request was created. */
+      period: Period;
+      /** The offset of that day from UTC, in minutes. */
+      utcOffset: number;
+      /** For how many later periods an amount that was not collected in its own can still be collected. */
+      arrears: number;
     };
 
 /** Why an instruction is refused. */
@@ -2582,7 +2592,12 @@ export type Failure =
    * Another rule forbids it, such as a pause, an allow-list, an expiry, a suspended consent or a voucher's transfer
    * limit.
    */
-  | { type: 'NotAllowed' };
+  | { type: 'NotAllowed' }
+  /** This transaction paid the line's identity. */
+  | {
+      type: 'IdentityPaid';
+      value: TransactionId;
+    };
 
 /** There are none. */
 export type FirmQuoteEvent = never;
@@ -3295,7 +3310,14 @@ export type IdempotencyRefusal =
       value: TransactionId;
     }
   /** The key is empty, or the transaction names it twice. */
-  | { type: 'Malformed' };
+  | { type: 'Malformed' }
+  /** This transaction paid the identity. */
+  | {
+      type: 'IdentityPaid';
+      value: TransactionId;
+    }
+  /** The claim of an identity is not the last instruction, or its owner does not make exactly one payment. */
+  | { type: 'IdentityMalformed' };
 
 /** A key that was claimed. */
 export interface IdempotencyState {
@@ -3305,6 +3327,18 @@ export interface IdempotencyState {
   instructions: Digest;
   /** Until when it is remembered (exclusive). */
   until: Timestamp;
+}
+
+/** What a payment pays. */
+export interface Identity {
+  /** A hash of the invoice number, or of the source, the period and the employee. */
+  subject: Uint8Array;
+  /** A hash of the supplier. */
+  party: Uint8Array;
+  /** The number of the instalment, from 1. */
+  part: number;
+  /** How many earlier payments of it were returned. */
+  attempt: number;
 }
 
 /** An institution. */
@@ -4455,6 +4489,16 @@ export interface MandateAnnouncement {
   isRefused: boolean;
 }
 
+/** What a mandate with one periodic limit may collect beyond that limit. Internal to Syndic's crates. */
+export interface MandateArrears {
+  /** For how many periods after its own an amount can be collected. */
+  periods: number;
+  /** The first period that `owed` does not cover. */
+  next: bigint;
+  /** The periods with something left, oldest first, and how much. */
+  owed: readonly (readonly [bigint, Amount])[];
+}
+
 /** What happened. */
 export type MandateChange =
   /** It was granted. */
@@ -4603,6 +4647,12 @@ export type MandateKey =
       type: 'Guarantee';
       account: AccountId;
       asset: string;
+    }
+  /** The arrears of a subscription. It has the fields of its mandate's key. */
+  | {
+      type: 'Arrears';
+      account: AccountId;
+      digest: Digest;
     };
 
 /** A limit for each period. */
@@ -4766,7 +4816,9 @@ export type MandateState =
       type: 'Guarantee';
       account: AccountId;
       amount: Amount;
-    };
+    }
+  /** The arrears of a subscription. */
+  | ({ type: 'Arrears' } & MandateArrears);
 
 /** Whether a mandate can be used. */
 export type MandateStatus =
@@ -5080,7 +5132,7 @@ export type PaymentOrderKey =
       account: AccountId;
       digest: Digest;
     }
-  /** A paid order, by its owner and its `slot`. It is not in the state tree. */
+  /** A paid order or identity, by its owner and its `slot`. It is not in the state tree. */
   | {
       type: 'Paid';
       account: AccountId;
@@ -5135,7 +5187,15 @@ export type PaymentOrderState =
   /** A standing order that ended after paying. */
   | ({ type: 'Ended' } & PaymentOrderEnded)
   /** The commitment to the keys of a day. */
-  | ({ type: 'Day' } & PaymentOrderUsedKeys);
+  | ({ type: 'Day' } & PaymentOrderUsedKeys)
+  /**
+   * A payment with an identity. It is stored under the identity's slot, and under that of its order key if it has one.
+   */
+  | {
+      type: 'Identified';
+      paid: PaymentOrderPaid;
+      identity: Identity;
+    };
 
 /** The state tree's commitment to the paid orders and claimed keys whose retention ends on one day. */
 export interface PaymentOrderUsedKeys {
@@ -5342,6 +5402,19 @@ export interface PayoutChunk {
   step: PayoutStep;
 }
 
+/** The identities of the lines of a stored or staged chunk. Internal to Syndic's crates. */
+export interface PayoutChunkIdentities {
+  /** The payout. */
+  payout: PayoutId;
+  /** One for each line. */
+  identities: readonly Identity[];
+  /**
+   * Until when a stored chunk is kept (exclusive); zero if the chunk is only staged. They outlast it while it is
+   * staged.
+   */
+  until: Timestamp;
+}
+
 /** A chunk that was run. */
 export interface PayoutDone {
   /** The transaction that ran it. */
@@ -5479,6 +5552,18 @@ export type PayoutInstruction =
       type: 'Release';
       payout: PayoutId;
       header: PayoutHeader;
+    }
+  /** `Chunk` for lines that claim identities. Once they are staged or stored, `Chunk` does too. */
+  | {
+      type: 'IdentifiedChunk';
+      chunk: PayoutChunk;
+      identities: readonly Identity[];
+    }
+  /** `Store` for lines that claim identities. */
+  | {
+      type: 'IdentifiedStore';
+      chunk: PayoutFileChunk;
+      identities: readonly Identity[];
     };
 
 /** The state keys. */
@@ -5507,6 +5592,12 @@ export type PayoutKey =
   /** A chunk of a stored file, by the instruction that prepared the file. */
   | {
       type: 'Stored';
+      paymentId: PaymentId;
+      value: number;
+    }
+  /** The identities of a stored or staged chunk. */
+  | {
+      type: 'Identities';
       paymentId: PaymentId;
       value: number;
     };
@@ -5650,7 +5741,9 @@ export type PayoutState =
   /** A stored file. Once it is released, it also has a payout of the same name. */
   | ({ type: 'File' } & PayoutFile)
   /** A chunk of a stored file. */
-  | ({ type: 'Stored' } & PayoutStored);
+  | ({ type: 'Stored' } & PayoutStored)
+  /** The identities of a stored or staged chunk. */
+  | ({ type: 'Identities' } & PayoutChunkIdentities);
 
 /** Whether a payout is open, or how it ended. */
 export type PayoutStatus =

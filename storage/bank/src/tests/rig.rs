@@ -36,7 +36,7 @@ impl Database {
     }
 
     pub(super) fn service(&self, action: &str) {
-        let mut command = Command::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../scripts/services.sh"));
+        let mut command = Command::new(std::env::current_dir().unwrap().join("../../scripts/services.sh"));
         command.arg(action).arg(self.directory.path()).args(action.ends_with("start").then(|| self.port.to_string()));
         let output = command.output().unwrap();
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));

@@ -10,14 +10,14 @@ use std::path::Path;
 
 #[test]
 fn signatures_can_be_replaced_by_hashes() {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(quick_signatures::FILE);
+    let file = std::env::current_dir().unwrap().join("../..").join(quick_signatures::FILE);
     quick_signatures::replaced(&std::fs::read_to_string(file).unwrap()).unwrap();
 }
 
 #[test]
 fn the_copy_is_a_workspace_that_cargo_accepts() {
     let copy = tempfile::tempdir().unwrap();
-    prepare(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."), copy.path(), Speed::OfBuilds).unwrap();
+    prepare(&std::env::current_dir().unwrap().join("../.."), copy.path(), Speed::OfBuilds).unwrap();
     let mut tree = std::process::Command::new(env!("CARGO"));
     let tree = tree.current_dir(copy.path()).args(["tree", "--offline", "-p", "syndic-sim"]).output().unwrap();
     assert!(tree.status.success(), "{}", String::from_utf8_lossy(&tree.stderr));
@@ -25,7 +25,7 @@ fn the_copy_is_a_workspace_that_cargo_accepts() {
 
 #[test]
 fn every_mutation_has_its_place_in_the_copy() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let root = std::env::current_dir().unwrap().join("../..");
     let files: BTreeSet<&str> = MUTATIONS.iter().flat_map(|fault| fault.changes).map(|(file, _, _)| *file).collect();
     for file in files {
         assert!(PARTS.iter().any(|part| file.starts_with(part)), "{file} is not in the copy");

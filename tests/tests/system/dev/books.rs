@@ -19,6 +19,7 @@ fn an_unused_column_stops_a_match_only_if_it_contradicts_the_booking() {
         ("Denominated", "eur", "CHF"),
         ("Movement", "Debit", "Credit"),
         ("Executed on", "", "2021-03-04"),
+        ("JournalDate", "", "2021-03-04"),
         ("Amount paid", "0.10", "0.70"),
         ("Remark", "Thank you", "Cancelled"),
     ] {
@@ -42,4 +43,17 @@ fn a_statement_in_a_workbook_reconciles_without_options() {
     let office = Office::open();
     office.run("syndic statement $EMPLOYER --format xlsx --out own.xlsx").done();
     office.run("syndic reconcile own.xlsx --account $EMPLOYER").done();
+}
+
+#[test]
+fn a_column_of_directions_is_used_whatever_its_heading() {
+    let office = Office::open();
+    office.salaries("a.csv", 2);
+    office.run("$PAY a.csv --run dec").done();
+    let books = |second: &str| {
+        let rows = format!("Umsatz;Soll/Haben-Kennzeichen;Referenz\n0,10;S;E-0\n0,10;{second};E-1\n1000,00;H;\n");
+        office.write("books.csv", &rows);
+        office.run("syndic reconcile books.csv --account $EMPLOYER --json").json()["matched"].clone()
+    };
+    assert_eq!([books("S"), books("H")], [3, 2]);
 }

@@ -15,7 +15,7 @@ const CURVES: [Scheme; 2] = [Scheme::P256, Scheme::Sm2];
 
 /// One list of the vectors that OpenSSL made.
 fn vectors(list: &str) -> Vec<Value> {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../sdk/key-vectors.json");
+    let path = "../sdk/key-vectors.json";
     let all: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
     let found = all[list].as_array().unwrap().clone();
     assert!(found.len() >= 3, "{list}");

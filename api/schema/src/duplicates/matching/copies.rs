@@ -148,7 +148,7 @@ impl<'a> Matcher<'a> {
     pub(super) fn release_coincidences(&mut self) {
         let matched: Vec<(usize, Reason, Pair<'a>)> = (self.rows.iter().enumerate())
             .filter_map(|(place, row)| {
-                let (number, reason, _) = row.found?;
+                let (number, reason, _) = row.found.filter(|(.., effect)| *effect == Effect::Claims)?;
                 let pair = self.pair(row, number).filter(|pair| pair.other.key.is_some() && !pair.has_same_run())?;
                 Some((place, reason, pair))
             })
@@ -171,6 +171,28 @@ impl<'a> Matcher<'a> {
                 && !overlap.shows_copy(pair)
                 && let Some((number, ..)) = self.rows.get_mut(*place).and_then(|row| row.found.take())
             {
+                self.claimed.remove(&number);
+            }
+        }
+    }
+
+    /// Pairs the rows of a copy whose exporter has made up other ids. Most rows must have a payment, and more than one.
+    pub(super) fn find_copy_with_other_ids(&mut self) {
+        if !self.request.ids_may_be_generated {
+            return;
+        }
+        let is_open = |row: &Row<'_>| row.check.is_none() && row.found.is_none();
+        let open: Vec<bool> = self.rows.iter().map(is_open).collect();
+        let money = |each: &'a Terms<'a>| Some((each.parties, each.money));
+        self.round((Reason::Details, Effect::Claims), money, &|pair| {
+            pair.differs_only_in_ids() && pair.has_same_date()
+        });
+        let matched = self.rows.iter().filter(|row| !is_open(row)).count();
+        if matched > 1 && matched * 2 > self.rows.len() {
+            return;
+        }
+        for (row, _) in self.rows.iter_mut().zip(open).filter(|(_, was_open)| *was_open) {
+            if let Some((number, ..)) = row.found.take() {
                 self.claimed.remove(&number);
             }
         }

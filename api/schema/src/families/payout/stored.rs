@@ -5,7 +5,9 @@ use crate::families::approvals::Obstacle;
 use crate::field_error::FieldError;
 use crate::number::Whole;
 use crate::payment_failure::PaymentFailure;
-use crate::text::{AccountText, AssetText, DigestText, IdText, PaymentText, PublicKeyText, RemittanceText, RunText};
+use crate::text::{
+    AccountText, AssetText, DigestText, IdText, IdentityText, PaymentText, PublicKeyText, RemittanceText, RunText,
+};
 use syndic_api_schema_derive::json;
 use syndic_types::families::payout::{Header, Line, PayoutId};
 use syndic_types::instruction::Order;
@@ -231,4 +233,25 @@ pub struct StoredLinePage {
     pub lines: Vec<StoredLine>,
     /// Pass it as `after` for the next page. Absent on the last page.
     pub next: Option<String>,
+}
+
+/// A page of a stored file's lines, in the file's order.
+#[json]
+#[schema(as = StoredLinePage)]
+#[non_exhaustive]
+pub struct IdentifiedLinePage {
+    /// The lines.
+    pub lines: Vec<StoredLine>,
+    /// Pass it as `after` for the next page. Absent on the last page.
+    pub next: Option<String>,
+    /// The identity of each line, if the file has identities. The header's root covers them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub identities: Vec<IdentityText>,
+}
+
+impl IdentifiedLinePage {
+    /// A page with the identities of its lines.
+    pub fn new(page: StoredLinePage, identities: Vec<IdentityText>) -> Self {
+        Self { lines: page.lines, next: page.next, identities }
+    }
 }

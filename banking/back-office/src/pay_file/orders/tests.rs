@@ -37,7 +37,7 @@ pub(crate) fn read_as(text: &str, layout: &str) -> Result<OrderFile, String> {
 
 fn orders_of(reading: &Reading<'_>) -> Result<OrderFile, String> {
     let directory = &Directory::of(["KA", "YZ", "ST"].map(|code| code.parse().unwrap()));
-    let known = Known { decimals_of: &|asset| (asset == "CZK").then_some(2), directory, creditor: None };
+    let known = Known { decimals_of: &|asset| (asset == "CZK").then_some(2), directory, creditor: None, period: None };
     read(reading, &known, || ())
 }
 

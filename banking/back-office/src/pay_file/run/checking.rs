@@ -10,7 +10,7 @@ use crate::feedback::{self, Progress};
 use crate::naming::{Directory, is_rounded};
 use crate::pay_file::accounts::{Accounts, payers_of};
 use crate::pay_file::columns::{Doubts, Fault};
-use crate::pay_file::input::{Input, Reading, save_layout};
+use crate::pay_file::input::{DECLARE_HINT, Declaration, Input, Pays, Reading, save_layout};
 use crate::pay_file::journal::Noted;
 use crate::pay_file::layout::LayoutError;
 use crate::pay_file::message::Message;
@@ -19,7 +19,7 @@ use crate::pay_file::other_banks::credited;
 use crate::pay_file::outcome::Outcome;
 use crate::pay_file::paid::Payments;
 use crate::pay_file::report::beside;
-use crate::pay_file::{left_out, routes};
+use crate::pay_file::{declared, left_out, routes};
 use crate::review;
 use crate::signing_key::SigningKey;
 use crate::tables::excerpt;
@@ -47,6 +47,15 @@ pub(super) struct Checked {
     pub(super) warnings: Vec<String>,
     /// The protocol version in force.
     pub(super) protocol: u32,
+    pub(super) may_have_generated_ids: bool,
+}
+
+/// The run of a declared source whose command names none. Identities protect its rows in any run.
+fn default_run(declaration: &Declaration, orders: &[Order], today: jiff::civil::Date) -> String {
+    let periods = orders.iter().filter_map(|order| order.declared.as_ref()).filter(|own| own.invoice().is_none());
+    let period = periods.map(|own| own.subject.to_string()).max().unwrap_or_else(|| today.to_string());
+    let name = declaration.source.as_deref().unwrap_or("invoices").chars().filter(char::is_ascii_alphanumeric);
+    format!("{}-{period}", name.take(20).collect::<String>()).trim_start_matches('-').to_owned()
 }
 
 /// Refuses a file with ids or texts that are longer than the chain's protocol takes, before any of it is paid.
@@ -122,12 +131,18 @@ impl PayFile {
         let protocol = client.status().await?.protocol.in_force;
         self.check_purpose(&reading, purpose, protocol)?;
         self.check_proposal(&reading)?;
+        let declaration = reading.layout.identities();
+        self.check_declaration(&reading, protocol, &mut warnings)?;
         let OrderFile { mut orders, mut faults, doubts, unused_columns, shared } =
             self.read(client, book, &reading, purpose).await?;
         let run = match (&self.run, input.message()) {
             (Some(label), _) => run_label(label)?,
             (None, Some(message)) => run_label(&message.found.borrow().initiation.id)
                 .map_err(|failure| failure.hint("the message id cannot serve as the run: add --run LABEL"))?,
+            (None, None) if declaration.is_some() => {
+                let today = calendar::local(now(), &zone).date();
+                run_label(&declaration.map(|own| default_run(own, &orders, today)).unwrap_or_default())?
+            }
             (None, None) => {
                 return Err(Failure::usage("the run has no label").hint("add --run LABEL, such as --run 2026-11"));
             }
@@ -149,6 +164,10 @@ impl PayFile {
         warnings.extend(BTreeSet::from_iter(findings.iter().filter(|finding| !finding.stops()).map(review::text)));
         self.findings.get_or_init(|| findings);
         warnings.extend(routes::assign(client, input, (&mut orders, &mut faults), self.open_accounts).await?);
+        if let Some(declaration) = declaration {
+            let is_enforced = ProtocolConfig::for_version(protocol).payments_have_identities;
+            declared::identify(&mut orders, &mut faults, declaration, is_enforced);
+        }
         if orders.is_empty() && faults.is_empty() {
             warnings.push(format!("{} has a header row but no orders", self.input.file.display()));
         }
@@ -186,7 +205,8 @@ impl PayFile {
             )?;
         }
         check_protocol(protocol, &run, &orders, input)?;
-        Ok(Checked { run, written, orders, faults, doubts, accounts, keys, warnings, protocol })
+        let may_have_generated_ids = reading.may_have_generated_ids();
+        Ok(Checked { may_have_generated_ids, run, written, orders, faults, doubts, accounts, keys, warnings, protocol })
     }
 
     fn check_purpose(&self, reading: &Reading<'_>, purpose: Purpose, protocol: u32) -> Result<(), Failure> {
@@ -209,6 +229,34 @@ impl PayFile {
             }
             _ => Ok(()),
         }
+    }
+
+    /// Says what protects the file's rows, and fails if its period is missing.
+    fn check_declaration(
+        &self,
+        reading: &Reading<'_>,
+        protocol: u32,
+        warnings: &mut Vec<String>,
+    ) -> Result<(), Failure> {
+        match &reading.layout.pays {
+            None => feedback::note(format_args!(
+                "note:  this source does not declare what it pays, so a repeat under other ids may go unnoticed: {DECLARE_HINT}"
+            )),
+            Some(own) if own.kind == Pays::Periods && own.period.is_none() && self.input.period.is_none() => {
+                let failure = self.input.fault("the source pays periods, but no period is named; nothing was paid");
+                return Err(failure
+                    .hint("add --period, such as --period 2027-01 or --period 2027-W05")
+                    .code("period_missing"));
+            }
+            Some(own) if own.has_identities() && !ProtocolConfig::for_version(protocol).payments_have_identities => {
+                warnings.push(format!(
+                    "protocol {protocol} does not record invoices and periods, so earlier payments are found only by their keys, \
+                     references and texts; protocol 6 pays each once"
+                ));
+            }
+            Some(_) => {}
+        }
+        Ok(())
     }
 
     /// Shows and saves a layout that was recognised. Only a dry run goes on with it.
@@ -258,7 +306,12 @@ impl PayFile {
             Directory::of(client.institutions().await?.institutions.iter().filter_map(|each| each.code.parse().ok()));
         let read = |directory: &Directory| {
             let creditor = if let Purpose::Collect(platform) = purpose { platform } else { None };
-            let known = Known { decimals_of: &|asset| book.known_decimals(asset), directory, creditor };
+            let known = Known {
+                decimals_of: &|asset| book.known_decimals(asset),
+                directory,
+                creditor,
+                period: self.input.period.as_deref(),
+            };
             let progress = Progress::start(0, "rows read");
             let file = orders::read(reading, &known, || progress.advance(1));
             progress.finish();

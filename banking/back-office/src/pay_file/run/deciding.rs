@@ -1,12 +1,12 @@
 //! The duplicate check of a file: what its findings and the clerk's answers mean for each row, and recording those answers.
 
-use super::PayFile;
 use super::judging::EarlierRows;
 use super::stored::Plan;
+use super::{PayFile, identities};
 use crate::approvals::key_of;
 use crate::assets::AssetBook;
 use crate::duplicates::rows::Findings;
-use crate::duplicates::{Checker, finding, payment_text, refusal};
+use crate::duplicates::{Checker, finding, knows_identities, payment_text, refusal};
 use crate::failure::Failure;
 use crate::ordering::Payment;
 use crate::pay_file::input::Input;
@@ -26,11 +26,12 @@ use syndic_client::api::duplicates::{
     PaymentChecksRequest,
 };
 use syndic_client::api::number::Whole;
-use syndic_client::api::text::AccountText;
+use syndic_client::api::text::{AccountText, IdentityText};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
+use syndic_types::codec::Text;
 use syndic_types::families::idempotency;
-use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::instruction::{Actor, Instruction, RUN_LABEL_BYTES_MAX};
 use syndic_types::intended::Intended;
 use syndic_types::numbers::Amount;
 use syndic_types::protocol::ProtocolConfig;
@@ -58,8 +59,20 @@ pub(super) struct Decided {
     pub(super) stop: Option<Failure>,
 }
 
+/// A row as the duplicate check takes it, without its date.
+pub(super) fn row_of(order: &Order, run: &Text<RUN_LABEL_BYTES_MAX>) -> IntendedPayment {
+    let mut row = IntendedPayment::from(&Intended::of_line(&order.public_line(run)));
+    row.creditor = order.debit.as_ref().map(|_| AccountText(order.payer));
+    if let Some(own) = &order.declared {
+        row.identity = own.identity.map(IdentityText);
+        // The node must not learn what is sealed.
+        row.invoice = own.invoice().filter(|_| !order.is_deposit()).map(str::to_owned);
+    }
+    row
+}
+
 /// The outcome of a row for which another payment stands. It counts as paid only if the parties and the amount are the same.
-fn outcome_of(order: &Order, check: &PaymentCheck, assets: &AssetBook) -> (Outcome, String) {
+pub(super) fn outcome_of(order: &Order, check: &PaymentCheck, assets: &AssetBook) -> (Outcome, String) {
     let Some(other) = &check.payment else {
         return (Outcome::PaidBefore { transaction: "".into(), height: None }, finding("it", check, "", assets));
     };
@@ -107,11 +120,11 @@ impl PayFile {
         payments: &Payments<'_>,
         orders: &[Order],
         (input, plan): (&Input<'_>, &Plan),
+        may_have_generated_ids: bool,
     ) -> Result<Findings, Failure> {
         let row = |place: usize| {
             let order = orders.get(place)?;
-            let mut row = IntendedPayment::from(&Intended::of_line(&order.public_line(payments.run)));
-            row.creditor = order.debit.as_ref().map(|_| AccountText(order.payer));
+            let mut row = row_of(order, payments.run);
             row.due = self.stored.day_of(order, plan).filter(|_| !self.early).map(|day| Whole(day.get()));
             Some(row)
         };
@@ -123,6 +136,11 @@ impl PayFile {
         options.run_is_generated = self.run.is_none();
         options.unique_references = input.has_unique_references();
         options.ids_are_row_numbers = !options.unique_references && (1..).zip(orders).all(is_numbered);
+        // Nodes of release 0.4.0 refuse these fields.
+        if (may_have_generated_ids || self.only_new) && knows_identities(payments.client).await? {
+            options.ids_may_be_generated = may_have_generated_ids && !options.unique_references;
+            options.repeats_earlier = self.only_new;
+        }
         options.ignore = self.stored.replace.iter().map(ToString::to_string).collect();
         let checker = Checker {
             client: payments.client,
@@ -144,6 +162,9 @@ impl PayFile {
     /// The answer that the options give. `has_moved` says that the row and its payment have lost their ids to other rows.
     fn answer_by_options(&self, check: &PaymentCheck, has_moved: bool) -> Option<Answer> {
         match check.reason {
+            Some(Reason::Identity) => (self.accept_changes || self.only_new).then_some(Answer::Same),
+            // Only a person knows whether these are owed again.
+            Some(Reason::Key | Reason::Returned) => None,
             _ if self.only_new && is_guess(check) => None,
             Some(Reason::Spelling) if self.only_new && check.decision_keys.is_empty() && has_other_money(check) => {
                 Some(Answer::Pay)
@@ -165,23 +186,39 @@ impl PayFile {
         let run = payments.run.as_str();
         let mut decided = Decided::default();
         let mut asked = Vec::new();
-        let taken = findings.checks.iter().filter(|(_, check)| check.free_order.is_some());
+        for (place, check) in &findings.checks {
+            orders.get_mut(*place).into_iter().for_each(|order| identities::adopt(order, check));
+        }
+        let taken =
+            findings.checks.iter().filter(|(_, check)| check.free_order.is_some() && check.status != Status::New);
         let taken: HashSet<String> = taken.filter_map(|(place, _)| Some(orders.get(*place)?.id.to_string())).collect();
         let id_in_run =
             |check: &PaymentCheck| check.payment.as_ref().filter(|own| own.run.as_deref() == Some(run))?.order.clone();
         let has_moved = |check: &PaymentCheck| {
             (check.status == Status::Resembles || check.reason == Some(Reason::Decision))
+                && !matches!(check.reason, Some(Reason::Key | Reason::Returned))
                 && id_in_run(check).is_some_and(|id| check.free_order.is_some() || taken.contains(&id))
         };
         for (&place, check) in &findings.checks {
             let Some(order) = orders.get(place) else { continue };
             let other = check.row.and_then(|row| orders.get(row as usize)).map(|other| input.position(other.line));
             let text = || {
-                let name = format!("order {:?}", order.id.as_str());
-                let text = finding(&name, check, other.as_deref().unwrap_or_default(), assets);
+                let text = finding(&order.name(), check, other.as_deref().unwrap_or_default(), assets);
                 crate::duplicates::through_bank(text, order.is_deposit().then(|| order.shown(order.payee)))
             };
             match check.status {
+                Status::New if check.reason.is_none() => {}
+                Status::KeyConflict if identities::is_changed(check) => {
+                    let amount = assets.text(order.amount.get(), order.asset.as_str());
+                    let text = format!("{}; the row has {amount}, {}", text(), order.payee);
+                    asked.push(Question {
+                        place,
+                        order: order.clone(),
+                        check,
+                        text,
+                        answer: self.answer_by_options(check, false),
+                    });
+                }
                 Status::New => {
                     let text = text();
                     if decided.warnings.len() < WARNINGS_MAX {
@@ -213,6 +250,15 @@ impl PayFile {
         decided.questions = asked.into_iter().map(|question| (question.place, question.text)).collect();
         for (&place, check) in &findings.checks {
             let (Some(order), answer) = (orders.get_mut(place), answers.get(&place).copied()) else { continue };
+            if check.reason == Some(Reason::Identity) && plan.stores_any() && identities::adopt_line(order, check, run)
+            {
+                continue;
+            }
+            if check.reason == Some(Reason::Returned) && answer == Some(Answer::Same) {
+                decided.rows.insert(place);
+                outcomes.insert(place, Outcome::not_sent("its payment was returned, and is not made again".to_owned()));
+                continue;
+            }
             let is_decided =
                 answer.is_some() || (check.reason == Some(Reason::Decision) && check.status != Status::Resembles);
             let is_pending = check.payment.as_ref().is_some_and(|other| other.is_pending());
@@ -224,6 +270,7 @@ impl PayFile {
             let line =
                 id_in_run(check).filter(|_| is_line && answer == Some(Answer::Same)).and_then(|id| id.parse().ok());
             let is_paid_anew = match (check.status, answer) {
+                (Status::KeyConflict, None) if identities::is_changed(check) => continue,
                 (Status::KeyConflict, _) => check.free_order.is_some() && (self.only_new || is_shifted),
                 (_, Some(answer)) => answer == Answer::Pay,
                 (Status::Paid | Status::Pending, _) => false,
@@ -231,13 +278,12 @@ impl PayFile {
             };
             let is_renamed = is_paid_anew || matches!(check.status, Status::Paid | Status::Pending);
             let is_own_key = line.is_some() || !is_decided;
+            let resumes = is_line && plan.stores_any() && check.reason != Some(Reason::Identity);
             if let Some(id) = line.or(check.free_order.clone().filter(|_| is_renamed).map(|id| id.0)) {
                 outcomes.remove(&place);
                 order.id = id;
             }
-            if is_paid_anew
-                || (is_own_key && (outcomes.contains_key(&place) || (is_line && plan.stores_any()) || is_interrupted))
-            {
+            if is_paid_anew || (is_own_key && (outcomes.contains_key(&place) || resumes || is_interrupted)) {
                 continue;
             }
             if is_pending && !is_own_key && check.differs.iter().any(|name| name != "remittance") {
@@ -280,6 +326,15 @@ impl PayFile {
             let error = format!("line {}: {}, and there is no payment that it could be", wrong.order.line, wrong.text);
             return Err(refusal(&error, "correct or delete the row, or answer `pay`"));
         }
+        if let Some(wrong) =
+            asked.iter().find(|each| each.answer == Some(Answer::Pay) && identities::is_changed(each.check))
+        {
+            let error = format!("line {}: {}, and the ledger pays it only once", wrong.order.line, wrong.text);
+            return Err(refusal(
+                &error,
+                "answer `same`, and pay what is still owed in a row with the next part number",
+            ));
+        }
         let open: Vec<&PaymentCheck> =
             asked.iter().filter(|each| each.answer.is_none()).map(|each| each.check).collect();
         if open.is_empty() {
@@ -287,6 +342,11 @@ impl PayFile {
         }
         let is_matched = |check: &&PaymentCheck| check.payment.is_some();
         let found = match open.iter().any(is_matched) {
+            true if open.iter().all(|check| identities::is_changed(check)) => "differ from their earlier payments",
+            true if open.iter().all(|check| check.reason == Some(Reason::Returned)) => "were paid and returned",
+            true if open.iter().all(|check| check.reason == Some(Reason::Key)) => {
+                "were paid for an earlier payday in this run"
+            }
             true if is_shifted => "were already sent under another id, because rows have moved",
             true => "may already have been paid under another run or id",
             false => "have a mangled id, repeat another row, or were taken for a payment that was not made",
@@ -298,18 +358,21 @@ impl PayFile {
         let is_likely = |check: &&PaymentCheck| {
             is_matched(check) && !is_guess(check) && (replacement.is_none() || check.differs.is_empty())
         };
+        let needs_person =
+            open.iter().any(|check| matches!(check.reason, Some(Reason::Key | Reason::Returned | Reason::Identity)));
         let hints = [
             replacement.clone(),
-            open.iter()
-                .all(is_likely)
+            (!needs_person && open.iter().all(is_likely))
                 .then(|| "if all are the same payments, add --only-new to pay only the other rows".to_owned()),
             (is_written || !is_readable).then(|| {
-                format!(
-                    "to decide each row, write `same` or `pay` in the first column of {0}, and add --decisions {0}",
-                    file.display()
-                )
+                let words = match open.iter().all(|check| identities::is_changed(check)) {
+                    true => "to leave their payments as they are, write `same`",
+                    false => "to decide each row, write `same` or `pay`",
+                };
+                format!("{words} in the first column of {0}, and add --decisions {0}", file.display())
             }),
-            (!is_shifted).then(|| "use --allow-similar only if all are additional payments".to_owned()),
+            (!is_shifted && !needs_person)
+                .then(|| "use --allow-similar only if all are additional payments".to_owned()),
         ];
         let hint = hints.into_iter().flatten().collect::<Vec<_>>().join("; ");
         Ok(Some(refusal(&format!("{}: {} order(s) {found}", self.input.file.display(), open.len()), &hint)))

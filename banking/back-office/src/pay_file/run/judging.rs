@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::time::Duration;
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
-use syndic_client::api::duplicates::PaymentCheckStatus;
+use syndic_client::api::duplicates::{PaymentCheck, PaymentCheckStatus};
 use syndic_client::api::payment_status::PaymentStatus;
 use syndic_client::time_text::utc;
 use syndic_types::instruction::PaymentId;
@@ -68,12 +68,21 @@ impl PayFile {
         payments: &Payments<'_>,
         orders: &mut [Order],
         context @ (input, plan, _): (&Input<'_>, &Plan, &Path),
+        may_have_generated_ids: bool,
     ) -> Result<Judged, Failure> {
-        let mut checked = self.find_duplicates(payments, orders, (input, plan)).await;
+        let mut checked = self.find_duplicates(payments, orders, (input, plan), may_have_generated_ids).await;
+        // A key says nothing about the invoice or period that it paid.
+        if let Err(failure) = &checked
+            && orders.iter().any(|order| order.identity().is_some())
+        {
+            return Err(failure.clone());
+        }
         let may_be_used = |place: &usize| match &checked {
             Ok(all) => {
-                all.used.contains(place)
-                    || all.checks.get(place).is_some_and(|own| own.status != PaymentCheckStatus::New)
+                let has_key = |(order, own): (&Order, &PaymentCheck)| {
+                    own.status != PaymentCheckStatus::New && !super::identities::ignores_own_key(order, own)
+                };
+                all.used.contains(place) || orders.get(*place).zip(all.checks.get(place)).is_some_and(has_key)
             }
             Err(_) => true,
         };
@@ -149,7 +158,8 @@ impl PayFile {
         outcomes: &mut BTreeMap<usize, Outcome>,
     ) -> BTreeMap<usize, String> {
         let comparison = payments.noted.compare(orders);
-        for (id, payer) in comparison.gone.iter().take(FAULTS_SHOWN).filter(|_| !self.only_new) {
+        let is_declared = orders.iter().any(|order| order.identity().is_some());
+        for (id, payer) in comparison.gone.iter().take(FAULTS_SHOWN).filter(|_| !self.only_new && !is_declared) {
             feedback::note(format_args!("note:  order {id} of {payer} was sent earlier and is no longer in the file"));
         }
         let mut edited: BTreeMap<usize, String> = BTreeMap::new();
@@ -161,6 +171,10 @@ impl PayFile {
         for (place, sent) in comparison.changed {
             // What was paid is compared with its payment, whatever else was sent for it.
             let Some(order) = orders.get(place).filter(|_| !outcomes.contains_key(&place)) else { continue };
+            // The ledger pays at most one version of it.
+            if order.identity().is_some() {
+                continue;
+            }
             let Some(sent) = sent else {
                 let reason = "the order was sent earlier with different details, and that version may still be paid";
                 edited.insert(place, reason.to_owned());

@@ -358,6 +358,7 @@ mod tests {
             execution: execution(requested).ok(),
             payee_name: None,
             routed: None,
+            declared: None,
         };
         let now = calendar::instant("2027-01-01T12:00".parse().unwrap(), &zone).unwrap();
         let Dates { later, warnings } = options.dates(&[order], &zone, now).unwrap();

@@ -214,6 +214,7 @@ fn order(id: usize, amount: u64) -> Order {
         execution: None,
         payee_name: None,
         routed: None,
+        declared: None,
     }
 }
 

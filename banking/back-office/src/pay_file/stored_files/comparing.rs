@@ -60,6 +60,10 @@ pub(super) struct Division<'a> {
     pub(super) warnings: Vec<String>,
 }
 
+pub(super) fn identities(rows: &[Row<'_>]) -> Vec<syndic_types::identity::Identity> {
+    rows.iter().filter_map(|row| row.order.identity()).collect()
+}
+
 fn differs(file: &StoredFile, reason: impl std::fmt::Display) -> Failure {
     Failure::usage(format!("{reason}; nothing was paid or stored"))
         .hint(format!(
@@ -108,7 +112,9 @@ impl Wanted<'_> {
         for (file, _) in live.iter().filter(|(file, _)| file.status == StoredFileStatus::Preparing) {
             let due = self.due_of(file);
             let header = file.header.read().map_err(Failure::usage)?;
-            let is_same = |rows: &Vec<Row<'a>>| header.mode == self.mode && are_lines_of(&header, &self.lines(rows));
+            let is_same = |rows: &Vec<Row<'a>>| {
+                header.mode == self.mode && are_lines_of(&header, &self.lines(rows), &identities(rows))
+            };
             let Some(rows) = by_date.remove(&due).filter(is_same) else {
                 let reason = format!("stored file {} of this run is incomplete, and has other rows", file.payout.0);
                 return Err(differs(file, reason));
@@ -224,6 +230,7 @@ mod tests {
             execution: None,
             payee_name: None,
             routed: None,
+            declared: None,
         }
     }
 

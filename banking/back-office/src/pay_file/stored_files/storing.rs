@@ -26,12 +26,12 @@ use std::time::Duration;
 use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus};
 use syndic_client::api::text::RunText;
 use syndic_client::client::Client;
-use syndic_client::tasks::{chunk_roots, payout_header};
+use syndic_client::tasks::{bind_identities, payout_header};
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::calendar::DAY;
 use syndic_types::codec::List;
 use syndic_types::families::payout::{
-    CHUNK_LINES, FileChunk, Header, Instruction, Line, PayoutId, TOTALS_MAX, stored_lines_max,
+    CHUNK_LINES, FileChunk, Header, Instruction, PayoutId, TOTALS_MAX, stored_lines_max,
 };
 use syndic_types::instruction::{Actor, Instruction as AnyInstruction, PaymentId};
 use syndic_types::numbers::Timestamp;
@@ -201,7 +201,9 @@ impl Storer<'_> {
         let Wanted { run, mode, .. } = self.wanted;
         let window = (from, until.min(latest));
         let made = payout_header(&group.rows, |row| row.order.payout_line(run), random()?, window, mode);
-        made.map(|(header, _)| header).ok_or_else(too_much)
+        let (mut header, mut roots) = made.ok_or_else(too_much)?;
+        bind_identities(&mut header, &mut roots, &group.rows, |row| row.order.identity());
+        Ok(header)
     }
 
     /// The key that prepares a payer's files, and the given keys that are its own.
@@ -249,10 +251,14 @@ impl Storer<'_> {
 
     async fn upload(&self, job: &Job<'_>, id: PayoutId, at_once: usize, progress: &Progress) -> Result<(), Failure> {
         let lines = self.wanted.lines(&job.group.rows);
-        let paths = ReceiptPath::all(&chunk_roots(&job.header.salt, &lines, Line::clone));
+        let identities = super::comparing::identities(&job.group.rows);
+        let paths = ReceiptPath::all(&super::leaves_of(&job.header, &lines, &identities));
+        let mut of_chunks = identities.chunks(CHUNK_LINES);
         let mut chunks = Vec::new();
         for (path, lines) in paths.into_iter().zip(lines.chunks(CHUNK_LINES)) {
-            chunks.push(FileChunk { payout: id, path, lines: List::try_from(lines.to_vec()).map_err(Failure::usage)? });
+            let chunk = FileChunk { payout: id, path, lines: List::try_from(lines.to_vec()).map_err(Failure::usage)? };
+            let own = List::try_from(of_chunks.next().unwrap_or_default().to_vec()).map_err(Failure::usage)?;
+            chunks.push((lines.len() as u64, Instruction::storing(chunk, own)));
         }
         // The Merkle proof authorises a chunk, so a hardware key need not sign each one.
         let courier = [SigningKey::from(SecretKey::from_seed(&random()?))];
@@ -260,9 +266,13 @@ impl Storer<'_> {
         sending.buffer_unordered(at_once).try_collect::<Vec<()>>().await.map(drop)
     }
 
-    async fn store_chunk(&self, courier: &[SigningKey], chunk: FileChunk, progress: &Progress) -> Result<(), Failure> {
-        let count = chunk.lines.len() as u64;
-        let sent = send(self.client, courier, Instruction::Store(chunk).into(), self.patience).await;
+    async fn store_chunk(
+        &self,
+        courier: &[SigningKey],
+        (count, store): (u64, Instruction),
+        progress: &Progress,
+    ) -> Result<(), Failure> {
+        let sent = send(self.client, courier, store.into(), self.patience).await;
         progress.advance(count);
         unless_done(sent.map(drop), "payout_chunk_stored")
     }

@@ -159,10 +159,14 @@ impl BooksArguments {
             date_order = date_order.or(Some(DateOrder::Mdy));
         }
         let notation = Notation::of(headed, &places)?;
+        let mut extras = Extras::of(headed, &places, self);
+        if places.date.is_none() && self.named("date").is_none() {
+            books.remarks.extend(extras.check_dates_of(&self.find_dates(headed, &places)?));
+        }
         let mut reader = Reader {
             arguments: self,
             headings,
-            extras: Extras::of(headed, &places, self),
+            extras,
             bill: evidence.bill(&titles, cell(headings, places.amount)).filter(|_| may_be_bill && !has_marks),
             billed: cards::month_of(&titles),
             fees: Vec::new(),

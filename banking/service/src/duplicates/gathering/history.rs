@@ -8,24 +8,28 @@ use crate::history::bookings::{BookingReader, Posted};
 use crate::history::missing::missing_history;
 use crate::history::terms::{lacking_term, pair_term};
 use crate::statuses::incidents::creditor_of;
-use crate::statuses::tracking::{Place, Tracker};
+use crate::statuses::tracking::{Place, Tracked, Tracker};
 use http::StatusCode;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ops::Range;
 use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
+use syndic_api_schema::duplicates::identities::canonical;
+use syndic_api_schema::duplicates::matching::invoice_texts;
 use syndic_api_schema::duplicates::spelling::{fold, invoice_reference, may_be_converted, text_digests};
 use syndic_api_schema::duplicates::{ExistingPayment, ExistingState, IntendedPayment, LACKS_HISTORY_STATUS, decisions};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_check::RECENT_PERIOD;
 use syndic_api_schema::payment_record::PaymentRecordKind;
-use syndic_api_schema::text::{AccountText, DigestText, PaymentText};
+use syndic_api_schema::text::{AccountText, DigestText, IdentityText, PaymentText};
 use syndic_storage::{SearchIndex, Term};
 use syndic_types::account::AccountId;
 use syndic_types::calendar::DAY;
 use syndic_types::families::payment_order::remittance_digest;
+use syndic_types::identity::Identity;
 use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::payment_record::{Payment, PaymentRecordId};
 use syndic_types::state::{StateKey, StateValue};
+use syndic_types::used_keys;
 
 /// How many of a term's newest transactions are read beyond one for each row, because some are returned or told apart.
 const SPARE_READS: usize = 256;
@@ -153,6 +157,12 @@ impl Gathering<'_> {
                 lookups.references.insert(between.named(reference));
             }
             lookups.add(between.named(&fold(id)), since, 1);
+            if let Some(invoice) = &row.invoice {
+                let names = [fold(invoice), canonical(invoice)].map(|name| between.named(&name));
+                let texts = invoice_texts(row).into_iter().map(|text| between.described(text));
+                names.into_iter().chain(texts).for_each(|term| lookups.add(term, retained, 1));
+                since = retained;
+            }
             if let Some((decision, payee)) = decision.zip(row.payee.as_ref()) {
                 let start = decision.time.saturating_sub(RECENT_PERIOD);
                 lookups.add(pair_term(row.payer.0, payee.0), start, usize::MAX);
@@ -169,10 +179,13 @@ impl Gathering<'_> {
                     lookups.add(term, if is_converted && !request.file { retained } else { recent }, 1);
                 }
             }
+            // A copy of a file can come at any time after its stated date.
+            let stated =
+                row.due.filter(|_| request.ids_may_be_generated).map_or(recent, |due| due.0.clamp(retained, recent));
             texts
                 .iter()
                 .filter(|_| row.order.is_some())
-                .for_each(|text| lookups.add(between.described(*text), recent, 1));
+                .for_each(|text| lookups.add(between.described(*text), stated, 1));
         }
         // The state lacks the details of keys older than protocol 4, and forgets recent keys if their retention is short.
         let may_have_old_keys = self.service.may_have_old_keys(self.now)?;
@@ -237,6 +250,15 @@ impl Gathering<'_> {
         let creditor = posted.instructions?.get(usize::from(id.instruction.instruction)).and_then(creditor_of);
         [Some(parties.0), parties.1, creditor].into_iter().flatten().find(|account| self.scope.has(*account))?;
         let mut found = ExistingPayment::new(ExistingState::Paid, parties, payment.asset, Some(payment.amount.get()));
+        found.mentions = terms::mentions_of(&payment);
+        // Before protocol 6, such a claim was an ordinary idempotency key.
+        let claimed = posted.instructions.and_then(|all| Identity::of_transaction(creditor.unwrap_or(parties.0), all));
+        let is_recorded = |identity: &Identity| {
+            self.snapshot
+                .get(&used_keys::paid(creditor.unwrap_or(parties.0), identity.slot()))
+                .is_ok_and(|own| own.is_some())
+        };
+        found.identity = claimed.filter(is_recorded).map(IdentityText);
         if let Some(order) = payment.references.order {
             found.run = Some(order.run.to_string());
             found.order = Some(order.id.to_string());
@@ -303,9 +325,11 @@ impl Gathering<'_> {
     fn mark_returned(&mut self, indexed: Range<Height>) -> Result<(), Failure> {
         let mut tracker = Tracker::within(self.service, self.scope, indexed)?;
         for transaction in self.paid.keys().map(|id| id.instruction.transaction).collect::<BTreeSet<_>>() {
-            for tracked in tracker.payments(transaction, true)?.into_iter().map(|each| each.payment) {
+            for Tracked { payment: tracked, changes, .. } in tracker.payments(transaction, true)? {
                 let id = tracked.id.as_ref().filter(|_| tracked.returned.is_some_and(|sum| sum.0 >= tracked.amount.0));
-                if let Some(payment) = id.and_then(|id| self.paid.get_mut(&id.parse().ok()?)) {
+                if let Some(payment) = id.and_then(|id| self.paid.get_mut(&id.parse().ok()?))
+                    && !tracker.has_returned_return(transaction, &changes)?
+                {
                     payment.state = ExistingState::Returned;
                 }
             }

@@ -3,6 +3,7 @@
 //! Each term begins with bytes of its payer and its payee, so that the lookups for a file are close together in the index.
 
 use crate::history::terms::term;
+use syndic_api_schema::duplicates::identities::mentions;
 use syndic_api_schema::duplicates::spelling::{fold, invoice_reference};
 use syndic_storage::Term;
 use syndic_types::account::AccountId;
@@ -63,6 +64,13 @@ pub(super) fn parties(payment: &Payment) -> Option<(AccountId, Option<AccountId>
     Some((payer, (payment.kind != PaymentKind::Distribution).then_some(payee)))
 }
 
+/// The invoice numbers that a payment by hand may name. Those of a file's orders are found by their ids and whole texts.
+pub(super) fn mentions_of(payment: &Payment) -> Vec<String> {
+    let references = &payment.references;
+    let texts = [&references.end_to_end_id, &references.remittance].into_iter().flatten();
+    texts.filter(|_| references.order.is_none()).flat_map(|text| mentions(text)).collect()
+}
+
 pub(crate) fn of(payment: &Payment) -> Vec<Term> {
     let references = &payment.references;
     let mut terms = Vec::new();
@@ -75,6 +83,7 @@ pub(crate) fn of(payment: &Payment) -> Vec<Term> {
     };
     let between = Between::new(payer, payee);
     terms.extend(reference.iter().chain(&id.map(fold)).map(|name| between.named(name)));
+    terms.extend(mentions_of(payment).iter().map(|name| between.named(name)));
     if is_order {
         terms.push(between.amounting((payment.asset, payment.amount.get()), reference.is_some(), text.is_some()));
     }

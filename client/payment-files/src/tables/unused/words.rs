@@ -67,7 +67,7 @@ pub(super) const STOPPED: &str = "cancelled canceled cancel void voided hold onh
      frozen rejected declined denied failed deleted withdrawn revoked disputed duplicate draft skip excluded donotpay \
      dontpay notapproved unapproved pendingapproval awaitingapproval storniert storno gesperrt abgelehnt annulé annulée \
      rejeté bloqué anulado cancelado annullato 取消 作废 撤销 暂停 暂缓 停发 止付 冻结 拒绝 驳回 失败 待审批 \
-     refused payerror 支付失败 等待付款";
+     refused reverted payerror 支付失败 等待付款";
 pub(super) const PAID: &str =
     "paid alreadypaid settled remitted bezahlt ausgeglichen pagado payé 已付 已付款 已支付 已发放";
 /// Statuses of a payment whose money has gone back.

@@ -73,14 +73,14 @@ impl Checker {
                 }
                 // This discards a staged chunk.
                 Instruction::Chunk(Chunk { step: payout::Step::Settle, .. }) if sent.payments.is_empty() => {}
-                Instruction::Chunk(chunk) => {
+                Instruction::Chunk(chunk) | Instruction::IdentifiedChunk { chunk, .. } => {
                     if !self.signed.get_mut(&chunk.payout).is_some_and(|signed| signed.take(step, chunk)) {
                         report("a chunk ran without its payer's consent");
                     } else if self.signed[&chunk.payout].is_file && !sent.payments.is_empty() {
                         coverage.add(FILE_PAID);
                     }
                 }
-                Instruction::Line(_) | Instruction::Store(_) => {}
+                Instruction::Line(_) | Instruction::Store(_) | Instruction::IdentifiedStore { .. } => {}
             }
         }
         self.prepared.retain(|id| !step.changes_keys_of(Actor::Account(id.payer)));

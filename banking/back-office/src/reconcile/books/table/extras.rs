@@ -4,7 +4,7 @@
 use super::{Books, BooksArguments, Places, Reader, cell, line_number};
 use crate::bookings::Entry;
 use crate::reconcile::claims::{Claim, Fact, options};
-use crate::tables::dates;
+use crate::tables::dates::{self, DateOrder};
 use crate::tables::denomination::{Denomination, scaled};
 use crate::tables::dictionary;
 use crate::tables::headings::{Headed, folded, is_among};
@@ -18,6 +18,9 @@ use syndic_types::asset::AssetCode;
 
 /// Weekends and holidays put a bank's other dates up to so many days from the booking date.
 const CLEARING_DAYS: i32 = 7;
+/// Parts of the headings of dates that are far from the day of a payment.
+const NOT_BOOKING_DATES: [&str; 12] =
+    ["due", "fällig", "invoice", "rechnung", "expir", "birth", "period", "deliver", "ship", "order", "到期", "发票"];
 
 pub(super) struct Extras {
     unused: Unused,
@@ -72,6 +75,17 @@ impl Extras {
         }
     }
 
+    /// Takes the only column of dates for the bank's. Gives a warning if there are several.
+    pub(super) fn check_dates_of(&mut self, columns: &[usize]) -> Option<String> {
+        if let [only] = columns
+            && !self.bank_dates.contains(only)
+        {
+            self.bank_dates.push(*only);
+        }
+        let (first, second) = (self.headings.get(*columns.first()?)?, self.headings.get(*columns.get(1)?)?);
+        Some(format!("warning: is {first:?} or {second:?} the booking date? Name it with --column date=HEADING"))
+    }
+
     /// The columns in which a row states this direction.
     fn stating(&self, row: &Row, is_debit: bool) -> Vec<usize> {
         let mut read = Understood::default();
@@ -101,8 +115,10 @@ impl BooksArguments {
                 candidates.retain_mut(|(place, first, is_certain)| {
                     let Some(is_debit) = is_outgoing(row.cell(*place)).filter(|_| !is_signed) else { return false };
                     // `C` and `D` may be grades.
-                    let is_clear =
-                        || row.cell(*place).len() > 1 || says(heading(*place), &["typ", "indicator", "sign"]);
+                    let is_clear = || {
+                        !matches!(row.cell(*place), "C" | "D" | "c" | "d")
+                            || says(heading(*place), &["typ", "indicator", "sign"])
+                    };
                     *is_certain = *is_certain
                         || first.map_or_else(
                             || extras.stating(&row, is_debit).contains(&*place),
@@ -116,6 +132,34 @@ impl BooksArguments {
         })?;
         Ok(candidates.into_iter().find(|(.., is_certain)| *is_certain).map(|(place, ..)| place))
     }
+
+    /// The unused columns that hold only dates, whatever their headings.
+    pub(super) fn find_dates(&self, headed: &Headed<'_>, places: &Places) -> Result<Vec<usize>, String> {
+        let heading = |place: usize| headed.headings.cell(place);
+        let is_open = |place: &usize| {
+            !places.uses(*place) && !self.ignores(heading(*place)) && !says(heading(*place), &NOT_BOOKING_DATES)
+        };
+        let mut candidates = Vec::from_iter((0..headed.width()).filter(is_open).map(|place| (place, false)));
+        let amounts = places.amounts();
+        headed.table.each_row(&mut |row| {
+            let has_amount =
+                amounts.iter().any(|place| row.cell(*place).contains(|digit: char| digit.is_ascii_digit()));
+            if row.line > headed.headings.line && has_amount {
+                candidates.retain_mut(|(place, has_date)| {
+                    let text = cell(&row, Some(*place));
+                    *has_date |= !text.is_empty();
+                    // A number such as `20270104` may be an id.
+                    let is_date = || {
+                        !text.bytes().all(|byte| byte.is_ascii_digit())
+                            && dates::read(text, dates::order_of(text).or(Some(DateOrder::Dmy))).is_ok()
+                    };
+                    text.is_empty() || is_date()
+                });
+            }
+            !candidates.is_empty()
+        })?;
+        Ok(candidates.into_iter().filter_map(|(place, has_date)| has_date.then_some(place)).collect())
+    }
 }
 
 impl Reader<'_> {
@@ -127,7 +171,7 @@ impl Reader<'_> {
         asset: Option<AssetCode>,
         books: &mut Books,
     ) -> Result<(), String> {
-        if self.extras.unused.is_empty() {
+        if self.extras.unused.is_empty() && self.extras.bank_dates.is_empty() {
             return Ok(());
         }
         let column = self.amounts.first().copied();

@@ -3782,6 +3782,7 @@ public final class Wire {
                 case 0 -> new Payment();
                 case 1 -> new Hold(Codecs.U64.read(in));
                 case 2 -> new Mandate(Period.CODEC.read(in));
+                case 3 -> new Subscription(Period.CODEC.read(in), Codecs.I16.read(in), Codecs.U8.read(in));
                 default -> throw Decoder.unknownTag("CheckoutKind", tag);
             };
         }
@@ -3825,6 +3826,29 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(2);
                 Period.CODEC.write(out, this.period);
+            }
+        }
+
+        /**
+         * The same with periods that begin at local midnight. Needs protocol 6.
+         *
+         * @param period Periods count from the start of the day on which the request was created.
+         * @param utcOffset The offset of that day from UTC, in minutes.
+         * @param arrears For how many later periods an amount that was not collected in its own can still be collected.
+         */
+        record Subscription(Period period, short utcOffset, int arrears) implements CheckoutKind {
+            public Subscription {
+                period = Period.CODEC.check("period", period);
+                utcOffset = Codecs.I16.check("utcOffset", utcOffset);
+                arrears = Codecs.U8.check("arrears", arrears);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                Period.CODEC.write(out, this.period);
+                Codecs.I16.write(out, this.utcOffset);
+                Codecs.U8.write(out, this.arrears);
             }
         }
     }
@@ -8055,6 +8079,7 @@ public final class Wire {
                 case 4 -> new OrderRepeated(Digest.CODEC.read(in));
                 case 5 -> new OrderPending(Digest.CODEC.read(in));
                 case 6 -> new NotAllowed();
+                case 7 -> new IdentityPaid(Digest.CODEC.read(in));
                 default -> throw Decoder.unknownTag("Failure", tag);
             };
         }
@@ -8140,6 +8165,19 @@ public final class Wire {
             @Override
             public void write(Encoder out) {
                 out.integer(6);
+            }
+        }
+
+        /** This transaction paid the line's identity. */
+        record IdentityPaid(Digest value) implements Failure {
+            public IdentityPaid {
+                value = Digest.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(7);
+                Digest.CODEC.write(out, this.value);
             }
         }
     }
@@ -10339,6 +10377,8 @@ public final class Wire {
                 case 0 -> new Repeated(Digest.CODEC.read(in));
                 case 1 -> new Conflict(Digest.CODEC.read(in));
                 case 2 -> new Malformed();
+                case 3 -> new IdentityPaid(Digest.CODEC.read(in));
+                case 4 -> new IdentityMalformed();
                 default -> throw Decoder.unknownTag("IdempotencyRefusal", tag);
             };
         }
@@ -10376,6 +10416,27 @@ public final class Wire {
                 out.integer(2);
             }
         }
+
+        /** This transaction paid the identity. */
+        record IdentityPaid(Digest value) implements IdempotencyRefusal {
+            public IdentityPaid {
+                value = Digest.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                Digest.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The claim of an identity is not the last instruction, or its owner does not make exactly one payment. */
+        record IdentityMalformed() implements IdempotencyRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+            }
+        }
     }
 
     /**
@@ -10404,6 +10465,41 @@ public final class Wire {
             Digest.CODEC.write(out, this.transaction);
             Digest.CODEC.write(out, this.instructions);
             Codecs.TIME.write(out, this.until);
+        }
+    }
+
+    /**
+     * What a payment pays.
+     *
+     * @param subject A hash of the invoice number, or of the source, the period and the employee.
+     * @param party A hash of the supplier.
+     * @param part The number of the instalment, from 1.
+     * @param attempt How many earlier payments of it were returned.
+     */
+    public record Identity(Bytes subject, Bytes party, int part, int attempt) implements Encodable {
+        public static final Codec<Identity> CODEC = Codec.of(Identity::read);
+
+        private static Identity read(Decoder in) {
+            return new Identity(
+                    Codecs.fixed(12).read(in),
+                    Codecs.fixed(8).read(in),
+                    Codecs.U16.read(in),
+                    Codecs.U16.read(in));
+        }
+
+        public Identity {
+            subject = Codecs.fixed(12).check("subject", subject);
+            party = Codecs.fixed(8).check("party", party);
+            part = Codecs.U16.check("part", part);
+            attempt = Codecs.U16.check("attempt", attempt);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            Codecs.fixed(12).write(out, this.subject);
+            Codecs.fixed(8).write(out, this.party);
+            Codecs.U16.write(out, this.part);
+            Codecs.U16.write(out, this.attempt);
         }
     }
 
@@ -13900,6 +13996,38 @@ public final class Wire {
         }
     }
 
+    /**
+     * What a mandate with one periodic limit may collect beyond that limit. Internal to Syndic's crates.
+     *
+     * @param periods For how many periods after its own an amount can be collected.
+     * @param next The first period that <code>owed</code> does not cover.
+     * @param owed The periods with something left, oldest first, and how much.
+     */
+    public record MandateArrears(int periods, long next, List<Pair<Long, Amount>> owed) implements Encodable {
+        public static final Codec<MandateArrears> CODEC = Codec.of(MandateArrears::read);
+
+        private static MandateArrears read(Decoder in) {
+            return new MandateArrears(
+                    Codecs.U8.read(in.version(1)),
+                    Codecs.U64.read(in),
+                    Codecs.list(12, Codecs.pair(Codecs.U64, Amount.CODEC)).read(in));
+        }
+
+        public MandateArrears {
+            periods = Codecs.U8.check("periods", periods);
+            next = Codecs.U64.check("next", next);
+            owed = Codecs.list(12, Codecs.pair(Codecs.U64, Amount.CODEC)).check("owed", owed);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            Codecs.U8.write(out, this.periods);
+            Codecs.U64.write(out, this.next);
+            Codecs.list(12, Codecs.pair(Codecs.U64, Amount.CODEC)).write(out, this.owed);
+        }
+    }
+
     /** What happened. */
     public sealed interface MandateChange extends Encodable {
         Codec<MandateChange> CODEC = Codec.of(MandateChange::read);
@@ -14301,6 +14429,7 @@ public final class Wire {
                 case 1 -> new Collection(PaymentId.CODEC.read(in));
                 case 2 -> new Ceiling(AccountId.CODEC.read(in), AssetCode.CODEC.read(in));
                 case 3 -> new Guarantee(AccountId.CODEC.read(in), AssetCode.CODEC.read(in));
+                case 4 -> new Arrears(AccountId.CODEC.read(in), Digest.CODEC.read(in));
                 default -> throw Decoder.unknownTag("MandateKey", tag);
             };
         }
@@ -14360,6 +14489,21 @@ public final class Wire {
                 out.integer(3);
                 AccountId.CODEC.write(out, this.account);
                 AssetCode.CODEC.write(out, this.asset);
+            }
+        }
+
+        /** The arrears of a subscription. It has the fields of its mandate's key. */
+        record Arrears(AccountId account, Digest digest) implements MandateKey {
+            public Arrears {
+                account = AccountId.CODEC.check("account", account);
+                digest = Digest.CODEC.check("digest", digest);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                AccountId.CODEC.write(out, this.account);
+                Digest.CODEC.write(out, this.digest);
             }
         }
     }
@@ -14833,6 +14977,7 @@ public final class Wire {
                 case 1 -> new Collection(MandateCollection.CODEC.read(in));
                 case 2 -> new Ceiling(MandateMeter.CODEC.read(in), Codecs.I16.read(in));
                 case 3 -> new Guarantee(AccountId.CODEC.read(in), Amount.CODEC.read(in));
+                case 4 -> new Arrears(MandateArrears.CODEC.read(in));
                 default -> throw Decoder.unknownTag("MandateState", tag);
             };
         }
@@ -14890,6 +15035,19 @@ public final class Wire {
                 out.integer(3);
                 AccountId.CODEC.write(out, this.account);
                 Amount.CODEC.write(out, this.amount);
+            }
+        }
+
+        /** The arrears of a subscription. */
+        record Arrears(MandateArrears value) implements MandateState {
+            public Arrears {
+                value = MandateArrears.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                MandateArrears.CODEC.write(out, this.value);
             }
         }
     }
@@ -15882,7 +16040,7 @@ public final class Wire {
             }
         }
 
-        /** A paid order, by its owner and its <code>slot</code>. It is not in the state tree. */
+        /** A paid order or identity, by its owner and its <code>slot</code>. It is not in the state tree. */
         record Paid(AccountId account, Digest digest) implements PaymentOrderKey {
             public Paid {
                 account = AccountId.CODEC.check("account", account);
@@ -16029,6 +16187,7 @@ public final class Wire {
                 case 1 -> new Dated(PaymentOrderDated.CODEC.read(in));
                 case 2 -> new Ended(PaymentOrderEnded.CODEC.read(in));
                 case 3 -> new Day(PaymentOrderUsedKeys.CODEC.read(in));
+                case 4 -> new Identified(PaymentOrderPaid.CODEC.read(in), Identity.CODEC.read(in));
                 default -> throw Decoder.unknownTag("PaymentOrderState", tag);
             };
         }
@@ -16082,6 +16241,24 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(3);
                 PaymentOrderUsedKeys.CODEC.write(out, this.value);
+            }
+        }
+
+        /**
+         * A payment with an identity. It is stored under the identity's slot, and under that of its order key if it has
+         * one.
+         */
+        record Identified(PaymentOrderPaid paid, Identity identity) implements PaymentOrderState {
+            public Identified {
+                paid = PaymentOrderPaid.CODEC.check("paid", paid);
+                identity = Identity.CODEC.check("identity", identity);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                PaymentOrderPaid.CODEC.write(out, this.paid);
+                Identity.CODEC.write(out, this.identity);
             }
         }
     }
@@ -16693,6 +16870,42 @@ public final class Wire {
     }
 
     /**
+     * The identities of the lines of a stored or staged chunk. Internal to Syndic's crates.
+     *
+     * @param payout The payout.
+     * @param identities One for each line.
+     * @param until Until when a stored chunk is kept (exclusive); zero if the chunk is only staged. They outlast it
+     *     while it is staged.
+     */
+    public record PayoutChunkIdentities(
+            PayoutId payout,
+            List<Identity> identities,
+            Instant until) implements Encodable {
+        public static final Codec<PayoutChunkIdentities> CODEC = Codec.of(PayoutChunkIdentities::read);
+
+        private static PayoutChunkIdentities read(Decoder in) {
+            return new PayoutChunkIdentities(
+                    PayoutId.CODEC.read(in.version(1)),
+                    Codecs.list(63, Identity.CODEC).read(in),
+                    Codecs.TIME.read(in));
+        }
+
+        public PayoutChunkIdentities {
+            payout = PayoutId.CODEC.check("payout", payout);
+            identities = Codecs.list(63, Identity.CODEC).check("identities", identities);
+            until = Codecs.TIME.check("until", until);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            PayoutId.CODEC.write(out, this.payout);
+            Codecs.list(63, Identity.CODEC).write(out, this.identities);
+            Codecs.TIME.write(out, this.until);
+        }
+    }
+
+    /**
      * A chunk that was run.
      *
      * @param transaction The transaction that ran it.
@@ -17026,6 +17239,8 @@ public final class Wire {
                 case 4 -> new Prepare(PayoutHeader.CODEC.read(in), PublicKey.CODEC.read(in));
                 case 5 -> new Store(PayoutFileChunk.CODEC.read(in));
                 case 6 -> new Release(PayoutId.CODEC.read(in), PayoutHeader.CODEC.read(in));
+                case 7 -> new IdentifiedChunk(PayoutChunk.CODEC.read(in), Codecs.list(63, Identity.CODEC).read(in));
+                case 8 -> new IdentifiedStore(PayoutFileChunk.CODEC.read(in), Codecs.list(63, Identity.CODEC).read(in));
                 default -> throw Decoder.unknownTag("PayoutInstruction", tag);
             };
         }
@@ -17127,6 +17342,39 @@ public final class Wire {
                 PayoutHeader.CODEC.write(out, this.header);
             }
         }
+
+        /**
+         * <code>Chunk</code> for lines that claim identities. Once they are staged or stored, <code>Chunk</code> does
+         * too.
+         */
+        record IdentifiedChunk(PayoutChunk chunk, List<Identity> identities) implements PayoutInstruction {
+            public IdentifiedChunk {
+                chunk = PayoutChunk.CODEC.check("chunk", chunk);
+                identities = Codecs.list(63, Identity.CODEC).check("identities", identities);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(7);
+                PayoutChunk.CODEC.write(out, this.chunk);
+                Codecs.list(63, Identity.CODEC).write(out, this.identities);
+            }
+        }
+
+        /** <code>Store</code> for lines that claim identities. */
+        record IdentifiedStore(PayoutFileChunk chunk, List<Identity> identities) implements PayoutInstruction {
+            public IdentifiedStore {
+                chunk = PayoutFileChunk.CODEC.check("chunk", chunk);
+                identities = Codecs.list(63, Identity.CODEC).check("identities", identities);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(8);
+                PayoutFileChunk.CODEC.write(out, this.chunk);
+                Codecs.list(63, Identity.CODEC).write(out, this.identities);
+            }
+        }
     }
 
     /** The state keys. */
@@ -17142,6 +17390,7 @@ public final class Wire {
                 case 3 -> new Incoming(AccountId.CODEC.read(in));
                 case 4 -> new File(PayoutId.CODEC.read(in));
                 case 5 -> new Stored(PaymentId.CODEC.read(in), Codecs.U32.read(in));
+                case 6 -> new Identities(PaymentId.CODEC.read(in), Codecs.U32.read(in));
                 default -> throw Decoder.unknownTag("PayoutKey", tag);
             };
         }
@@ -17225,6 +17474,21 @@ public final class Wire {
             @Override
             public void write(Encoder out) {
                 out.integer(5);
+                PaymentId.CODEC.write(out, this.paymentId);
+                Codecs.U32.write(out, this.value);
+            }
+        }
+
+        /** The identities of a stored or staged chunk. */
+        record Identities(PaymentId paymentId, long value) implements PayoutKey {
+            public Identities {
+                paymentId = PaymentId.CODEC.check("paymentId", paymentId);
+                value = Codecs.U32.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
                 PaymentId.CODEC.write(out, this.paymentId);
                 Codecs.U32.write(out, this.value);
             }
@@ -17650,6 +17914,7 @@ public final class Wire {
                 case 4 -> new Incoming(Codecs.U64.read(in));
                 case 5 -> new File(PayoutFile.CODEC.read(in));
                 case 6 -> new Stored(PayoutStored.CODEC.read(in));
+                case 7 -> new Identities(PayoutChunkIdentities.CODEC.read(in));
                 default -> throw Decoder.unknownTag("PayoutState", tag);
             };
         }
@@ -17742,6 +18007,19 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(6);
                 PayoutStored.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The identities of a stored or staged chunk. */
+        record Identities(PayoutChunkIdentities value) implements PayoutState {
+            public Identities {
+                value = PayoutChunkIdentities.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(7);
+                PayoutChunkIdentities.CODEC.write(out, this.value);
             }
         }
     }

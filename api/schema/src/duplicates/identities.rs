@@ -1,0 +1,173 @@
+//! How the identity of a payment follows from what it pays. Internal to Syndic's crates.
+//!
+//! Ledgers remember the results, so nothing here may ever change. `docs/reference/ledger/payment-identities.md` specifies it.
+
+use super::spelling::{fold, is_mangled};
+use syndic_types::account::AccountId;
+use syndic_types::codec::Encode;
+use syndic_types::families::payment_order::OrderKind;
+use syndic_types::hash::{self, Context};
+use syndic_types::identity::Identity;
+
+/// The longest invoice, supplier or employee number, in bytes.
+pub const NUMBER_BYTES_MAX: usize = 64;
+
+/// The supplier, customer or employee.
+#[derive(Debug, Clone, Copy)]
+pub enum Party<'a> {
+    /// Its number in the payer's books, which survives a change of account.
+    Number(&'a str),
+    /// Its account.
+    Account(AccountId),
+}
+
+/// Whose identities these are.
+#[derive(Debug, Clone, Copy)]
+pub struct Namespace<'a> {
+    /// Payments and collections have separate identities.
+    pub kind: OrderKind,
+    /// Keeps the identity of a sealed payment from being guessed; empty for any other.
+    pub secret: &'a str,
+}
+
+fn start<const N: usize>(input: impl Encode) -> [u8; N] {
+    hash::hash_of(Context::Name, &input).as_bytes().first_chunk().copied().unwrap_or([0; N])
+}
+
+impl Party<'_> {
+    fn name(self) -> (bool, String) {
+        match self {
+            Self::Number(number) => (true, canonical(number)),
+            Self::Account(account) => (false, account.to_string()),
+        }
+    }
+}
+
+impl Namespace<'_> {
+    /// The identity of a part of an invoice.
+    pub fn invoice(self, supplier: Party<'_>, invoice: &str, part: u16) -> Identity {
+        let is_collection = self.kind == OrderKind::Collection;
+        let subject: [u8; 12] = start(("invoice", is_collection, self.secret, canonical(invoice).as_str()));
+        let (is_number, name) = supplier.name();
+        Identity::new(subject, start(("supplier", subject, self.secret, is_number, name.as_str())), part)
+    }
+
+    /// The identity of a part of what a source pays somebody for a period, which must be in its ISO 8601 form.
+    pub fn period(self, source: &str, period: &str, employee: Party<'_>, part: u16) -> Identity {
+        let (is_number, name) = employee.name();
+        let names = (canonical(source), period, is_number, name);
+        let names = (names.0.as_str(), names.1, names.2, names.3.as_str());
+        Identity::new(start(("period", self.kind == OrderKind::Collection, self.secret, names)), [0; 8], part)
+    }
+}
+
+/// The same text for all the ways in which people and spreadsheets write a number.
+///
+/// It ignores case, spaces, leading zeros and punctuation. Punctuation between two digits counts, but not which it is.
+pub fn canonical(number: &str) -> String {
+    let compact: String = number.split_whitespace().collect();
+    let mut kept = String::with_capacity(compact.len());
+    let mut is_separated = false;
+    for character in fold(&compact).chars() {
+        if character.is_alphanumeric() {
+            let is_between_digits = character.is_ascii_digit() && kept.ends_with(|last: char| last.is_ascii_digit());
+            kept.extend((is_separated && is_between_digits).then_some('-'));
+            kept.push(character);
+        }
+        is_separated = !character.is_alphanumeric();
+    }
+    kept
+}
+
+/// Refuses a text that cannot identify a supplier or an employee.
+///
+/// # Errors
+/// The reason.
+pub fn check_number(number: &str) -> Result<(), &'static str> {
+    if matches!(canonical(number).as_str(), "" | "notprovided" | "nonref" | "na") {
+        Err("it is missing")
+    } else if number.len() > NUMBER_BYTES_MAX {
+        Err("it is longer than 64 bytes")
+    } else if is_mangled(number) {
+        Err("a spreadsheet has mangled it")
+    } else {
+        Ok(())
+    }
+}
+
+/// Refuses a text that is not the number of one invoice.
+///
+/// # Errors
+/// The reason.
+pub fn check_invoice(invoice: &str) -> Result<(), &'static str> {
+    check_number(invoice)?;
+    if !invoice.contains(char::is_numeric) {
+        Err("it has no digit")
+    } else if [";", ", ", "+", "&", " and ", " und ", "、", "，"].iter().any(|separator| invoice.contains(separator))
+    {
+        Err("it looks like a list, but each invoice needs a payment of its own")
+    } else {
+        Ok(())
+    }
+}
+
+/// The canonical forms of the words of a text that may be invoice numbers, and of the whole text.
+pub fn mentions(text: &str) -> Vec<String> {
+    /// Each costs an entry of the search index.
+    const MENTIONS_MAX: usize = 8;
+    let words = text.split(|character: char| character.is_whitespace() || matches!(character, ',' | ';' | ':' | '#'));
+    let candidates = std::iter::once(text).chain(words);
+    let mut all: Vec<String> = candidates
+        .filter(|word| word.len() <= NUMBER_BYTES_MAX && word.contains(char::is_numeric))
+        .take(MENTIONS_MAX)
+        .map(canonical)
+        .collect();
+    all.dedup();
+    all
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn spellings_of_a_number_are_one_identity_and_other_numbers_are_not() {
+        let groups: [&[&str]; 6] = [
+            &["INV-1001", "inv 1001", "INV1001", "INV-001001", " ＩＮＶ－１００１"],
+            &["RE 2027 15", "RE202715"],
+            &["2027-15", "2027/015", "2027 / 15"],
+            &["202-715"],
+            &["1001", "1,001", "1001.0", "'01001"],
+            &["10010"],
+        ];
+        let forms: Vec<String> = groups.iter().map(|group| canonical(group[0])).collect();
+        assert_eq!(forms, ["inv1001", "re202715", "2027-15", "202-715", "1001", "10010"]);
+        for (group, form) in groups.iter().zip(&forms) {
+            assert!(group.iter().all(|spelling| canonical(spelling) == *form), "{group:?}");
+        }
+    }
+
+    #[test]
+    fn the_identities_are_those_of_the_reference() {
+        let page = include_str!("../../../../docs/reference/ledger/payment-identities.md");
+        let names = Namespace { kind: OrderKind::Payment, secret: "" };
+        let all = [
+            names.invoice(Party::Account("CD23-2002".parse().unwrap()), "INV-1001", 1),
+            names.invoice(Party::Number("4471"), "INV-1001", 2),
+            Namespace { kind: OrderKind::Collection, secret: "s3" }.invoice(Party::Number("4471"), "INV-1001", 1),
+            names.period("wages", "2027-01", Party::Number("101"), 1),
+        ];
+        assert!(
+            all.iter().all(|identity| page.contains(&identity.to_string())),
+            "{:#?}",
+            all.map(|each| each.to_string())
+        );
+    }
+
+    #[test]
+    fn a_placeholder_a_list_or_a_mangled_number_is_no_invoice() {
+        for text in ["", " - ", "NOTPROVIDED", "Wages", "INV-1, INV-2", "17+18", "2.02612E+11", "#N/A"] {
+            assert!(check_invoice(text).is_err(), "{text}");
+        }
+    }
+}

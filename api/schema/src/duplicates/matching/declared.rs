@@ -1,0 +1,127 @@
+//! Rows that declare what they pay. Their identities give answers, and only payments without one can raise questions.
+
+use super::rows::derived_order;
+use super::{Effect, Matcher, PaymentCheck, Reason, Row, Status, status_of, verdict};
+use crate::duplicates::ExistingState;
+use crate::duplicates::rules::{Owner, Pair, Terms};
+use crate::text::IdText;
+use std::collections::{HashMap, VecDeque};
+use syndic_types::hash::{self, Context};
+use syndic_types::identity::Identity;
+
+/// An unused id for a row whose own belongs to another identity or payday.
+pub(super) fn free_order(row: &Terms<'_>, identity: Option<Identity>) -> Option<IdText> {
+    let (_, id) = row.key?;
+    let digest = match identity {
+        Some(identity) => hash::hash_of(Context::Name, &(id, identity)),
+        None => hash::hash_of(Context::Name, &(id, row.parties, row.money, row.due?)),
+    };
+    derived_order(id, digest)
+}
+
+/// Only a difference in these makes a declared row another payment than the one with its identity.
+fn changes(pair: &Pair<'_>) -> Vec<String> {
+    let mut differs = pair.differences();
+    differs.retain(|name| !matches!(name.as_str(), "end_to_end_id" | "remittance" | "due"));
+    differs
+}
+
+impl<'a> Matcher<'a> {
+    pub(super) fn answer_by_identities(&mut self) {
+        let index = self.index(|each| {
+            let counts = each.payment.was_paid() || (each.payment.is_pending() && !each.is_ignored);
+            each.terms.identity.filter(|_| counts).map(|identity| (each.terms.owner, identity.subject, identity.part))
+        });
+        let mut rows = std::mem::take(&mut self.rows);
+        for row in &mut rows {
+            let Some(own) = row.identity else { continue };
+            let numbers = index.get(&(row.terms.owner, own.subject, own.part)).into_iter().flatten();
+            let (same, others): (Vec<_>, Vec<_>) = numbers
+                .filter_map(|number| {
+                    self.pair(row, *number).and_then(|pair| Some((*number, pair, pair.other.identity?)))
+                })
+                .partition(|(.., other)| other.party == own.party);
+            // Of equal attempts, a paid one comes first.
+            if let Some((number, pair, last)) = same.into_iter().rev().max_by_key(|(.., other)| other.attempt) {
+                self.answer_by_identity(row, number, &pair, last);
+            } else {
+                // One of them names the supplier by its number, and the other by its account.
+                let is_same_payee = |pair: &Pair<'_>| {
+                    pair.row.parties == pair.other.parties && pair.payment.state != ExistingState::Returned
+                };
+                let found = others.into_iter().find(|(_, pair, _)| is_same_payee(pair));
+                row.found = found.map(|(number, ..)| (number, Reason::Reference, Effect::Shares));
+            }
+        }
+        self.rows = rows;
+    }
+
+    /// `last` is the identity of the newest attempt to pay the row.
+    fn answer_by_identity(&mut self, row: &mut Row<'a>, number: usize, pair: &Pair<'a>, last: Identity) {
+        let is_later_attempt = row.terms.identity.is_some_and(|own| own.attempt > last.attempt);
+        let (status, reason) = match pair.payment.state {
+            ExistingState::Returned if is_later_attempt => return,
+            // The ledger would pay it once more.
+            _ if is_later_attempt => (Status::Resembles, Reason::Identity),
+            ExistingState::Returned => {
+                row.identity = Some(last.with_attempt(last.attempt.saturating_add(1)));
+                (Status::Resembles, Reason::Returned)
+            }
+            state => {
+                row.identity = Some(last);
+                let is_own = pair.has_same_key() && pair.differences().is_empty();
+                // Its key answers for a retry, and a draft is not authorised.
+                if is_own || state == ExistingState::Draft {
+                    return;
+                }
+                (if changes(pair).is_empty() { status_of(pair.payment) } else { Status::KeyConflict }, Reason::Identity)
+            }
+        };
+        self.claimed.insert(number);
+        row.check = Some(PaymentCheck { differs: changes(pair), ..verdict(status, reason, pair) });
+    }
+
+    /// Whether a row's key was used for something else, or may have been. `own` is the payment that has the key.
+    pub(super) fn has_reused_key(
+        &self,
+        row: &mut Row<'a>,
+        own: Option<usize>,
+        by_key: &HashMap<(Owner, (&'a str, &'a str)), VecDeque<usize>>,
+    ) -> bool {
+        let Some(pair) = own.and_then(|number| self.pair(row, number)) else { return false };
+        let is_live = |pair: &Pair<'_>| pair.payment.was_paid() || pair.payment.is_pending();
+        if row.check.is_some() || (pair.are_declared() && pair.other.identity != row.identity) {
+            row.needs_free_order = is_live(&pair);
+            return true;
+        }
+        let is_other_payment = row.identity.is_some() && is_live(&pair) && pair.row.parties != pair.other.parties;
+        if !is_other_payment && (!pair.differences().is_empty() || !pair.may_reuse_key()) {
+            return false;
+        }
+        row.needs_free_order = true;
+        let id = free_order(row.terms, row.identity);
+        let key = row.terms.key.zip(id.as_ref()).map(|((run, _), id)| (row.terms.owner, (run, id.0.as_str())));
+        let later = key.and_then(|key| self.pair(row, *by_key.get(&key)?.front()?)).filter(is_live);
+        row.check = match later {
+            Some(later) => {
+                Some(PaymentCheck { free_order: id, ..verdict(status_of(later.payment), Reason::Key, &later) })
+            }
+            None => (!is_other_payment).then(|| verdict(Status::Resembles, Reason::Key, &pair)),
+        };
+        true
+    }
+
+    /// Finds the payments without identities, of any age, whose reference or text names a row's invoice.
+    pub(super) fn find_undeclared_payments(&mut self) {
+        let accepts = |pair: &Pair<'_>| {
+            // A short number may be a row's or an employee's, and a further instalment has an amount of its own.
+            let is_distinct = pair.row.invoices.iter().any(|invoice| invoice.len() > 3);
+            let is_first = pair.row.identity.is_some_and(|own| own.part == 1);
+            pair.payment.state != ExistingState::Returned && (pair.has_same_money() || (is_distinct && is_first))
+        };
+        let names = |each: &'a Terms<'a>| each.invoices.iter().map(move |invoice| (each.parties, invoice));
+        self.round((Reason::Reference, Effect::Shares), names, &accepts);
+        let texts = |each: &'a Terms<'a>| each.invoice_texts.iter().map(move |text| (each.parties, text));
+        self.round((Reason::Reference, Effect::Shares), texts, &accepts);
+    }
+}

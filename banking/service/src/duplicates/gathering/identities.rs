@@ -1,0 +1,115 @@
+//! The part of the duplicate check that reads payment identities from the state.
+
+use super::Gathering;
+use crate::duplicates::order_keys::{UsedKey, paid_order};
+use crate::failure::Failure;
+use crate::history::content::BatchReader;
+use crate::statuses::stored_files;
+use syndic_api_schema::duplicates::IntendedPayment;
+use syndic_api_schema::text::IdentityText;
+use syndic_ledger::outstanding::Outstanding;
+use syndic_types::families::payment_order::OrderKind;
+use syndic_types::families::payout::{self, CHUNK_LINES};
+use syndic_types::identity::{Identity, SLOT_PREFIX};
+use syndic_types::instruction::Order;
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::transaction::TransactionId;
+use syndic_types::used_keys;
+
+/// The most payments of one invoice number that are read, of all suppliers.
+const NAMESAKES_MAX: usize = 256;
+
+/// The identities that a state entry will claim.
+#[derive(Default)]
+pub(super) enum Pending {
+    #[default]
+    None,
+    /// One for each line of a chunk.
+    Lines(Vec<Identity>),
+    /// That of an approval request's payment.
+    Single(Identity),
+}
+
+impl Pending {
+    pub(super) fn of(&self, payment: &Outstanding) -> Option<Identity> {
+        match self {
+            Self::None => None,
+            Self::Lines(all) => all.get(payment.position as usize % CHUNK_LINES).copied(),
+            Self::Single(identity) => Some(*identity),
+        }
+    }
+}
+
+impl Gathering<'_> {
+    fn is_declared(&self) -> bool {
+        self.request.payments.iter().any(|row| row.identity.is_some() || row.invoice.is_some())
+    }
+
+    /// Reads each attempt to pay a row's identity. If there is none, an invoice may have been paid under another name of its supplier.
+    pub(super) fn read_identities(&mut self) -> Result<(), Failure> {
+        for row in &self.request.payments {
+            let (Some(identity), (owner, _)) = (row.declared_identity(), row.owner()) else { continue };
+            let mut is_paid = false;
+            for attempt in 0..u16::MAX {
+                let stored = self.snapshot.get(&used_keys::paid(owner, identity.with_attempt(attempt).slot()))?;
+                match stored.and_then(|value| UsedKey::of(value, self.now)) {
+                    Some(used) => self.add_order(owner, &used),
+                    // The first attempt is forgotten first.
+                    None if attempt == 0 => continue,
+                    None => break,
+                }
+                is_paid = true;
+            }
+            if !is_paid && row.invoice.is_some() {
+                let prefix = used_keys::paid_prefix(owner).then(&SLOT_PREFIX).then(&identity.subject);
+                let other = if row.creditor.is_some() { Some(&row.payer) } else { row.payee.as_ref() };
+                self.read_orders(owner, prefix, NAMESAKES_MAX, &|paid| {
+                    other.is_some_and(|own| own.0 == paid.details.counterparty)
+                })?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether a transaction claimed another identity than a row's.
+    pub(super) fn paid_another_invoice(&self, row: &IntendedPayment, transaction: TransactionId) -> bool {
+        row.declared_identity().is_some_and(|own| {
+            let mut batches = BatchReader::new(self.service);
+            let claimed =
+                batches.instructions(&transaction).and_then(|all| Identity::of_transaction(row.owner().0, all));
+            claimed.is_some_and(|claimed| claimed.with_attempt(own.attempt) != own)
+        })
+    }
+
+    pub(super) fn identities_of(&self, entry: StateKey) -> Result<Pending, Failure> {
+        Ok(match entry {
+            _ if !self.is_declared() => Pending::None,
+            StateKey::Payout(payout::Key::Stored(opened, index) | payout::Key::Chunk(opened, index)) => {
+                Pending::Lines(stored_files::identities(self.snapshot, opened, index)?)
+            }
+            StateKey::Approvals(_) => {
+                let Some(StateValue::Approvals(request)) = self.snapshot.get(&entry)? else { return Ok(Pending::None) };
+                let claimed = request.terms.decoded().and_then(|all| Identity::claimed_by(all.last()?));
+                claimed.map_or(Pending::None, |(_, identity)| Pending::Single(identity))
+            }
+            _ => Pending::None,
+        })
+    }
+
+    /// A line of a stored file names no identity when it is paid, so the record of its order key has to tell.
+    pub(super) fn add_identities_of_history(&mut self) -> Result<(), Failure> {
+        if !self.is_declared() {
+            return Ok(());
+        }
+        for payment in self.paid.values_mut().filter(|payment| payment.identity.is_none()) {
+            let order =
+                || Some(Order { run: payment.run.as_ref()?.parse().ok()?, id: payment.order.as_ref()?.parse().ok()? });
+            let Some(order) = order() else { continue };
+            let kind = if payment.creditor.is_some() { OrderKind::Collection } else { OrderKind::Payment };
+            let used = paid_order(self.snapshot, payment.creditor.as_ref().unwrap_or(&payment.payer).0, kind, &order)?;
+            let own = used.filter(|used| payment.payment.as_ref().is_some_and(|id| id.0 == used.payment));
+            payment.identity = own.and_then(|used| used.identity).map(IdentityText);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,123 @@
+//! Proposing a declaration from a file's headings and texts. A person confirms it before it is saved.
+
+use super::{Declaration, Field, Pays, period_of};
+use crate::tables::dictionary::{EMPLOYEE, INVOICE, PART, PERIOD, SUPPLIER};
+use crate::tables::headings::{Headed, place_among, place_of};
+use crate::tables::rows::Row;
+use std::collections::BTreeMap;
+
+/// How many rows are looked at.
+const SAMPLE_ROWS: usize = 2_000;
+/// Words that precede an invoice number in a text.
+const INVOICE_WORDS: &str = "invoice inv inv. bill rechnung rechnungsnr. rg rg. facture factura 发票";
+/// Letters with which an end-to-end id is taken for an invoice number.
+const INVOICE_PREFIXES: &str = "inv invoice bill re rg";
+
+/// The headings of the columns that a layout has already.
+#[derive(Clone, Copy)]
+pub struct Known<'a> {
+    pub text: Option<&'a str>,
+    pub end_to_end_id: Option<&'a str>,
+    pub mandate: Option<&'a str>,
+    /// The account of the supplier, employee or debtor.
+    pub account: Option<&'a str>,
+}
+
+struct Sample<'a> {
+    headings: &'a Row,
+    rows: Vec<Row>,
+}
+
+impl Sample<'_> {
+    fn headed(&self, names: &str) -> Option<Field> {
+        place_among(self.headings, names).map(|place| Field::whole(self.headings.cell(place)))
+    }
+
+    fn cells(&self, column: &str) -> impl Iterator<Item = &str> {
+        let place = place_of(column, &self.headings.cells).ok();
+        self.rows.iter().filter_map(move |row| Some(row.cell(place?)))
+    }
+
+    /// The field, if it reads something acceptable in every row that has a text.
+    fn fitting(&self, field: Field, accepts: impl Fn(&str) -> bool) -> Option<Field> {
+        let mut cells = self.cells(&field.column).filter(|cell| !cell.is_empty()).peekable();
+        let fits = cells.peek().is_some() && cells.all(|cell| field.read(cell).is_ok_and(&accepts));
+        fits.then(|| field.clone())
+    }
+
+    /// Each beginning of the first text that ends with a space, as a pattern for the rest.
+    fn patterns(&self, column: &str) -> Vec<(String, Field)> {
+        let text = self.cells(column).find(|cell| !cell.is_empty()).unwrap_or_default();
+        let starts =
+            text.match_indices(' ').filter_map(|(at, _)| text.get(..at)).filter(|start| !start.contains(['*', '{']));
+        let field = |start: &str| Field { column: column.to_owned(), pattern: Some(format!("{start} {{}}")) };
+        starts.map(|start| (start.to_lowercase(), field(start))).collect()
+    }
+
+    fn invoice(&self, known: Known<'_>) -> Option<Field> {
+        let is_listed = |list: &str, word: &str| list.split(' ').any(|own| own.eq_ignore_ascii_case(word));
+        let is_number = |text: &str| text.contains(char::is_numeric);
+        let in_text = || {
+            let patterns = self.patterns(known.text?).into_iter();
+            let mut named = patterns
+                .filter(|(start, _)| start.split(' ').next_back().is_some_and(|word| is_listed(INVOICE_WORDS, word)));
+            named.find_map(|(_, field)| self.fitting(field, |text| is_number(text) && !text.contains(' ')))
+        };
+        let is_prefixed = |text: &str| {
+            let letters = text.split(|character: char| !character.is_alphabetic()).next().unwrap_or_default();
+            is_number(text) && is_listed(INVOICE_PREFIXES, letters) && !text.contains(' ')
+        };
+        let whole = |column: Option<&str>| self.fitting(Field::whole(column?), is_prefixed);
+        self.headed(INVOICE).or_else(in_text).or_else(|| whole(known.text)).or_else(|| whole(known.end_to_end_id))
+    }
+
+    fn period(&self, known: Known<'_>) -> Option<Field> {
+        // A year alone may be a part of any number.
+        let is_period = |text: &str| period_of(text).is_ok_and(|period| period.len() > 4);
+        let in_text = || self.patterns(known.text?).into_iter().find_map(|(_, field)| self.fitting(field, is_period));
+        self.headed(PERIOD).or_else(in_text)
+    }
+
+    fn has_split_salaries(&self, employee: &Field, account: &str) -> bool {
+        let mut accounts = BTreeMap::new();
+        let mut pairs = self.cells(&employee.column).zip(self.cells(account)).filter(|(number, _)| !number.is_empty());
+        pairs.any(|(number, own)| accounts.insert(number, own).is_some_and(|other| other != own))
+    }
+}
+
+/// The declaration that a table seems to need, of a given kind or else of the likeliest. `source` names it if it pays periods.
+///
+/// # Errors
+/// The table cannot be read, or it is to pay invoices and shows no invoice numbers.
+pub fn propose(
+    headed: &Headed<'_>,
+    known: Known<'_>,
+    kind: Option<Pays>,
+    source: &str,
+) -> Result<Option<Declaration>, String> {
+    let mut sample = Sample { headings: &headed.headings, rows: Vec::new() };
+    headed.each_row(|row| {
+        sample.rows.extend((sample.rows.len() < SAMPLE_ROWS).then_some(row));
+        Ok(())
+    })?;
+    let (invoice, period, employee) = (sample.invoice(known), sample.period(known), sample.headed(EMPLOYEE));
+    let likeliest =
+        invoice.as_ref().map(|_| Pays::Invoices).or(period.as_ref().or(employee.as_ref()).map(|_| Pays::Periods));
+    let Some(kind) = kind.or(likeliest) else { return Ok(None) };
+    let part = sample.headed(PART).filter(|_| kind != Pays::Ids);
+    let declaration = Declaration { part, ..Declaration::new(kind) };
+    Ok(Some(match kind {
+        Pays::Ids => declaration,
+        Pays::Invoices => {
+            let missing = "no invoice numbers were recognised: name their column under [pays.invoice] in the layout";
+            Declaration { invoice: Some(invoice.ok_or(missing)?), supplier: sample.headed(SUPPLIER), ..declaration }
+        }
+        Pays::Periods => {
+            let is_split =
+                |(employee, account)| declaration.part.is_none() && sample.has_split_salaries(employee, account);
+            let split_by_account = employee.as_ref().zip(known.account).is_some_and(is_split);
+            let employee = employee.or(known.mandate.map(Field::whole));
+            Declaration { source: Some(source.to_owned()), split_by_account, period, employee, ..declaration }
+        }
+    }))
+}
