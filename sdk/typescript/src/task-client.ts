@@ -112,6 +112,11 @@ export class TaskClient extends Client {
     return checkout.requestOutcome(this.ledger(), request);
   }
 
+  /** The state of an order, with what was paid and refunded. One that never had a link is `unpaid`. */
+  getOrder(request: requests.GetOrderRequest): Promise<checkout.OrderState> {
+    return checkout.getOrder(this.ledger(), request);
+  }
+
   /** Ends an open request. The payee signs. */
   cancelRequest(request: requests.CancelRequestRequest): Promise<TaskResult> {
     return checkout.cancelRequest(this.ledger(), request);

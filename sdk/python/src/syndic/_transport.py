@@ -29,7 +29,7 @@ RETRY_AFTER_MAX = 5.0
 #: Problem codes that say nothing about the request itself.
 TRANSIENT_CODES = frozenset({"try-later", "not-ready", "failed"})
 #: The POST routes that only read, and must see the client's own transactions.
-READING_POSTS = ("/v1/payment-checks/", "/v1/orders/query", "/v1/outbound/query", "/v1/reviews", "/v1/locations/query")
+READING_POSTS = ("/v1/payment-checks", "/v1/orders/query", "/v1/outbound/query", "/v1/reviews", "/v1/locations/query")
 #: The routes whose 404 says what the node offers, and not what its ledger has. It counts even from a stale node.
 OFFERED_ROUTES = ("/v1/status", "/v1/gateway", "/v1/reviews", "/v1/locations/query")
 

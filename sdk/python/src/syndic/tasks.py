@@ -78,12 +78,14 @@ class TaskResult:
 
 @dataclass(frozen=True, kw_only=True)
 class RequestResult(TaskResult):
-    """Done means that the request exists, not that it is paid. Only then are both fields set."""
+    """Done means that the request exists, not that it is paid. Only then does it have a link."""
 
     #: The id for `request_outcome`.
     request: str | None = None
     #: The page for the customer.
     link: str | None = None
+    #: The status of that request. A repeated call that names no order can give a link that is no longer `open`.
+    status: str | None = None
 
     def require_done(self) -> "RequestResult":
         super().require_done()
@@ -109,6 +111,29 @@ class RequestOutcome:
 
 
 @dataclass(frozen=True, kw_only=True)
+class OrderState:
+    #: `unpaid`, `open`, `authorised`, `paid`, `refunded` or `released`.
+    status: str
+    #: Its newest request.
+    request: str | None
+    #: The page for the customer, while it is open.
+    link: str | None
+    #: The amount of its newest request. Compare it with the basket before you ship.
+    amount: Decimal | None
+    #: The customer, once it has paid or agreed.
+    payer: AccountId | None
+    #: The id for `return_payment`.
+    payment: str | None
+    #: What its hold still reserves.
+    held: Decimal
+    #: What was paid or captured.
+    paid: Decimal
+    refunded: Decimal
+    #: What is left to refund.
+    refundable: Decimal
+
+
+@dataclass(frozen=True, kw_only=True)
 class MandateInfo:
     #: `active`, `paused`, `revoked`, `expired`, `dormant` or `used`.
     status: str
@@ -120,6 +145,15 @@ class MandateInfo:
     purpose: str | None
     until: datetime | None
     last_collected: datetime | None
+    #: The period of its limit, if it has one. This and the fields below need a node of release 0.5.0.
+    period: str | None = None
+    period_start: datetime | None = None
+    #: When the next period begins.
+    period_end: datetime | None = None
+    #: What is left for the present period.
+    left: Decimal | None = None
+    #: What earlier periods have left. A collection uses that first.
+    arrears: Decimal | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -31,6 +31,15 @@ export interface MandateInfo {
   purpose: string | undefined;
   until: Date | undefined;
   lastCollected: Date | undefined;
+  /** The period of its limit, if it has one. This and the fields below need a node of release 0.5.0. */
+  period?: Api['PeriodText'] | undefined;
+  periodStart?: Date | undefined;
+  /** When the next period begins. */
+  periodEnd?: Date | undefined;
+  /** What is left for the present period. */
+  left?: string | undefined;
+  /** What earlier periods have left. A collection uses that first. */
+  arrears?: string | undefined;
 }
 
 export async function grantMandate(ledger: Ledger, request: requests.GrantMandateRequest): Promise<TaskResult> {
@@ -102,6 +111,7 @@ export async function getMandate(
     const { asset, payees = [], purpose, until } = found.terms;
     const decimals = await decimalsOf(ledger, asset, signal);
     const monthly = found.usage.find(({ limit }) => limit.period === 'month' && limit.amount)?.limit.amount;
+    const allowance = await ledger.client.get('/v1/mandates/allowance', { query, signal }).catch(skipUnavailable);
     return {
       status: found.status,
       asset,
@@ -111,6 +121,11 @@ export async function getMandate(
       purpose,
       until: dateOf(until),
       lastCollected: dateOf(found.last_collected),
+      period: allowance?.period,
+      periodStart: dateOf(allowance?.period_start),
+      periodEnd: dateOf(allowance?.period_end),
+      left: allowance?.left && formatAmount(allowance.left, decimals),
+      arrears: allowance && formatAmount(allowance.arrears, decimals),
     };
   }
   await requireVisible(ledger, query, signal);

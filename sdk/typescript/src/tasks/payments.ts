@@ -7,6 +7,7 @@ import { singleKey } from '../identifiers.js';
 import { transfer } from '../instructions.js';
 import type { Names, Payment } from '../interbank/deposits.js';
 import { openNotes } from '../interbank/open-notes.js';
+import { checkInvoice } from './invoices.js';
 import { delivered, explained, lacksAccount, openPayee, proxiesOf } from './other-banks.js';
 import type * as requests from './requests.js';
 import { TaskResult, withDetails } from './result.js';
@@ -51,14 +52,17 @@ async function notesOf(task: Task, payment: Payment, names: Names, routes: Route
 
 export async function pay(ledger: Ledger, request: requests.PayRequest): Promise<TaskResult> {
   const fields = 'payer payee asset amount remittance? endToEndId? payeeName? payerName? toBank?';
-  const task = new Task(ledger, 'pay', request, fields);
+  const task = new Task(ledger, 'pay', request, `${fields} invoice? supplier? part? allowSimilar?`);
   const { payer, payee, asset, signal } = request;
   const amount = await task.units('amount', request.amount, asset);
-  const payment = { from: payer, to: payee, asset, amount, ...referencesOf(request) };
+  const references = referencesOf({ ...request, remittance: request.remittance ?? request.invoice });
+  const payment = { from: payer, to: payee, asset, amount, ...references };
   const routes = await routesOf(task, asset, [payee]);
   const depositor = routes.depositors.get(payee);
+  const identity = await checkInvoice(task, request, payment, depositor !== undefined);
+  if (identity instanceof TaskResult) return identity;
   if (!depositor && !routes.proxies.has(payee)) {
-    const result = await task.claimReviewed(payer, transfer(payment));
+    const result = await task.claimReviewed(payer, transfer(payment), ...identity);
     return routes.locations ? result : ((await explained(ledger.client, result, payee, signal)) ?? result);
   }
   const names = {
@@ -67,7 +71,7 @@ export async function pay(ledger: Ledger, request: requests.PayRequest): Promise
   };
   const instructions = depositor
     ? depositor.deposit(payment, names)
-    : [transfer(payment), ...(await notesOf(task, payment, names, routes))];
+    : [transfer(payment), ...(await notesOf(task, payment, names, routes)), ...identity];
   let result = await task.claimReviewed(payer, ...instructions);
   if (depositor && result.outcome === 'key_conflict') return withDetails(result, { message: OTHER_SIGNER });
   if (!depositor && lacksAccount(result)) {

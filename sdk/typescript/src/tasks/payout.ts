@@ -169,6 +169,7 @@ function reasonOf(code: string, account: string): string {
     account_closed: `account ${account} is closed`,
     account_frozen: `account ${account}, or its balance of the asset, is frozen`,
     short: 'insufficient funds',
+    identity_paid: 'its invoice or pay period was already paid',
     order_pending: 'another payout is paying this line',
     payment_not_allowed:
       "the ledger's rules do not allow the payment, for example because of a pause or an ineligible account",

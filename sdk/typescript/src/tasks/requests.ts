@@ -46,6 +46,14 @@ export interface PayRequest extends TaskOptions, PaymentReferences, SettlementOv
   /** Up to 140 characters. The names are sent only to a payee on another ledger. */
   payeeName?: string | undefined;
   payerName?: string | undefined;
+  /** The invoice number. From protocol 6 the ledger pays it once, under any key. It is the default `remittance`. */
+  invoice?: string | undefined;
+  /** With `invoice`: the supplier's number, if the payer's files declare one. */
+  supplier?: string | undefined;
+  /** With `invoice`: the number of the instalment. The default is 1. */
+  part?: number | undefined;
+  /** With `invoice`: a person's decision to pay it after the refusal `similar_order` or `invoice_returned`. */
+  allowSimilar?: boolean | undefined;
 }
 
 export interface SplitShare {
@@ -128,6 +136,8 @@ export interface RequestPaymentRequest extends TaskOptions {
   returnUrl?: string | undefined;
   /** The default is 30 minutes. */
   validFor?: Duration | undefined;
+  /** The shop's order, in 1 to 128 bytes. It has at most one payable link, and `idempotencyKey` is then not used. */
+  order?: string | undefined;
 }
 
 export interface RequestHoldRequest extends RequestPaymentRequest {
@@ -138,6 +148,15 @@ export interface RequestHoldRequest extends RequestPaymentRequest {
 export interface RequestMandateRequest extends RequestPaymentRequest {
   /** `amount` is the limit of each such period. The default is `month`. */
   period?: Api['PeriodText'] | undefined;
+  /** The IANA time zone whose days begin the periods, such as `Europe/Berlin`. It needs protocol 6. */
+  timeZone?: string | undefined;
+  /** With `timeZone`: for how many later periods an amount that was not collected can still be; at most 12. */
+  arrears?: number | undefined;
+}
+
+export interface GetOrderRequest extends Pick<TaskOptions, 'signal'> {
+  payee: string;
+  order: string;
 }
 
 export interface RequestOutcomeRequest extends Pick<TaskOptions, 'signal'> {

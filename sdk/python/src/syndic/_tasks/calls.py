@@ -11,8 +11,10 @@ from syndic._session import Moment
 from syndic._tasks import earlier, other_banks, returns, single_payment, values
 from syndic._tasks.call import TIMEOUT, Call, timed
 from syndic._tasks.checkout import CheckoutTasks
+from syndic._tasks.invoices import Invoice
 from syndic._tasks.mandates import MandateTasks
 from syndic._tasks.payout import Payout
+from syndic._tasks.sealing import Names
 from syndic._tasks.values import Account, Amount, Signers
 from syndic._transport import require_subject
 from syndic.amounts import from_minor_units
@@ -73,6 +75,10 @@ class Tasks(CheckoutTasks, MandateTasks):
         end_to_end_id: str | None = None,
         payee_name: str | None = None,
         payer_name: str | None = None,
+        invoice: str | None = None,
+        supplier: str | None = None,
+        part: int | None = None,
+        allow_similar: bool = False,
         to_bank: bool = False,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
@@ -80,6 +86,10 @@ class Tasks(CheckoutTasks, MandateTasks):
 
         For a customer on another ledger, it waits until the payment is settled or returned. Only such a payment carries
         the names. `to_bank` confirms that a payment to a settlement account is meant for the bank itself.
+
+        From protocol 6 the ledger pays an `invoice` once, under any key. `supplier` is the supplier's number, if the
+        payer's files declare one, and `part` the number of the instalment. `allow_similar` is a person's answer that
+        the invoice is to be paid after the refusal `similar_order` or `invoice_returned`.
         """
         call = Call(self, signers, idempotency_key, timeout, to_bank=to_bank)
         payment = wire.Transfer(
@@ -88,9 +98,10 @@ class Tasks(CheckoutTasks, MandateTasks):
             asset=asset,
             amount=wire.TransferAmountExact(await self._units("amount", amount, asset)),
             end_to_end_id=end_to_end_id or None,
-            remittance=remittance or None,
+            remittance=(invoice if remittance is None else remittance) or None,
         )
-        return await single_payment.pay(call, payment, payer_name=payer_name or "", payee_name=payee_name or "")
+        paid = Invoice(number=invoice, supplier=supplier, part=part, allows_similar=allow_similar)
+        return await single_payment.pay(call, payment, paid, Names(payer_name or "", payee_name or ""))
 
     @timed
     async def split(

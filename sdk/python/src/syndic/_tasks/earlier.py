@@ -31,7 +31,11 @@ async def check_payments(
             raise ValueError(f"it has {len(answer['checks'])} results for {len(payments)} payments")
         return list(answer["checks"])
 
-    stated = [{name: str(value) for name, value in each.items() if value is not None} for each in payments]
+    # `part` is the only field that is a JSON number.
+    stated = [
+        {name: value if name == "part" else str(value) for name, value in each.items() if value is not None}
+        for each in payments
+    ]
     return await session._transport.read("/v1/payment-checks", {}, convert, {**options, "payments": stated})
 
 
@@ -46,7 +50,8 @@ async def collection_order(session: Session, creditor: AccountId, key: str) -> w
     if first:
         if not (content := (await session._get_current(f"/v1/transactions/{first}")).get("content")):
             raise ValueError(f"this node lacks transaction {first}, which used the key: call an archive node")
-        for each in content.get("instructions_v5") or content.get("all_instructions") or content["instructions"]:
+        newer = content.get("instructions_v6") or content.get("instructions_v5") or content.get("all_instructions")
+        for each in newer or content["instructions"]:
             if each["kind"] == "mandate-collect":
                 return wire.Order(run=each["run"], id=each["order"])
     return wire.Order(run="tasks", id=values.short_key(key))

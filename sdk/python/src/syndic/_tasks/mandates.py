@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import partial
 from typing import Any
 
 from syndic import _json, wire
@@ -30,6 +31,15 @@ class _Mandate:
     purpose: str | None = None
     until: int | None = None
     last_collected: int | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class _Allowance:
+    period: str | None = None
+    period_start: int | None = None
+    period_end: int | None = None
+    left: int | None = None
+    arrears: int | None = None
 
 
 def _mandate(payer: Account, creditor: Account, reference: str, action: wire.MandateAction) -> wire.Instruction:
@@ -179,7 +189,11 @@ class MandateTasks(TaskGroup):
                 if review and (stop := next((each for each in review.findings if each.stops), None)):
                     raise ValueError("payer: " + "; ".join(filter(None, [stop.message, stop.advice])))
             return None
-        decimals = await self._decimals_of(found.asset)
+        decimals, allowance = await self._decimals_of(found.asset), _Allowance()
+        with earlier.if_offered():
+            allowance = await self._transport.read(
+                "/v1/mandates/allowance", vars(name), partial(_json.parse, _Allowance)
+            )
         return MandateInfo(
             status=found.status,
             asset=found.asset,
@@ -189,4 +203,9 @@ class MandateTasks(TaskGroup):
             purpose=found.purpose,
             until=None if found.until is None else values.deadline_of(found.until),
             last_collected=None if found.last_collected is None else values.time_of(found.last_collected),
+            period=allowance.period,
+            period_start=None if allowance.period_start is None else values.time_of(allowance.period_start),
+            period_end=None if allowance.period_end is None else values.deadline_of(allowance.period_end),
+            left=None if allowance.left is None else from_minor_units(allowance.left, decimals),
+            arrears=None if allowance.arrears is None else from_minor_units(allowance.arrears, decimals),
         )

@@ -59,6 +59,7 @@ _REASONS = {
     "account_closed": "account {} is closed",
     "account_frozen": "account {}, or its balance of the asset, is frozen",
     "short": "insufficient funds",
+    "identity_paid": "its invoice or pay period was already paid",
     "payment_not_allowed": (
         "the ledger's rules do not allow the payment, for example because of a pause or an ineligible account"
     ),

@@ -1,7 +1,7 @@
 """Makes one payment by its payee's route: a transfer on this ledger, a proxy account or a deposit."""
 
 from syndic import wire
-from syndic._tasks import other_banks
+from syndic._tasks import invoices, other_banks
 from syndic._tasks.call import Call
 from syndic._tasks.other_banks import Routes
 from syndic._tasks.sealing import Names
@@ -13,21 +13,26 @@ DETAILS_SINCE = 5
 TRANSFER_INDEX = 1
 
 
-async def pay(call: Call, transfer: wire.Transfer, *, payer_name: str, payee_name: str) -> TaskResult:
+async def pay(call: Call, transfer: wire.Transfer, invoice: invoices.Invoice, names: Names) -> TaskResult:
     payer, payee = transfer.from_, transfer.to
     routes = await other_banks.routes(call.session, transfer.asset, [payee])
     if address := routes.deposits.get(payee):
-        names = Names(payer_name, payee_name)
+        if invoice.is_stated:
+            raise ValueError("invoice: the payee is sealed: pay it with `syndic transfer --identity-secret`")
         sealed = (await call.sealer()).deposit(transfer, address, names)
         result = other_banks.sealed_result(await call.perform(payer, *sealed, review_first=True))
         return await other_banks.delivered(call, result, TRANSFER_INDEX, address.account)
+    if isinstance(identity := await invoices.check(call, transfer, invoice), TaskResult):
+        return identity
     if payee in routes.proxies:
-        return await _pay_proxy(call, transfer, routes, Names(payer_name, payee_name))
-    result = await call.perform(payer, wire.InstructionTransfer(transfer), review_first=True)
+        return await _pay_proxy(call, transfer, routes, names, identity)
+    result = await call.perform(payer, wire.InstructionTransfer(transfer), *identity, review_first=True)
     return (await other_banks.explained(call.session, [(payee, result)]))[0] if routes.is_from_older_node else result
 
 
-async def _pay_proxy(call: Call, transfer: wire.Transfer, routes: Routes, names: Names) -> TaskResult:
+async def _pay_proxy(
+    call: Call, transfer: wire.Transfer, routes: Routes, names: Names, identity: list[wire.Instruction]
+) -> TaskResult:
     payer, payee = transfer.from_, transfer.to
     instructions: list[wire.Instruction] = [wire.InstructionTransfer(transfer)]
     if names:
@@ -37,6 +42,7 @@ async def _pay_proxy(call: Call, transfer: wire.Transfer, routes: Routes, names:
         if not takes_details:
             raise ValueError(f"a payment to {payee} can carry names only once this ledger has protocol {DETAILS_SINCE}")
         instructions.append(names.open_note(payer, payee))
+    instructions += identity
     result = await call.perform(payer, *instructions, review_first=True)
     if other_banks.lacks_account(result):
         await other_banks.confirm_payee(call.session, payer, payee, None, call.timeout)
