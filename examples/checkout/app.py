@@ -5,6 +5,7 @@ import re
 import secrets
 from pathlib import Path
 
+import syndic
 from flask import Flask, Response, abort, redirect, render_template, request, session, url_for
 from flask.typing import ResponseReturnValue
 from standardwebhooks import Webhook, WebhookVerificationError
@@ -49,16 +50,30 @@ def buy(order_id: str) -> ResponseReturnValue:
     if not product or "customer" not in session or not re.fullmatch("[0-9a-f]{16}", order_id):
         abort(400)
     orders.place(order_id, session["customer"], product)
-    payments.advance(own_order(order_id).id)
-    order = own_order(order_id)
-    return redirect(order.link if order.status == "open" else url_for("show_order", order_id=order_id), 303)
+    return go_to_payment(order_id)
+
+
+@app.post("/orders/<order_id>/payment")
+def go_to_payment(order_id: str) -> ResponseReturnValue:
+    if (order := own_order(order_id)).status == "expired":
+        orders.change(order, status="new")
+    state = refresh(order)
+    return redirect((state and state.link) or url_for("show_order", order_id=order_id), 303)
 
 
 @app.get("/orders/<order_id>")
 def show_order(order_id: str) -> ResponseReturnValue:
-    payments.advance(own_order(order_id).id)
-    refunds = orders.run("SELECT * FROM refunds WHERE order_id = ?", order_id)
-    return render_template("order.html", order=own_order(order_id), refunds=refunds)
+    state = refresh(own_order(order_id))
+    return render_template("order.html", order=own_order(order_id), state=state)
+
+
+def refresh(order: orders.Order) -> syndic.OrderState | None:
+    """Gives nothing while no node answers."""
+    payments.advance(order.id)
+    try:
+        return payments.state_of(order)
+    except syndic.SyndicError:
+        return None
 
 
 @app.post("/webhook")

@@ -1,4 +1,4 @@
-"""The shop's products, and its orders in SQLite."""
+"""The shop's products, and what it has to do for its orders. The ledger has their links, payments and refunds."""
 
 import os
 import sqlite3
@@ -33,9 +33,7 @@ class Order:
     amount: str
     is_weekly: bool
     status: str
-    request: str
-    link: str
-    payer: str
+    version: int
     shipped: int
     due: int
 
@@ -68,10 +66,10 @@ def find(order_id: str) -> Order | None:
 
 def change(order: Order, *, ship_for: str | None = None, **columns: object) -> None:
     """Does nothing if another thread or process has moved the order on, so each payment is shipped once."""
-    columns["shipped"] = order.shipped + (ship_for is not None)
+    columns |= {"version": order.version + 1, "shipped": order.shipped + (ship_for is not None)}
     assignments = ", ".join(f"{name} = ?" for name in columns)
-    statement = f"UPDATE orders SET {assignments} WHERE id = ? AND status = ? AND shipped = ?"
+    statement = f"UPDATE orders SET {assignments} WHERE id = ? AND version = ?"
     with transaction() as database:
-        is_first = database.execute(statement, (*columns.values(), order.id, order.status, order.shipped)).rowcount
+        is_first = database.execute(statement, (*columns.values(), order.id, order.version)).rowcount
         if is_first and ship_for:
             database.execute("INSERT INTO shipments (order_id, payment) VALUES (?, ?)", (order.id, ship_for))

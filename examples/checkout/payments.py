@@ -1,4 +1,4 @@
-"""All of the shop's calls to the ledger. Each idempotency key follows from an order, so any step can be repeated."""
+"""All of the shop's calls to the ledger. Each follows from an order, so any step can be repeated."""
 
 import logging
 import os
@@ -13,6 +13,7 @@ from orders import Order
 ACCOUNT = os.environ["SHOP_ACCOUNT"]
 ASSET = os.environ.get("SHOP_ASSET", "DEM")
 URL = os.environ.get("SHOP_URL", "http://127.0.0.1:5000")
+TIME_ZONE = os.environ.get("SHOP_TIME_ZONE")
 DAY_MILLISECONDS = 86_400_000
 
 log = logging.getLogger(__name__)
@@ -27,7 +28,7 @@ client = syndic.Client(
 
 def advance(order_id: str) -> None:
     """Takes an order as far as the ledger allows. After an error, a later call continues."""
-    for status, step in (("new", request), ("open", read_outcome), ("subscribed", collect)):
+    for status, step in (("new", request), ("open", fulfil), ("subscribed", collect)):
         order = orders.find(order_id)
         if order and order.status == status:
             try:
@@ -42,32 +43,37 @@ def sweep() -> None:
         advance(row["id"])
 
 
+def state_of(order: Order) -> syndic.OrderState:
+    return client.get_order(payee=ACCOUNT, order=order.id)
+
+
 def request(order: Order) -> None:
-    task = partial(client.request_mandate, period="week") if order.is_weekly else partial(client.request_payment)
-    result = task(
+    """The order keeps a link that is open, gets a new one after an expiry, and gets none once it is paid."""
+    subscribe = partial(client.request_mandate, period="week", time_zone=TIME_ZONE)
+    result = (subscribe if order.is_weekly else client.request_payment)(
         payee=ACCOUNT,
+        order=order.id,
         reference=order.id,
         asset=ASSET,
         amount=order.amount,
         note=order.name,
         return_url=f"{URL}/orders/{order.id}",
         signers=key,
-        idempotency_key=f"order-{order.id}",
+        idempotency_key=order.id,
     )
-    result.require_done()
-    orders.change(order, status="open", request=result.request, link=result.link)
+    if result.code != "order_paid":
+        result.require_done()
+    orders.change(order, status="open")
 
 
-def read_outcome(order: Order) -> None:
-    outcome = client.request_outcome(request=order.request)
-    if outcome.status != "done":
-        orders.change(order, status=outcome.status)
-    elif order.is_weekly and outcome.payer:
-        orders.change(order, status="subscribed", payer=str(outcome.payer))
-    elif outcome.payment:
-        orders.change(order, status="paid", ship_for=outcome.payment)
-    else:
-        log.error("order %s is paid, but the node lacks its block or the token does not cover %s", order.id, ACCOUNT)
+def fulfil(order: Order) -> None:
+    state = state_of(order)
+    if state.status == "paid":
+        orders.change(order, status="paid", ship_for=state.payment)
+    elif state.status == "authorised":
+        orders.change(order, status="subscribed")
+    elif state.status != "open":
+        orders.change(order, status="expired" if state.status == "unpaid" else "cancelled")
 
 
 def was_taken_back(order: Order) -> bool:
@@ -85,12 +91,17 @@ def collect(order: Order) -> None:
     now = int(client.get("/v1/status")["node_time"])
     if now < order.due:
         return
+    payer = state_of(order).payer
+    mandate = client.get_mandate(payer=payer, creditor=ACCOUNT, reference=order.id) if payer else None
+    if not payer or not mandate or not mandate.period_end:
+        log.error("order %s: the mandate cannot be read: check that the token covers %s", order.id, ACCOUNT)
+        return
     if order.shipped and was_taken_back(order):
         log.warning("order %s: the customer took a payment back", order.id)
         orders.change(order, status="cancelled")
         return
     result = client.collect(
-        payer=order.payer,
+        payer=payer,
         creditor=ACCOUNT,
         reference=order.id,
         asset=ASSET,
@@ -105,11 +116,10 @@ def collect(order: Order) -> None:
     if result.outcome is syndic.TaskOutcome.REFUSED:
         orders.change(order, due=now + DAY_MILLISECONDS)
     result.require_done()
-    orders.change(order, due=now + 7 * DAY_MILLISECONDS, ship_for=result.transaction)
+    orders.change(order, due=round(mandate.period_end.timestamp() * 1000), ship_for=result.transaction)
 
 
-def refund(order_id: str, payment: str, amount: str, credit_note: str) -> None:
+def refund(payment: str, amount: str, credit_note: str) -> None:
     client.return_payment(
         payee=ACCOUNT, payment=payment, amount=amount, signers=key, idempotency_key=f"refund-{credit_note}"
     ).require_done()
-    orders.run("INSERT OR IGNORE INTO refunds VALUES (?, ?, ?)", credit_note, order_id, amount)

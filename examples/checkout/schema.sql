@@ -1,13 +1,11 @@
 CREATE TABLE IF NOT EXISTS orders (
-    id        TEXT PRIMARY KEY,            -- Also the reference on the ledger, so it is no secret.
+    id        TEXT PRIMARY KEY,            -- Also the order and the reference on the ledger, so it is no secret.
     customer  TEXT NOT NULL,               -- From the session cookie.
-    name      TEXT NOT NULL,               -- Copied from the product: a repeated task needs the same arguments.
+    name      TEXT NOT NULL,               -- Copied from the product, whose name and price can change.
     amount    TEXT NOT NULL,
     is_weekly INTEGER NOT NULL,
     status    TEXT NOT NULL DEFAULT 'new', -- Then open, and then paid, subscribed, expired or cancelled.
-    request   TEXT NOT NULL DEFAULT '',
-    link      TEXT NOT NULL DEFAULT '',
-    payer     TEXT NOT NULL DEFAULT '',
+    version   INTEGER NOT NULL DEFAULT 0,  -- Counts the changes of the row.
     shipped   INTEGER NOT NULL DEFAULT 0,
     due       INTEGER NOT NULL DEFAULT 0   -- A subscription's next collection, in milliseconds of the node's clock.
 );
@@ -17,10 +15,4 @@ CREATE TABLE IF NOT EXISTS shipments (
     id       INTEGER PRIMARY KEY,
     order_id TEXT NOT NULL REFERENCES orders,
     payment  TEXT NOT NULL
-);
-
-CREATE TABLE IF NOT EXISTS refunds (
-    credit_note TEXT PRIMARY KEY,
-    order_id    TEXT NOT NULL REFERENCES orders,
-    amount      TEXT NOT NULL
 );

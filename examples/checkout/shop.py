@@ -51,7 +51,7 @@ def refund(shipment: int, amount: str, credit_note: str) -> None:
     if not found:
         raise click.ClickException(f"there is no shipment {shipment}")
     try:
-        payments.refund(found[0]["order_id"], found[0]["payment"], amount, credit_note)
+        payments.refund(found[0]["payment"], amount, credit_note)
     except (syndic.SyndicError, ValueError) as error:
         raise click.ClickException(str(error)) from error
     click.echo(f"credit note {credit_note}: refunded {amount} {payments.ASSET}")
