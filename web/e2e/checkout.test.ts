@@ -16,17 +16,18 @@ import {
   transfer,
 } from './harness/index.ts';
 import { review } from './shop-steps.ts';
-import { fill, follow, inMilliseconds, press, see, visit } from './wallet-steps.ts';
+import { confirm, fill, follow, inMilliseconds, press, see, visit } from './wallet-steps.ts';
 
 /** A page of the test's own node stands for the shop's site. */
 const RETURN_URL = `${network.publicUrl}/pages/licenses.txt?order=17`;
 const BACK = `Back to ${new URL(RETURN_URL).host}`;
+const SUBSCRIPTION = { type: 'Subscription', period: 'Month', utcOffset: -210 } as const;
 
 const parties = () => Promise.all([newMerchant({ label: 'Lotus Tea' }), newAccount({ funds: 5000n })]);
 const heading = (page: Page, name: string) => page.getByRole('heading', { name, exact: true }).waitFor();
 
-async function newCheckout(shop: Holder, kind: CheckoutKind, lasts = 600_000): Promise<string> {
-  const terms = { asset: network.currency, amount: 1250n, reference: `17-${kind.type}`, note: 'Tea <b>box</b>' };
+async function newCheckout(shop: Holder, kind: CheckoutKind, lasts = 600_000, amount = 1250n): Promise<string> {
+  const terms = { asset: network.currency, amount, reference: `17-${kind.type}`, note: 'Tea <b>box</b>' };
   const instructions: Instruction[] = [
     { type: 'RequestCreate', to: shop.account, times: 1, until: inMilliseconds(lasts), ...terms },
     { type: 'Checkout', value: { type: 'Offer', payee: shop.account, kind, returnUrl: RETURN_URL } },
@@ -41,7 +42,7 @@ browserTest('a customer pays, reserves and subscribes, and returns to the shop e
   const cases: [CheckoutKind, string, string, string][] = [
     [{ type: 'Payment' }, 'Tea <b>box</b>', 'Pay', 'Paid'],
     [{ type: 'Hold', lasts: 86_400_000n }, 'Only the shop can release', 'Reserve', 'Amount reserved'],
-    [{ type: 'Mandate', period: 'Month' }, 'at most, every month', 'Subscribe', 'Subscription approved'],
+    [{ ...SUBSCRIPTION, arrears: 2 }, 'UTC−03:30. An amount that', 'Subscribe', 'Subscription approved'],
   ];
   for (const [kind, terms, action, result] of cases) {
     const request = await newCheckout(shop, kind);
@@ -60,8 +61,15 @@ browserTest('a customer pays, reserves and subscribes, and returns to the shop e
     assert.deepEqual([status, payer], ['done', customer.account]);
   }
   assert.deepEqual([await balanceOf(customer.account), await balanceOf(shop.account)], [2500n, 1250n]);
-  await page.goto(`${network.publicUrl}/wallet#/mandates`);
-  for (const text of ['Lotus Tea', 'Limit per month']) await see(page, text);
+  const upgrade = await newCheckout(shop, { ...SUBSCRIPTION, arrears: 1 }, undefined, 2000n);
+  await page.goto(`${network.publicUrl}/wallet#pay=${upgrade}`);
+  await see(page, /Current plan.*€12\.50.*2 periods late.*New plan.*€20\.00.*1 period late/);
+  await checkScreen(page, 'checkout-change');
+  await press(page, 'Change plan');
+  await checkScreen(page, 'checkout-confirm-change');
+  await confirm(page, 'Change plan now', 'Plan changed');
+  await visit(page, '#/mandates');
+  for (const text of ['Lotus Tea', 'Limit per month€20.00', '1 period late']) await see(page, text);
   await checkScreen(page, 'checkout-mandate');
 });
 

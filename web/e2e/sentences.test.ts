@@ -160,6 +160,17 @@ test('a sentence names the payer, the payee and the amount, and keeps a user’s
   assert.equal(say(instructionParts, { kind: 'hold-of-a-later-release' }, 'zh'), '预授权');
 });
 
+test('a claim of an identity says whether it pays again, and a subscription whether it allows arrears', () => {
+  const claim = (key: string) => say(instructionParts, { kind: 'idempotency-key', by: 'AB11-1001', key }, 'en');
+  const identity = `identity:${'5e'.repeat(20)}0002`;
+  assert.match(claim(`${identity}0000`), /only once/);
+  assert.match(claim(`${identity}0100`), /AGAIN/);
+  for (const key of [`${identity}001`, '<identity>']) assert.match(claim(key), /^Apply at most once under the key/);
+  const offer = { kind: 'checkout-subscription', payee: 'AB11-1001', period: 'month', utc_offset: -210, arrears: 0 };
+  assert.match(say(instructionParts, offer, 'en'), /every month, with periods that begin at midnight UTC−03:30$/);
+  assert.match(say(instructionParts, { ...offer, arrears: 2 }, 'en'), /late collection.*at most 2/);
+});
+
 test('a link keeps any reference, also after a chat app has added to it', () => {
   for (const reference of ['order-1', 'a/b?c&d', '(50%).', '订单。', '%2e ']) {
     const hold = { kind: 'hold-expire', payer: 'AB11-1001', payee: 'CD23-2002', reference };

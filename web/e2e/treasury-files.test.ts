@@ -6,8 +6,10 @@ import { accountId } from '@syndic/sdk';
 import { setLanguage } from '../app/shared/i18n.ts';
 import { accountOf } from '../app/treasury/file/accounts.ts';
 import { ordersOf } from '../app/treasury/file/orders.ts';
-import { readFile, type ReadOptions } from '../app/treasury/file/reader.ts';
+import { isDeclaration, readFile, type ReadOptions } from '../app/treasury/file/reader.ts';
+import { rootOfLines } from '../app/treasury/file/root.ts';
 import { keyOfSignerCode, signerCode } from '../app/treasury/signer-code.ts';
+import { payoutTree } from '../app/treasury/wire.ts';
 import { paidAtOnce } from '../app/wallet/agreement-signing.ts';
 
 setLanguage('en');
@@ -51,6 +53,24 @@ test('a file that could be misread is refused as a whole', async () => {
   assert.match(await last(`id,account,amount\n"1,${ANN},3`), /never closed/);
   assert.match(await last('nothing here'), /No header row/);
   assert.match(await last(Buffer.from([0x50, 0x4b, 3, 4])), /workbook/);
+});
+
+test('a layout that declares its source is recognised, and is never read as payments', async () => {
+  for (const layout of ['version = 2\r\n[pays]\r\nkind = "ids"', '\ufeff [ pays.invoice ]\ncolumn = "Amount"']) {
+    assert.ok(isDeclaration(Buffer.from(layout)));
+    assert.deepEqual((await ordersIn(layout)).orders, []);
+  }
+  assert.ok(!isDeclaration(Buffer.from(`id,account,amount,purpose\n1,${ANN},3,[pays]`)));
+});
+
+test('the root of a stored file covers every field of every identity', () => {
+  const [salt, line] = [new Uint8Array(16), { payer: FIRM, payee: ANN, asset: 'EUR', amount: 1n }];
+  const lines = Array.from({ length: 130 }, (_, id) => ({ ...line, order: { run: 'May', id: String(id) } }));
+  const identity = `identity:${'0'.repeat(48)}`;
+  const rootWith = (last: string) => rootOfLines(salt, lines, [...lines.slice(1).map(() => identity), last]);
+  const changed = [9, 33, 52, 56].map((place) => `${identity.slice(0, place)}1${identity.slice(place + 1)}`);
+  assert.equal(rootOfLines(salt, lines, []), payoutTree(salt, lines).root);
+  assert.equal(new Set([rootOfLines(salt, lines, []), ...[identity, ...changed].map(rootWith)]).size, 6);
 });
 
 test('no payment is skipped as a title or a total', async () => {

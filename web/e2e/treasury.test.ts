@@ -7,11 +7,17 @@ import {
   agreementId,
   type AgreementInstruction,
   type AgreementTerms,
+  approvalTerms,
   approve,
+  idempotencyKey,
+  type Instruction,
   singleKey,
+  submitForApproval,
+  transfer,
 } from '@syndic/sdk';
+import type { Page } from 'playwright-core';
 import { termsOf } from '../app/shared/approvals.ts';
-import { balanceOf, browserTest, checkScreen, cli, eventually } from './harness/index.ts';
+import { api, balanceOf, browserTest, checkScreen, cli, eventually, type Holder } from './harness/index.ts';
 import { network, newAccount, newMerchant, operator, send } from './harness/index.ts';
 import * as steps from './treasury-steps.ts';
 import { fill, follow, inMilliseconds, press, see, visit } from './wallet-steps.ts';
@@ -114,8 +120,8 @@ function pain(id: string, from: string, to: string): string {
   );
 }
 
-browserTest('a pain.001 file that pay-file has paid is recognised, also under a new message id', async ({ open }) => {
-  const [firm, ann] = await Promise.all([newAccount({ funds: 1000n }), newAccount()]);
+browserTest('the page recognises a pain.001 file that pay-file paid, and signs a declared file', async ({ open }) => {
+  const [firm, ann] = await Promise.all([newAccount({ funds: 10_000n }), newAccount()]);
   const file = join(network.directory, `${firm.account}.xml`);
   await writeFile(file, pain('M-1', firm.account, ann.account));
   await cli('pay-file', file, '--key', firm.keyFile);
@@ -125,7 +131,61 @@ browserTest('a pain.001 file that pay-file has paid is recognised, also under a 
   assert.equal(await page.getByText('Paid before').count(), 3);
   await steps.checkFile(page, pain('M-2', firm.account, ann.account));
   assert.equal(await page.getByText('May be a repeat').count(), 3);
+  await signDeclaredFile(page, firm);
 });
+
+/** Signs a declared file of which one invoice was paid meanwhile, and opens a request that pays that invoice again. */
+async function signDeclaredFile(page: Page, firm: Holder): Promise<void> {
+  const ann = await newAccount();
+  const [file, layout] = [
+    join(network.directory, `${ann.account}.csv`),
+    join(network.directory, `${ann.account}.toml`),
+  ];
+  // The last line is in a second chunk.
+  const rows = Array.from({ length: 64 }, (_, place) => `INV-${1001 + place},${ann.account},1.00`);
+  await writeFile(file, ['Invoice,Account,Amount', ...rows].join('\n'));
+  await writeFile(
+    layout,
+    `version = 2
+    payer = { account = "${firm.account}" }
+    payee = { account_column = "Account" }
+    amount = { column = "Amount", asset = "${network.currency}" }
+    order = { column = "Invoice" }
+    [pays]
+    kind = "invoices"
+    invoice = { column = "Invoice" }`,
+  );
+  await cli('pay-file', file, '--layout', layout, '--key', firm.keyFile, '--for-approval');
+  const [request] = await steps.openRequests(firm.account);
+  const query = { payer: firm.account };
+  const [{ payout } = assert.fail()] = (await api.get('/v1/stored-files', { query })).files;
+  const [first = ''] = (await api.get('/v1/stored-files/lines', { query: { ...query, payout } })).identities ?? [];
+  const paying = (key: string): Instruction[] => [
+    transfer({ from: firm.account, to: ann.account, asset: network.currency, amount: 100n }),
+    idempotencyKey({ by: firm.account, key }),
+  ];
+  await send(paying(first), [firm.signer]);
+
+  await visit(page, `#/request/${request?.terms.reference}`);
+  await see(page, 'Paid only once');
+  assert.match(await steps.sign(page), /only the first is made: INV-1001\n/);
+  await follow(page, 'Follow the payments');
+  for (const text of ['This invoice or pay period was already paid', 'Do not upload it here']) await see(page, text);
+  await eventually(async () => assert.equal(await balanceOf(ann.account), 6400n));
+
+  const instructions = paying(first.replace(/0$/, '1'));
+  const terms = approvalTerms({
+    owner: firm.account,
+    reference: 'again',
+    instructions,
+    expires: inMilliseconds(600_000),
+  });
+  await send([submitForApproval(terms, firm.signer.publicKey)], [firm.signer]);
+  await visit(page, '#/request/again');
+  await see(page, 'Paid AGAIN');
+  assert.match(await steps.askToSign(page), /period AGAIN(?!.*only the first).*Pay them as additional payments/s);
+  await checkScreen(page, 'treasury-sign-again');
+}
 
 browserTest('a co-signer is told when a signature pays, and to whom', async ({ open }) => {
   const [firm, bea, cem] = await Promise.all([newAccount({ funds: 30_000_000n }), newAccount(), newAccount()]);

@@ -25,6 +25,12 @@ export function decimalText(units: Whole, decimals: number): string {
   return `${value < 0n ? '-' : ''}${digits.slice(0, point)}${decimals > 0 ? '.' : ''}${digits.slice(point)}`;
 }
 
+/** An offset in minutes, as "UTC+05:30". */
+export function utcOffsetText(minutes: number): string {
+  const clock = new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16);
+  return minutes === 0 ? 'UTC' : `UTC${minutes < 0 ? '−' : '+'}${clock}`;
+}
+
 const currencyNames = new Intl.DisplayNames('en', { type: 'currency' });
 const chineseCurrencyNames = new Intl.DisplayNames('zh-CN', { type: 'currency' });
 

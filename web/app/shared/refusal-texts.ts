@@ -114,6 +114,11 @@ export const REFUSAL_TEXTS: Record<string, readonly [en: string, zh: string]> = 
   holding_overflow: ["The recipient's balance would be too large.", '收款方余额将超出上限。'],
   idempotency_key_conflict: ['Another transaction already used this reference.', '该单号已被其他交易使用。'],
   idempotency_key_repeated: ['This was already done.', '该操作已完成，无需重复。'],
+  identity_malformed: [
+    'An invoice or pay period must be named last, for exactly one payment.',
+    '发票或付款期间必须在交易末尾声明，且只能对应一笔付款。',
+  ],
+  identity_paid: ['This invoice or pay period was already paid.', '该发票或该期款项此前已支付。'],
   institution_inactive: ["The account's bank is suspended.", '开户机构已暂停服务。'],
   key_daily_limit: ["This key's daily limit is reached.", '已超出该密钥的当日限额。'],
   key_expired: ['This key has expired.', '该密钥的授权已过期。'],

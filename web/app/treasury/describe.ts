@@ -2,6 +2,7 @@
 import { type Api, approvalInstructions, type Instruction, type KeySet, type PayoutHeader } from '@syndic/sdk';
 import { termsOf } from '../shared/approvals.ts';
 import { dateTime } from '../shared/format.ts';
+import { isIdentity } from '../shared/identity.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { kindName } from '../shared/sentences/kinds.ts';
 import { recoveryWords } from '../shared/ui/recovery-notice.tsx';
@@ -33,10 +34,19 @@ const DESK_KINDS: Record<string, string> = {
   PaymentReturn: 'return',
 };
 
-function stepOf(each: Instruction, owner: string): Step {
+/** The identity that the last instruction claims for the owner's only payment. */
+function identityOf(instructions: readonly Instruction[], owner: string): string | undefined {
+  const last = instructions[instructions.length - 1];
+  if (last?.type !== 'Idempotency') return undefined;
+  const { by, key } = last.value;
+  return by === owner && isIdentity(key) ? key : undefined;
+}
+
+function stepOf(each: Instruction, owner: string, identity: string | undefined): Step {
   if (each.type === 'Transfer' && each.from === owner && each.amount.type === 'Exact') {
     const { to: payee, asset, endToEndId, remittance, order } = each;
-    return { kind: 'payment', payment: { payee, asset, amount: each.amount.value, endToEndId, remittance, ...order } };
+    const payment = { payee, asset, amount: each.amount.value, endToEndId, remittance, ...order, identity };
+    return { kind: 'payment', payment };
   }
   if (each.type === 'AccountSetKeys' && each.account === owner) return { kind: 'signers', keys: each.keys };
   if (each.type === 'KeyRecovery' && each.account === owner && each.action.type === 'Object') {
@@ -69,9 +79,11 @@ export interface Described {
 
 export function describe(request: Api['ApprovalRequest']): Described {
   try {
-    const instructions = approvalInstructions(termsOf(request)).filter(({ type }) => type !== 'Idempotency');
+    const { owner } = request.terms;
+    const all = approvalInstructions(termsOf(request));
+    const instructions = all.filter(({ type }) => type !== 'Idempotency');
     if (instructions.length > 0)
-      return { request, instructions, steps: instructions.map((each) => stepOf(each, request.terms.owner)) };
+      return { request, instructions, steps: instructions.map((each) => stepOf(each, owner, identityOf(all, owner))) };
   } catch {
     // An instruction of a newer protocol must not hide the other requests.
   }

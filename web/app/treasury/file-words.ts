@@ -5,11 +5,14 @@ export const fileWords = defineMessages(
     upload: 'Upload a file',
     none: 'No payment files yet',
     formats: 'A CSV file with an order id, an account and an amount in each row, or a pain.001 file.',
+    undeclared: 'If a layout declares the invoices or periods of this file, submit it with “syndic pay-file” instead.',
     refused: (count: number) => `${count} refused`,
     progress: 'Progress',
     counts: (paid: number, refused: number, of: number) => `${paid} of ${of} debited, ${refused} refused`,
     openRequest: 'Show the signatures',
-    interrupted: 'Nothing was paid. Upload the same file with the same run to continue, or cancel it.',
+    interrupted:
+      'Nothing was paid. To continue, upload the same file with the same run, or repeat the command that stored it. ' +
+      'You can also cancel it.',
     cancel: 'Cancel the file',
     cancelRule: 'None of its payments will be made.',
     cancelReleasedRule:
@@ -18,6 +21,9 @@ export const fileWords = defineMessages(
     exceptionsHint:
       'For payments that were refused or not made, fix the cause and upload the file again with the same run: only ' +
       'those are paid. A returned payment needs a new order id. Do not pay a duplicate (AM05) again: it was paid before.',
+    declaredExceptionsHint:
+      'This file names the invoices or periods that it pays. Fix the cause, and run “syndic pay-file” again with its ' +
+      'layout: it pays only what is unpaid, and asks about returned payments. Do not upload it here.',
     returnsUnknown: 'This service lacks some history, so returns and later payments of these rows may not be shown.',
     all: 'All payments',
     results: 'Download the results',
@@ -103,6 +109,7 @@ export const fileWords = defineMessages(
     uniqueReferences: 'Invoice references never recur: ask about matching payments of any age',
     mangled: 'A spreadsheet seems to have changed its order id.',
     undecided: 'It was recorded as the same as another payment, but that one was not made.',
+    reusedKey: 'Its order id was paid in this run for an earlier date.',
     wasReplaced: 'Its file was replaced by a correction.',
     cameBack: 'returned',
     decide: (count: number, line: number) =>
@@ -144,17 +151,20 @@ export const fileWords = defineMessages(
     upload: '上传文件',
     none: '暂无批量付款',
     formats: '支持每行含订单号、收款账号和金额的 CSV 文件，以及 pain.001 文件。',
+    undeclared: '如果已用格式定义文件声明了本文件的发票或期间，请改用“syndic pay-file”提交。',
     refused: (count) => `${count} 笔失败`,
     progress: '进度',
     counts: (paid, refused, of) => `共 ${of} 笔，已扣款 ${paid} 笔，失败 ${refused} 笔`,
     openRequest: '查看签署情况',
-    interrupted: '未发生付款。用同一批次号重新上传同一文件即可继续，也可以撤销。',
+    interrupted: '未发生付款。用同一批次号重新上传同一文件，或重新执行原来的命令，即可继续，也可以撤销。',
     cancel: '撤销本批次',
     cancelRule: '本批次的款项都不会支付。',
     cancelReleasedRule: '本批次已通过审批，撤销同样需要签署。签齐之前，付款仍会照常执行。',
     exceptions: '异常款项',
     exceptionsHint:
       '失败或未执行的款项：排除原因后，用同一批次号重新上传，只会支付这些款项。被退回的款项需使用新的订单号。因重复（AM05）退回的款项此前已支付，请勿再付。',
+    declaredExceptionsHint:
+      '本批次注明了所付的发票或期间。排除原因后，请用原格式定义文件再次执行“syndic pay-file”：只会支付未付的款项，被退回的款项会先询问。请勿在此上传。',
     returnsUnknown: '该服务缺少部分历史记录，可能未显示这些款项的退回或补付情况。',
     all: '全部明细',
     results: '下载结果',
@@ -238,6 +248,7 @@ export const fileWords = defineMessages(
     uniqueReferences: '发票号不会重复使用：无论多久以前付过，都要确认',
     mangled: '订单号疑似被电子表格改写。',
     undecided: '此前记录为与另一笔相同，但那一笔最终未支付。',
+    reusedKey: '该订单号在本批次号下已为更早的日期付过款。',
     wasReplaced: '所在批次已被更正后的文件替换。',
     cameBack: '已退回',
     decide: (count, line) => `还有 ${count} 行待确认，请从第 ${line} 行开始。`,

@@ -12,7 +12,7 @@ import { Badge, Button, Empty, ErrorNotice, Facts, Loaded, Notice, Row, Text } f
 import { titleOf } from './describe.ts';
 import { fileWords as t } from './file-words.ts';
 import { correctionsOf, versionOfRun } from './file/corrections.ts';
-import { paymentOfLine } from './file/orders.ts';
+import { paymentOfLine, type StoredLine } from './file/orders.ts';
 import { type Deliveries, follow, isException, type Outcome } from './file/outcomes.ts';
 import {
   cancellation,
@@ -220,15 +220,18 @@ function OutcomeTable({ title, rows, labels }: { title: string; rows: Outcome[];
 function Outcomes({ file, labels }: { file: File; labels: Labels }): JSX.Element {
   const treasury = useTreasury();
   const version = `${file.status} ${file.paid} ${file.refused}`;
-  const known = useRef<{ version: string; lines: Api['StoredLine'][] } | undefined>(undefined);
+  const known = useRef<{ version: string; lines: StoredLine[] } | undefined>(undefined);
   const deliveries = useRef<Deliveries>(new Map());
   const load = async () => {
     const isCurrent = known.current?.version === version;
     const lines =
       (isCurrent && known.current?.lines) || (await checkedLines(treasury, file.payout, headerOf(file.header)));
     known.current = { version, lines };
-    const followed = await follow(treasury, file, lines, deliveries.current);
-    const isUnpaid = ({ state }: Outcome): boolean => state === 'refused' || state === 'not-run';
+    const isDeclared = lines.some(({ identity }) => identity !== undefined);
+    const followed = { ...(await follow(treasury, file, lines, deliveries.current)), isDeclared };
+    // A line whose identity was paid keeps that reason: the other payment came first, and may have other details.
+    const isUnpaid = ({ state, failure }: Outcome): boolean =>
+      (state === 'refused' && failure !== 'identity_paid') || state === 'not-run';
     if (!followed.outcomes.some(isUnpaid)) return followed;
     const { run } = file.header;
     const later = await correctionsOf(treasury, file, versionOfRun(await listFiles(treasury, run), run)).catch(asStop);
@@ -239,7 +242,7 @@ function Outcomes({ file, labels }: { file: File; labels: Labels }): JSX.Element
     return { ...followed, outcomes };
   };
   const loaded = useLoad(load, [version], { every: 5000 });
-  const content = ({ outcomes, isComplete }: Awaited<ReturnType<typeof follow>>) => {
+  const content = ({ outcomes, isComplete, isDeclared }: Awaited<ReturnType<typeof load>>) => {
     const exceptions = outcomes.filter(isException);
     const save = () => download(`${file.header.run}.result.csv`, resultFile(outcomes, labels), 'text/csv');
     return (
@@ -248,7 +251,7 @@ function Outcomes({ file, labels }: { file: File; labels: Labels }): JSX.Element
         {exceptions.length > 0 && (
           <>
             <OutcomeTable title={t.exceptions} rows={exceptions} labels={labels} />
-            <Notice>{t.exceptionsHint}</Notice>
+            <Notice>{isDeclared ? t.declaredExceptionsHint : t.exceptionsHint}</Notice>
           </>
         )}
         <OutcomeTable title={t.all} rows={outcomes} labels={labels} />

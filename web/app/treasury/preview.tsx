@@ -12,7 +12,7 @@ import { type Answers, type Plan, planOf, stateOf } from './file/answers.ts';
 import { plannedOf, totalsOf } from './file/orders.ts';
 import { detailsOf, noticesFor } from './file/other-ledgers.ts';
 import { basisOf, type Review, review, type Subject } from './file/review.ts';
-import { byDate, openPayees, recordDecisions, storeOrders } from './file/storing.ts';
+import { byDate, checkReplaceable, openPayees, recordDecisions, storeOrders } from './file/storing.ts';
 import { faults } from './file/words.ts';
 import { fileAssets, fileTitle } from './files.tsx';
 import { type Labels, loadLabels } from './labels.ts';
@@ -97,6 +97,7 @@ function factsOf({ subject, rows, replaced, labels }: Reviewed, { orders, decisi
 async function askToSubmit(treasury: Treasury, reviewed: Reviewed, plan: Plan, reload: () => void): Promise<void> {
   const { subject, replaced, labels } = reviewed;
   const { orders, decisions } = plan;
+  await checkReplaceable(treasury, replaced);
   const located = await locatePayees(treasury.client, orders);
   const notices = [...(await noticesFor(located)), ...(await detailsOf(treasury, located)).notices];
   const disputed = await openPayees(treasury, located);

@@ -61,6 +61,17 @@ export const requestWords = defineMessages(
     shortFile: 'The available balance is below the total. Payments that it does not cover on their date are refused.',
     repeats: (count: number, names: string) =>
       `${count} of these payments may have been made or scheduled in another way meanwhile: ${names}`,
+    identity: 'Invoice or period',
+    paidOnce: 'Paid only once',
+    paidAgain: 'Paid AGAIN',
+    identities: {
+      again: (names: string) => `These pay an invoice or period AGAIN, after an earlier payment of it: ${names}`,
+      identity: (names: string) =>
+        `Another payment has paid or will pay the invoice or period of these, and only the first is made: ${names}`,
+      returned: (names: string) =>
+        `The invoice or period of these was paid and returned, so they will be refused: ${names}. To pay it again, ` +
+        'submit it anew with the “syndic” command, and answer its question.',
+    },
     payAgain: 'Pay them as additional payments',
     changed: 'Nothing was signed, because the request changed in the meantime. Close this and check it again.',
     blocked: 'It cannot be executed now, and is tried again until it expires:',
@@ -134,6 +145,15 @@ export const requestWords = defineMessages(
     shortPayment: '可用余额不足。审批通过后，这笔付款会等待资金到账，直至过期。',
     shortFile: '可用余额低于总额。付款时余额不足的款项将付款失败。',
     repeats: (count, names) => `其中 ${count} 笔可能已在此期间通过其他方式支付或预约：${names}`,
+    identity: '发票或期间',
+    paidOnce: '只支付一次',
+    paidAgain: '再次支付',
+    identities: {
+      again: (names) => `以下款项的发票或期间此前已付过，本次将再次支付：${names}`,
+      identity: (names) => `以下款项的发票或期间已由或将由另一笔付款支付，只有先执行的一笔会付出：${names}`,
+      returned: (names) =>
+        `以下款项的发票或期间此前已付并被退回，本次将被拒绝：${names}。如需再付，请用“syndic”命令重新提交并确认。`,
+    },
     payAgain: '仍要再次支付',
     changed: '未签署：申请的状态刚刚发生了变化。请关闭后重新核对。',
     blocked: '暂时无法执行，系统会持续重试直至过期：',

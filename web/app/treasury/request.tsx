@@ -5,6 +5,7 @@ import { findRequest, isOpen } from '../shared/approvals.ts';
 import { refusalText, UserError } from '../shared/errors.ts';
 import { dateTime } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
+import { paysAgain } from '../shared/identity.ts';
 import { ProposedInstructions } from '../shared/sentences/proposed.tsx';
 import { Badge, Button, ErrorNotice, type Fact, Facts, Loaded, Loading, Notice, Text } from '../shared/ui/index.ts';
 import { awaits, consequenceOf, describe, type Described, hasSentence, kindOf, labelsFor } from './describe.ts';
@@ -56,14 +57,20 @@ async function loadLines(session: Session, { request, steps }: Described): Promi
   return payments;
 }
 
+function identityText(identity: string | undefined): JSX.Element | string | undefined {
+  if (identity === undefined) return undefined;
+  return paysAgain(identity) ? <Badge tone="danger">{t.paidAgain}</Badge> : t.paidOnce;
+}
+
 function factsOf(session: Session, step: Step, labels: Labels, isPending: boolean): Fact[] {
   if (step.kind === 'payment') {
-    const { payee, amount, asset, endToEndId, id, remittance } = step.payment;
+    const { payee, amount, asset, endToEndId, id, remittance, identity } = step.payment;
     return [
       [words.payee, labels.party(payee)],
       [words.amount, labels.money(amount, asset)],
       (endToEndId ?? id) && [words.reference, <Text key="reference">{endToEndId ?? id}</Text>],
       remittance && [words.message, <Text key="message">{remittance}</Text>],
+      identity && [t.identity, identityText(identity)],
     ];
   }
   if (step.kind === 'file')
@@ -121,6 +128,7 @@ function Signatures({ request }: { request: Api['ApprovalRequest'] }): JSX.Eleme
 }
 
 function Lines({ lines, labels }: { lines: readonly Payment[]; labels: Labels }): JSX.Element {
+  const identities = { heading: t.identity, cell: ({ identity }: Payment) => identityText(identity) };
   return (
     <section class="card stack">
       <PagedTable
@@ -130,6 +138,7 @@ function Lines({ lines, labels }: { lines: readonly Payment[]; labels: Labels })
           { heading: words.orderId, cell: ({ id }) => <Text>{id}</Text> },
           { heading: words.payee, cell: ({ payee }) => payee },
           { heading: words.amount, isNumber: true, cell: ({ amount, asset }) => labels.money(amount, asset) },
+          ...(lines.some(({ identity }) => identity) ? [identities] : []),
           { heading: words.message, cell: ({ remittance }) => <Text>{remittance}</Text> },
         ]}
       />

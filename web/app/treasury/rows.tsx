@@ -35,7 +35,7 @@ function remarkOf({ check }: Row, { rows, labels }: Props): string {
   if (reason === 'mangled-id') return t.mangled;
   if (!other) return status === 'resembles' && reason === 'decision' ? t.undecided : '';
   if (other.replaced_by) return t.wasReplaced;
-  if (reason === 'key' && status !== 'key-conflict') return '';
+  if (reason === 'key' && status !== 'key-conflict' && status !== 'resembles') return '';
   const { order, run, amount, asset, payee = '', time, end_to_end_id: reference } = other;
   const name =
     order && run ? t.order(isolated(order), isolated(run)) : t.aPayment(reference ? isolated(reference) : '');
@@ -44,7 +44,8 @@ function remarkOf({ check }: Row, { rows, labels }: Props): string {
     : other.state === 'returned'
       ? t.cameBack
       : t.paidOn(dateTime(time ?? 0));
-  return t.resembles(name, amount === undefined ? asset : labels.money(amount, asset), payee, state);
+  const comparison = t.resembles(name, amount === undefined ? asset : labels.money(amount, asset), payee, state);
+  return reason === 'key' && status === 'resembles' ? `${t.reusedKey} ${comparison}` : comparison;
 }
 
 /** A waiting payment keeps its own date, whatever the row says. */

@@ -2,6 +2,7 @@
 import { type Api, approve, type Instruction, rejectApproval } from '@syndic/sdk';
 import { findRequest, termsOf } from '../shared/approvals.ts';
 import { errorCode, UserError } from '../shared/errors.ts';
+import { paysAgain } from '../shared/identity.ts';
 import { ProposedInstructions } from '../shared/sentences/proposed.tsx';
 import { asStop, type Check, type CheckOptions, checkPayments, otherOf } from '../shared/similar.ts';
 import { type Fact, Notice, Text, toast } from '../shared/ui/index.ts';
@@ -24,14 +25,43 @@ export const isShort = ({ balances }: Session, spent: readonly { asset: string; 
 
 const REPEATS_NAMED = 10;
 
-/** Whether a payment under another key may be the same one. The ledger itself refuses a repeat under the same key. */
-const isRepeat = ({ status, reason, payment }: Check): boolean =>
-  status === 'resembles' ? payment !== undefined : reason === 'decision';
+/** Whether a payment under another key may be the same one. The ledger itself refuses a used key or identity. */
+function mayRepeat({ status, reason, payment }: Check, identity = ''): boolean {
+  // The ledger pays a later attempt even if the earlier one was not returned. The attempt ends the key text.
+  if (reason === 'identity') return paysAgain(identity) && identity > (payment?.identity ?? '');
+  return status === 'resembles' ? payment !== undefined && reason !== 'returned' : reason === 'decision';
+}
+
+function namesOf(payments: readonly Api['IntendedPayment'][]): string {
+  const names = payments.slice(0, REPEATS_NAMED).map((each) => each.order ?? each.end_to_end_id ?? each.payee);
+  return names.join(', ') + (payments.length > REPEATS_NAMED ? '…' : '');
+}
+
+/** Names the payments that pay their invoice or period again, and those that the ledger may refuse for it. */
+function identityNotices(payments: readonly Api['IntendedPayment'][], checks: readonly Check[]) {
+  const found = {
+    again: payments.filter(({ identity = '' }) => paysAgain(identity)),
+    identity: payments.filter(({ identity }, place) => {
+      const check = checks[place];
+      return check?.reason === 'identity' && !mayRepeat(check, identity);
+    }),
+    returned: payments.filter((_, place) => checks[place]?.reason === 'returned'),
+  };
+  return (['again', 'identity', 'returned'] as const)
+    .filter((kind) => found[kind].length > 0)
+    .map((kind) => (
+      <Notice key={kind} tone={kind === 'again' ? 'danger' : 'warning'}>
+        <Text>{t.identities[kind](namesOf(found[kind]))}</Text>
+      </Notice>
+    ));
+}
 
 /** Checks stored or submitted payments, for the confirmation of their next step. `recheck` throws if it finds more. */
 export async function findRepeats(session: Session, all: readonly Payment[], options: CheckOptions) {
-  const payments = all.filter((each) => each.id ?? each.endToEndId).map((each) => intendedOf(session.account, each));
+  const named = all.filter((each) => each.id ?? each.endToEndId ?? each.identity);
+  const payments = named.map((each) => intendedOf(session.account, each));
   const find = () => checkPayments(session.client, payments, options).catch(asStop);
+  const isRepeat = (check: Check, place: number): boolean => mayRepeat(check, payments[place]?.identity);
   const first = await find();
   const [checks, stop] = first instanceof Error ? [[], first] : [first];
   const accepted = new Set(checks.filter(isRepeat).map(otherOf));
@@ -39,17 +69,18 @@ export async function findRepeats(session: Session, all: readonly Payment[], opt
     const now = await find();
     if (now instanceof Error) {
       if (!stop) throw now;
-    } else if (now.some((check) => isRepeat(check) && !accepted.has(otherOf(check)))) throw new UserError(t.changed);
+    } else if (now.filter(isRepeat).some((check) => !accepted.has(otherOf(check)))) throw new UserError(t.changed);
   };
-  const names = checks.flatMap((check, place) =>
-    isRepeat(check) ? [payments[place]?.order ?? payments[place]?.end_to_end_id] : [],
-  );
-  if (!stop && names.length === 0) return { recheck };
-  const shown = names.slice(0, REPEATS_NAMED).join(', ') + (names.length > REPEATS_NAMED ? '…' : '');
+  const repeats = checks.flatMap((check, place) => (isRepeat(check, place) && payments[place]) || []);
+  const identities = identityNotices(payments, checks);
+  if (!stop && repeats.length === 0) return { notice: identities, recheck };
   const notice = (
-    <Notice tone="danger">
-      <Text>{stop?.message ?? t.repeats(names.length, shown)}</Text>
-    </Notice>
+    <>
+      {identities}
+      <Notice tone="danger">
+        <Text>{stop?.message ?? t.repeats(repeats.length, namesOf(repeats))}</Text>
+      </Notice>
+    </>
   );
   return { notice, consent: stop ? words.insist : t.payAgain, recheck };
 }

@@ -26,6 +26,7 @@ import {
   doubtTexts,
   faultText,
   isContradiction,
+  isDeclaration,
   type PaymentFile,
   readFile,
   type Reading,
@@ -96,7 +97,7 @@ function FilePicker({ onFile }: { onFile: (file: File) => void }): JSX.Element {
         <input id={id} type="file" aria-describedby={`${id}-hint`} onChange={(event) => choose(event.currentTarget)} />
       </div>
       <div id={`${id}-hint`} class="muted small">
-        {t.formats}
+        {t.formats} {t.undeclared}
       </div>
     </div>
   );
@@ -199,7 +200,11 @@ function Understood({ draft, onDraft }: DraftProps): JSX.Element {
   const content = ({ reading, orders, faults: bad }: Awaited<ReturnType<typeof understand>>) => {
     const { unusedColumns, warnings, refusal, messageId } = reading;
     const run = draft.run.trim();
-    const options = { run_is_generated: run === messageId, unique_references: draft.uniqueReferences };
+    const options = {
+      run_is_generated: run === messageId,
+      unique_references: draft.uniqueReferences,
+      ids_may_be_generated: messageId !== null && !draft.uniqueReferences,
+    };
     const others = warnings.filter((warning) => !warning.includes('(BtchBookg)'));
     return (
       <>
@@ -261,6 +266,7 @@ export function Upload(): JSX.Element {
     edit(undefined);
     if (chosen.size > BYTES_MAX) throw new UserError(faults.codes.too_large);
     const file = { reader: await loadReader(), bytes: new Uint8Array(await chosen.arrayBuffer()) };
+    if (isDeclaration(file.bytes)) throw new UserError(faults.declaration);
     const options = { payer: account, today: today() };
     const inferred = await readFile(file, options);
     if (inferred.refusal && inferred.headings.length === 0) throw new UserError(faultText(inferred.refusal));

@@ -1,5 +1,6 @@
 // A mandate's terms in the form that is signed, from a creditor's link or from the ledger.
-import { type Api, type MandateLimit, type MandateLimits, type MandateTerms, normalizeAccount } from '@syndic/sdk';
+import type { Api, Client, MandateLimit, MandateLimits, MandateTerms } from '@syndic/sdk';
+import { normalizeAccount } from '@syndic/sdk';
 import { UserError } from '../shared/errors.ts';
 import { parseAmount } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
@@ -20,6 +21,8 @@ export interface MandateView {
   of: Asset;
   /** The public name of a creditor on another ledger. */
   shop?: string | undefined;
+  /** For how many later periods a missed amount can be collected, and how much that is now. */
+  arrears?: { periods: number; amount: bigint } | undefined;
 }
 
 export const NO_END = 2n ** 64n - 1n;
@@ -89,18 +92,30 @@ export async function readMandateLink(query: string): Promise<MandateView> {
 /** Browsers percent-encode an appended Chinese full stop, comma or bracket. */
 const withoutWideMarks = (query: string) => query.replace(/(%E3%80%[89][0-9A-F]|%EF%BC%[89][0-9A-F])+$/i, '');
 
-/** The mandate that a checkout asks for. */
+/** The mandate that a checkout asks for. A subscription begins with the shop's day on which it was offered. */
 export function offeredMandate(checkout: Api['Checkout'], amount: bigint): Pick<MandateView, 'terms' | 'limits'> {
-  const { asset, note: purpose = '', created } = checkout;
+  const { asset, note: purpose = '', utc_offset: offset } = checkout;
+  const created = Number(checkout.created);
+  const from = BigInt(offset === undefined ? created : created - ((created + offset * MINUTE) % DAY));
   const period = required('period', PERIODS.get(checkout.mandate_period ?? ''));
-  const defaults = { payees: [], utcOffset: 0, notice: 0n, interval: 0n, dormantAfter: DORMANT_AFTER, kycLevel: 0 };
+  const defaults = { payees: [], notice: 0n, interval: 0n, dormantAfter: DORMANT_AFTER, kycLevel: 0 };
   return {
-    terms: { ...defaults, asset, purpose, scheme: 'Core', from: BigInt(created), until: NO_END },
+    terms: { ...defaults, asset, purpose, scheme: 'Core', from, until: NO_END, utcOffset: offset ?? 0 },
     limits: { each: amount, periodic: [{ period, isAnchored: true, amount }] },
   };
 }
 
-export async function describeMandate(mandate: Api['Mandate']): Promise<MandateView> {
+export const hasEnded = ({ status }: Api['Mandate']): boolean => status === 'revoked' || status === 'expired';
+
+/** Only a checkout allows arrears, and its limit is anchored. */
+async function arrearsOf(client: Client, mandate: Api['Mandate']): Promise<MandateView['arrears']> {
+  const { payer, creditor, reference, usage } = mandate;
+  if (hasEnded(mandate) || !usage.some(({ limit }) => limit.is_anchored)) return undefined;
+  const found = await client.find('/v1/mandates/allowance', { query: { payer, creditor, reference } });
+  return found?.arrears_periods ? { periods: found.arrears_periods, amount: BigInt(found.arrears) } : undefined;
+}
+
+export async function describeMandate(client: Client, mandate: Api['Mandate']): Promise<MandateView> {
   const { creditor, reference, terms: json } = mandate;
   const terms: MandateTerms = {
     asset: json.asset,
@@ -127,5 +142,6 @@ export async function describeMandate(mandate: Api['Mandate']): Promise<MandateV
     terms,
     limits: { each: BigInt(mandate.each), periodic },
     of: await loadAsset(json.asset),
+    arrears: await arrearsOf(client, mandate),
   };
 }

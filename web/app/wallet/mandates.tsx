@@ -11,7 +11,7 @@ import { Party } from '../shared/ui/party.tsx';
 import { type Sum, sumText } from './assets.ts';
 import { HOUR, type Session, useWallet } from './context.ts';
 import type { Fact, Intent } from './flow.tsx';
-import { describeMandate, type MandateView, NO_END, readMandateLink } from './mandate-terms.ts';
+import { describeMandate, hasEnded, type MandateView, NO_END, readMandateLink } from './mandate-terms.ts';
 import { mandateWords as t } from './mandate-words.ts';
 import { PublicNotice } from './other-bank.tsx';
 import type { ResultKind } from './results.ts';
@@ -20,20 +20,30 @@ import { words } from './words.ts';
 
 const SCHEME_NAMES = { Core: 'core', Business: 'b2b', Once: 'once' } as const;
 
-function factsOf({ creditor, reference, terms, limits, of, shop }: MandateView): Fact[] {
+/** How much a mandate lets its creditor collect. */
+export function limitFacts({ terms, limits, of, arrears }: MandateView): Fact[] {
   const periodic = limits.periodic.map(({ period, amount, count }): Fact => {
     const parts = [amount !== undefined && sumText({ amount, of }), count !== undefined && t.times(count)];
     return [t.limitPer(t.periods[period]), parts.filter(Boolean).join(', ')];
   });
+  return [
+    [t.each, sumText({ amount: limits.each, of })],
+    ...periodic,
+    periodic.length === 0 && terms.scheme !== 'Once' && [t.total, t.noLimit],
+    arrears !== undefined && [t.late, t.latePeriods(arrears.periods)],
+    arrears !== undefined && arrears.amount > 0n && [t.arrears, sumText({ amount: arrears.amount, of })],
+  ];
+}
+
+function factsOf(view: MandateView): Fact[] {
+  const { creditor, reference, terms, shop } = view;
   return [
     shop !== undefined && [words.shop, <Text key="shop">{shop}</Text>],
     [t.creditor, <Party key="creditor" account={creditor} />],
     terms.payees.length > 0 && [t.payees, terms.payees.join(', ')],
     terms.purpose !== '' && [t.purpose, <Text key="purpose">{terms.purpose}</Text>],
     [words.reference, <Text key="reference">{reference}</Text>],
-    [t.each, sumText({ amount: limits.each, of })],
-    ...periodic,
-    periodic.length === 0 && terms.scheme !== 'Once' && [t.total, t.noLimit],
+    ...limitFacts(view),
     terms.notice > 0n && [t.notice, t.hours(Math.floor(Number(terms.notice) / HOUR))],
     [t.refunds, t.schemes[terms.scheme]],
     [words.until, terms.until === NO_END ? t.noEnd : date(terms.until)],
@@ -106,7 +116,7 @@ export function Mandates(): JSX.Element {
   const { account, client } = useWallet();
   const loaded = useLoad(async () => {
     const all = await listMandates(client, account);
-    return Promise.all(all.map(async (mandate) => ({ mandate, view: await describeMandate(mandate) })));
+    return Promise.all(all.map(async (mandate) => ({ mandate, view: await describeMandate(client, mandate) })));
   }, []);
   return (
     <Screen title={t.title} parent="me">
@@ -172,9 +182,7 @@ function Mandate({ mandate, view }: { mandate: Api['Mandate']; view: MandateView
       <div class="row">
         {status === 'active' && button(t.pause, t.pauseRule, 'mandatePaused', { type: 'Pause' })}
         {status === 'paused' && button(t.resume, t.resumeRule, 'mandateResumed', { type: 'Resume' })}
-        {status !== 'revoked' &&
-          status !== 'expired' &&
-          button(t.revoke, t.revokeRule, 'mandateRevoked', { type: 'Revoke' })}
+        {!hasEnded(mandate) && button(t.revoke, t.revokeRule, 'mandateRevoked', { type: 'Revoke' })}
       </div>
     </section>
   );

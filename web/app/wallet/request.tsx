@@ -18,6 +18,7 @@ import { useWallet } from './context.ts';
 import { AmountField, readAmount, useInput } from './fields.tsx';
 import { type Fact, type Intent, payeeFacts } from './flow.tsx';
 import { toOtherBank } from './other-bank.tsx';
+import { ChangePlan, loadPlan } from './plan.tsx';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
 
@@ -72,7 +73,7 @@ async function wayTo(on: Ledger, { to, asset, unit }: Checkout): Promise<Pick<Pr
 
 const ways = new Map<string, ReturnType<typeof wayTo>>();
 
-async function loadRequest(id: string, own: Client, at: string | undefined) {
+async function loadRequest(id: string, own: Client, account: string, at: string | undefined) {
   const on = await ledgerAt(at);
   const client = on === ownLedger ? own : on.client;
   const checkout = await loadCheckout(id, client, on);
@@ -83,9 +84,11 @@ async function loadRequest(id: string, own: Client, at: string | undefined) {
     return {
       checkout,
       request,
+      plan: undefined,
       ...(await cached(ways, `${on.id} ${id} ${checkout.to} ${checkout.asset}`, () => wayTo(on, checkout))),
     };
-  return { checkout, request, of: await loadAsset(checkout.asset), route: { kind: 'local' } as const };
+  const plan = await loadPlan(client, account, checkout);
+  return { checkout, request, plan, of: await loadAsset(checkout.asset), route: { kind: 'local' } as const };
 }
 
 export function requestedText({ request, of }: Pick<Props, 'request' | 'of'>): string {
@@ -103,18 +106,19 @@ function factsOf({ to, to_label: label, shop, reference, note }: Checkout): Fact
 /** `at` is the id of the request's ledger, if that may be another. */
 export function RequestScreen({ id, at }: { id: string; at?: string | undefined }): JSX.Element {
   const { account, client } = useWallet();
-  const loaded = useLoad(() => loadRequest(id, client, at), [id, at], { every: CHECKOUT_REFRESH });
+  const loaded = useLoad(() => loadRequest(id, client, account, at), [id, at], { every: CHECKOUT_REFRESH });
   const isOwn = loaded.data?.route.kind === 'local' && loaded.data.checkout.to === account;
   const Payment = isOwn ? Collect : Answer;
   return (
     <Screen title={checkoutText.kinds[loaded.data?.checkout.kind ?? 'payment']}>
       <Loaded of={loaded}>
-        {({ request, checkout, of, route }) => (
+        {({ request, checkout, plan, of, route }) => (
           <>
-            <CheckoutCard checkout={checkout} />
+            <CheckoutCard checkout={checkout} isChange={plan !== undefined} />
             {request && <Payment request={request} checkout={checkout} of={of} route={route} />}
             {!request && route.kind !== 'local' && <Notice tone="warning">{t.onlyPayments}</Notice>}
-            {!request && route.kind === 'local' && !isOwn && <Accept checkout={checkout} of={of} />}
+            {plan && <ChangePlan checkout={checkout} plan={plan} of={of} />}
+            {!request && !plan && route.kind === 'local' && !isOwn && <Accept checkout={checkout} of={of} />}
             <BackToShop url={checkout.return_url} kind={checkout.status === 'open' ? 'quiet' : 'primary'} />
           </>
         )}

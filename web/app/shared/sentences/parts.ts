@@ -1,6 +1,6 @@
 // The parts of a sentence, and the formats that make them from the fields of an instruction or event.
 import type { Api } from '@syndic/sdk';
-import { assetText, count, dateTime, decimalText, money, type Unit } from '../format.ts';
+import { assetText, count, dateTime, decimalText, money, type Unit, utcOffsetText } from '../format.ts';
 import { defineMessages, locale } from '../i18n.ts';
 import { refusalText } from '../refusals.ts';
 import { changeText } from './changes.ts';
@@ -108,6 +108,7 @@ export const FORMATS: Record<string, ((value: unknown, asset: string) => Part[])
   percent: (value) => [percentText(scalar(value))],
   time: (value) => (isLimit(scalar(value)) ? [dateTime(scalar(value))] : []),
   duration: (value) => [durationText(scalar(value))],
+  offset: (value) => [utcOffsetText(Number(value))],
   bytes: (value) => [count(Math.floor(scalar(value).length / 2))],
   length: (value) => [count(Array.isArray(value) ? value.length : 0)],
   word: (value) => [translate(WORDS, scalar(value))],

@@ -46,6 +46,14 @@ export const PAYMENTS: Templates = {
     'Only valid[ from {time time_from}][ until {time time_until}]',
     '仅在指定时间内有效[，自 {time time_from} 起][，至 {time time_until} 止]',
   ],
+  'idempotency-key key=<repeated-identity>': [
+    '{@by} pays this invoice or period AGAIN, after an earlier payment of it',
+    '{@by} 此前已支付过该发票或该期款项，本次【再次支付】',
+  ],
+  'idempotency-key key=<identity>': [
+    '{@by} pays this invoice or period only once',
+    '{@by} 对该发票或该期款项只支付一次',
+  ],
   'idempotency-key': [
     'Apply at most once under the key {text key} of {@by}',
     '凭 {@by} 的幂等键{text key}至多执行一次',
@@ -63,6 +71,13 @@ export const PAYMENTS: Templates = {
     '{@payee} makes that request a checkout[ for a hold of {duration hold_for}]' +
       '[ for a direct debit {word mandate_period}][, leading back to {text return_url}]',
     '{@payee} 将该收款单设为在线收款[，预授权 {duration hold_for}][，{word mandate_period}自动扣款][，完成后返回{text return_url}]',
+  ],
+  'checkout-subscription': [
+    '{@payee} makes that request a checkout for a direct debit {word period}, with periods that begin at midnight ' +
+      '{offset utc_offset}[{if arrears}, and late collection of a missed amount (periods: at most {count arrears})]' +
+      '[, leading back to {text return_url}]',
+    '{@payee} 将该收款单设为订阅，{word period}自动扣款，每期自 {offset utc_offset} 零点起算' +
+      '[{if arrears}，未扣的金额可在其后 {count arrears} 期内补扣][，完成后返回{text return_url}]',
   ],
   'checkout-accept': ['{@by} accepts checkout {id request}', '{@by} 接受收款单 {id request}'],
   'payment-return-send': [
@@ -219,6 +234,19 @@ export const PAYMENTS: Templates = {
     'Pay a checked group of lines of payout {id payout} from {@payer}, or discard it if the payout has ended',
     '支付 {@payer} 的批量代付 {id payout} 中已校验的一组明细；代付已取消或过期则作废',
   ],
+  'payout-identified-chunk step=pay': [
+    'Pay a group of lines of payout {id payout} from {@payer}, each for a named invoice or period',
+    '支付 {@payer} 的批量代付 {id payout} 中的一组明细，每笔均注明发票或期间',
+  ],
+  'payout-identified-chunk step=stage': [
+    'Check a group of lines of payout {id payout} from {@payer}, each for a named invoice or period, without paying yet',
+    '校验 {@payer} 的批量代付 {id payout} 中的一组明细，每笔均注明发票或期间，暂不付款',
+  ],
+  'payout-identified-chunk': [
+    'Pay a checked group of lines of payout {id payout} from {@payer}, each for a named invoice or period, or ' +
+      'discard it if the payout has ended',
+    '支付 {@payer} 的批量代付 {id payout} 中已校验的一组明细，每笔均注明发票或期间；代付已取消或过期则作废',
+  ],
   'payout-line': [
     'Pay {money amount} from {@payer} to {@payee}, order {text order} of run {text run}[: {text remittance}]',
     '{@payer} 向 {@payee} 支付 {money amount}，订单号{text order}，批次{text run}[，附言{text remittance}]',
@@ -235,6 +263,10 @@ export const PAYMENTS: Templates = {
   'payout-store': [
     'Store lines of payment file {id payout} of {@payer} (lines: {length lines})',
     '保存 {@payer} 的付款文件 {id payout} 中的 {length lines} 笔明细',
+  ],
+  'payout-identified-store': [
+    'Store lines of payment file {id payout} of {@payer}, each for a named invoice or period (lines: {length lines})',
+    '保存 {@payer} 的付款文件 {id payout} 中的 {length lines} 笔明细，每笔均注明发票或期间',
   ],
   'payout-release': [
     '{@payer} authorises payment file {text header.run} with a total of {legs header.totals} (lines: ' +

@@ -1,11 +1,12 @@
 // Turns an instruction or an event of the API into a sentence in the current language.
 //
-// - A template's key is a kind, and then conditions: `field=value`, or `field=` for an absent or empty field. The
-//   first key that matches is used.
+// - A template's key is a kind, and then conditions: `field=value`, or `field=` for an absent or empty field. A
+//   value in angle brackets names one of `PATTERNS`. The first key that matches is used.
 // - `{path}` is a field as it is, `{@path}` an account, and `{FORMAT path}` uses a format of parts.ts. A second path
 //   names the asset of an amount. It is `asset` by default, and `unit` for an asset that assets.ts looks up.
 // - `[...]` is left out if one of its fields has no value.
 import { language } from '../i18n.ts';
+import { isIdentity, paysAgain } from '../identity.ts';
 import { ADMINISTRATION } from './administration.ts';
 import { COMMERCE } from './commerce.ts';
 import { CONSORTIUM } from './consortium.ts';
@@ -25,12 +26,18 @@ export const INSTRUCTIONS: Templates = { ...PAYMENTS, ...COMMERCE, ...ADMINISTRA
 const isAbsent = (value: unknown): boolean =>
   value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0);
 
+const PATTERNS: Record<string, ((text: string) => boolean) | undefined> = {
+  '<identity>': isIdentity,
+  '<repeated-identity>': paysAgain,
+};
+
 function matches(key: string, json: Described): boolean {
   const [kind, ...conditions] = key.split(' ');
   const holds = (condition: string): boolean => {
-    const [path = '', expected] = condition.split('=');
+    const [path = '', expected = ''] = condition.split('=');
     const value = valueAt(json, path);
-    return expected === '' ? isAbsent(value) : scalar(value) === expected;
+    if (expected === '') return isAbsent(value);
+    return PATTERNS[expected]?.(scalar(value)) ?? scalar(value) === expected;
   };
   return kind === json.kind && conditions.every(holds);
 }

@@ -1,7 +1,7 @@
 // A checkout's terms, its outcome and the way back to the shop, for the checkout page, the wallet and the desk.
 import type { ComponentChildren } from 'preact';
 import { askedText, type Checkout } from '../checkout.ts';
-import { dateTime } from '../format.ts';
+import { dateTime, utcOffsetText } from '../format.ts';
 import { defineMessages } from '../i18n.ts';
 import { translate, WORDS } from '../sentences/vocabulary.ts';
 import { Facts, Icon, Text } from './index.ts';
@@ -20,6 +20,10 @@ export const checkoutText = defineMessages(
     mandateRule:
       'The shop can collect this without asking again, until you revoke it in your wallet. ' +
       'You can take each collection back within 8 weeks.',
+    days: (offset: string) => `Periods begin with the shop’s days, at midnight ${offset}.`,
+    arrears: (periods: number) =>
+      `An amount that was not collected in its period can be collected up to ${periods} ` +
+      `${periods === 1 ? 'period' : 'periods'} late, on top of the amount for that later period.`,
     to: 'To',
     unverifiedName: 'Name (not verified)',
     reference: 'Reference',
@@ -39,6 +43,8 @@ export const checkoutText = defineMessages(
     holdRule: (until) =>
       `该金额将在你的账户中冻结。商家可在 ${until} 前在此额度内扣款，余额随后解冻。只有商家可以提前解冻。`,
     mandateRule: '商家可在限额内自动扣款，直到你在卡包中关闭。每笔扣款 8 周内可退。',
+    days: (offset) => `每期按商家当地日期计算，自 ${offset} 零点开始。`,
+    arrears: (periods) => `某一期未扣的金额，可在其后 ${periods} 期内补扣，不占用当期额度。`,
     to: '收款方',
     unverifiedName: '名称（未核实）',
     reference: '单号',
@@ -56,14 +62,23 @@ export const periodText = ({ mandate_period: period }: Checkout): string | undef
   period && t.atMost(translate(WORDS, period));
 
 /** What a hold or a mandate lets the shop do. */
-export function ruleOf({ kind, hold_expires: expires }: Checkout): string | undefined {
-  return kind === 'mandate' ? t.mandateRule : expires && t.holdRule(dateTime(expires));
+export function ruleOf({ kind, hold_expires: expires, utc_offset: offset, arrears }: Checkout): string | undefined {
+  if (kind !== 'mandate') return expires && t.holdRule(dateTime(expires));
+  const days = offset !== undefined && t.days(utcOffsetText(offset));
+  return [t.mandateRule, days, arrears && t.arrears(arrears)].filter(Boolean).join(' ');
 }
 
-export function CheckoutCard({ checkout, children }: { checkout: Checkout; children?: ComponentChildren }) {
+interface CardProps {
+  checkout: Checkout;
+  /** A change of plan keeps some terms of the old mandate, so the rule for a new one does not apply. */
+  isChange?: boolean;
+  children?: ComponentChildren;
+}
+
+export function CheckoutCard({ checkout, isChange = false, children }: CardProps) {
   const { status, kind, shop, to_label: label, reference, note, done_at: doneAt, payer } = checkout;
   const deadline = kind === 'payment' ? t.until : t.acceptBy;
-  const rule = status === 'open' && ruleOf(checkout);
+  const rule = status === 'open' && !isChange && ruleOf(checkout);
   return (
     <section class="card stack">
       <div class={`checkout-head checkout-${status}`} aria-live="polite">

@@ -15,6 +15,8 @@ export interface Payment {
   id?: string | undefined;
   endToEndId?: string | undefined;
   remittance?: string | undefined;
+  /** The invoice or period that it claims. Only payments that were stored or submitted elsewhere have one. */
+  identity?: string | undefined;
   /** The time that its file asks for, in milliseconds, even if that has passed. */
   requested?: number;
 }
@@ -27,6 +29,8 @@ export interface Order extends Payment, Pick<Entry, 'carried'> {
   /** When it is to be paid, in milliseconds; 0 for as soon as it is approved. */
   due: number;
 }
+
+export type StoredLine = Api['StoredLine'] & Pick<Payment, 'identity'>;
 
 export interface Known {
   payer: string;
@@ -97,15 +101,16 @@ export function payoutLine(payer: string, run: string, order: Order): PayoutLine
   return { payer, payee, asset, amount, order: { run, id }, endToEndId, remittance };
 }
 
-export function paymentOfLine({ line }: Api['StoredLine'], from: bigint | string): Payment {
+export function paymentOfLine({ line, identity }: StoredLine, from: bigint | string): Payment {
   const { order, ...details } = lineOf(line);
-  return { ...details, ...order, requested: Number(from) };
+  return { ...details, ...order, identity, requested: Number(from) };
 }
 
 export function intendedOf(payer: string, payment: Payment): Api['IntendedPayment'] {
-  const { payee, asset, amount, run, id, endToEndId, remittance, requested } = payment;
+  const { payee, asset, amount, run, id, endToEndId, remittance, identity, requested } = payment;
   const due = requested ? String(new Date(requested).setHours(0, 0, 0, 0)) : undefined;
-  return { payer, payee, asset, amount: String(amount), run, order: id, end_to_end_id: endToEndId, remittance, due };
+  const names = { run, order: id, end_to_end_id: endToEndId, identity };
+  return { payer, payee, asset, amount: String(amount), ...names, remittance, due };
 }
 
 export function plannedOf(payer: string, { payee, asset, run, id }: Payment): Api['PlannedPayment'] {

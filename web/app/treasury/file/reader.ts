@@ -75,6 +75,10 @@ type Exports = {
   output: () => number;
 };
 
+/** Whether a file is a layout with a `[pays]` section. The reader takes no layouts. */
+export const isDeclaration = (bytes: Uint8Array): boolean =>
+  /^[ \t]*\[[ \t]*pays[ \t]*[\].]/m.test(new TextDecoder().decode(bytes));
+
 export async function readFile({ reader, bytes }: PaymentFile, options: ReadOptions): Promise<Reading> {
   const { memory, input, read, output } = (await WebAssembly.instantiate(reader)).exports as Exports;
   const request = new TextEncoder().encode(JSON.stringify({ ...options, rowsMax: ROWS_MAX }));

@@ -18,8 +18,9 @@ import type { Located } from '../../shared/payees.ts';
 import { describe, releasedBy } from '../describe.ts';
 import { apply, collect, DAY, type Session, submitRequest } from '../session.ts';
 import { CHUNK_LINES, headerOf, lineOf, payoutTree, slices } from '../wire.ts';
-import { type Order, payoutLine, totalsOf } from './orders.ts';
+import { type Order, payoutLine, type StoredLine, totalsOf } from './orders.ts';
 import { publishDetails } from './other-ledgers.ts';
+import { rootOfLines } from './root.ts';
 import { faults } from './words.ts';
 
 /** For how long after its date a file can still be approved and run. */
@@ -42,20 +43,33 @@ export async function loadFile({ client, account }: Session, payout: string): Pr
   return file;
 }
 
-const areLinesOf = (header: PayoutHeader, lines: readonly PayoutLine[]): boolean =>
-  lines.length === header.count && payoutTree(header.salt, lines).root === header.root;
+const areLinesOf = (header: PayoutHeader, lines: readonly PayoutLine[], identities: readonly string[] = []): boolean =>
+  lines.length === header.count && rootOfLines(header.salt, lines, identities) === header.root;
 
-/** All lines of a file, checked against the Merkle root of the header that is signed. */
-export async function checkedLines(
-  session: Session,
-  payout: string,
-  header: PayoutHeader,
-): Promise<Api['StoredLine'][]> {
-  const query = { payer: session.account, payout };
-  const stored = await collect(session.client.list('/v1/stored-files/lines', 'lines', { query }));
+const pageOfLines = ({ client, account }: Session, payout: string, after?: string): Promise<Api['StoredLinePage']> =>
+  client.get('/v1/stored-files/lines', { query: { payer: account, payout, after } });
+
+/** All lines of a file and their identities, checked against the Merkle root of the header that is signed. */
+export async function checkedLines(session: Session, payout: string, header: PayoutHeader): Promise<StoredLine[]> {
+  const stored: Api['StoredLine'][] = [];
+  const identities: string[] = [];
+  let after: string | undefined;
+  do {
+    const page = await pageOfLines(session, payout, after);
+    stored.push(...page.lines);
+    identities.push(...(page.identities ?? []));
+    after = page.next;
+  } while (after !== undefined);
   const lines = stored.map(({ line }) => lineOf(line));
-  if (!areLinesOf(header, lines)) throw new UserError(faults.linesDiffer);
-  return stored;
+  if (!areLinesOf(header, lines, identities)) throw new UserError(faults.linesDiffer);
+  return stored.map((each, place) => ({ ...each, identity: identities[place] }));
+}
+
+/** The page's own rows have no identities, so replacing a file that has them would remove their protection. */
+export async function checkReplaceable(session: Session, files: readonly Api['StoredFile'][]): Promise<void> {
+  for (const { payout } of files) {
+    if ((await pageOfLines(session, payout)).identities?.length) throw new UserError(faults.replacesDeclared);
+  }
 }
 
 /** The reference of a file's request. It follows from the file, so no second request can be submitted. */

@@ -46,6 +46,13 @@ export const faults = defineMessages(
     inTitle: (title: string, cause: string) => `A title says “${title}”. ${cause}`,
     unreadable: (reason: string) => `This cannot be read: ${reason}`,
     noReader: 'The file reader could not be loaded. Check your connection and reload the page, or use a newer browser.',
+    declaration:
+      'This is a layout that declares what a source pays. This page cannot apply it, and would not recognise an ' +
+      'invoice or period that is already paid. Submit the file with “syndic pay-file FILE --layout LAYOUT ' +
+      '--for-approval”, and sign it here.',
+    replacesDeclared:
+      'The waiting file names the invoices or periods that it pays, and an upload here would not. Replace it with ' +
+      '“syndic pay-file” and its layout.',
     amount: (cell: string) => `“${cell}” is not a positive amount with the decimals of its currency.`,
     asset: (asset: string) => `Your account has never held “${asset}”.`,
     noId: 'The row has no order id.',
@@ -106,6 +113,9 @@ export const faults = defineMessages(
     inTitle: (title, cause) => `标题中写有“${title}”：${cause}`,
     unreadable: (reason) => `无法读取，请检查文件格式和编码（${reason}）。`,
     noReader: '无法加载文件读取组件。请检查网络并刷新页面，或使用较新的浏览器。',
+    declaration:
+      '这是声明了付款对象的格式定义文件。本页面无法应用它，也就无法识别已付过的发票或期间。请使用“syndic pay-file FILE --layout LAYOUT --for-approval”提交，再在此签署。',
+    replacesDeclared: '原批次注明了所付的发票或期间，而在此上传的文件不会注明。请使用“syndic pay-file”及其格式定义文件替换。',
     amount: (cell) => `“${cell}”不是有效金额：须大于零，且小数位数不超过该币种的规定。`,
     asset: (asset) => `本账户从未持有“${asset}”。`,
     noId: '该行缺少订单号。',
