@@ -21,6 +21,10 @@ type IntendedPayment struct {
 	Remittance     string          `json:"remittance,omitempty"`
 	// Due is the start of the day for which it is requested.
 	Due wire.Timestamp `json:"due,omitempty"`
+	// Invoice, Supplier and Part are as in [PayRequest].
+	Invoice  string `json:"invoice,omitempty"`
+	Supplier string `json:"supplier,omitempty"`
+	Part     uint16 `json:"part,omitempty"`
 }
 
 // CheckPaymentsRequest is the argument of [Client.CheckPayments]. Its fields are those of POST /v1/payment-checks.
@@ -47,6 +51,16 @@ type PaymentCheck struct {
 	Transaction  *wire.TransactionID `json:"transaction"`
 	FreeOrder    string              `json:"free_order"`
 	DecisionKeys []string            `json:"decision_keys"`
+	// Identity is the idempotency key that a payment of an invoice claims in its last instruction, from protocol 6.
+	Identity string `json:"identity"`
+}
+
+// first returns the transaction of the other payment, if that was made.
+func (p PaymentCheck) first() *wire.TransactionID {
+	if p.Payment == nil || p.Payment.Payment == nil {
+		return nil
+	}
+	return &p.Payment.Payment.Transaction
 }
 
 // ExistingPayment is a payment that the ledger has made, will make, or was once asked to make.

@@ -35,6 +35,14 @@ type CheckoutRequest struct {
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
 	Signers        []Signer
+	// Order is optional, and names the shop's order in 1 to 128 bytes. An order has at most one payable link: other terms
+	// replace the open link, an expired one is renewed, and a paid order is refused with "order_paid". IdempotencyKey is
+	// then not used.
+	Order string
+	// TimeZone is optional, and makes the periods of a mandate begin with the days of an IANA time zone. It needs protocol 6.
+	TimeZone string
+	// Arrears, with TimeZone, is for how many later periods an uncollected amount can still be collected; at most 12.
+	Arrears uint8
 }
 
 // RequestResult is done once the request exists, and then has Request and Link. [Client.RequestOutcome] says whether the
@@ -44,6 +52,8 @@ type RequestResult struct {
 	Request PaymentID
 	// Link is the page to which you send the customer.
 	Link string
+	// Status is that of the request. A repeated call without an Order can give a link that is no longer open.
+	Status RequestStatus
 }
 
 // RequestPayment asks for a payment. The payee signs.
@@ -79,27 +89,59 @@ func (c *Client) createRequest(ctx context.Context, r CheckoutRequest, kind wire
 	if err != nil {
 		return RequestResult{}, err
 	}
-	var offer []wire.Instruction
-	if kind != (wire.CheckoutKindPayment{}) || r.ReturnURL != "" {
+	terms := checkoutTerms{r, kind, amount}
+	if terms.needsOffer() {
 		if at, err := c.readTime(ctx); err != nil {
 			return RequestResult{}, err
 		} else if at.protocol < checkoutProtocol {
 			return RequestResult{}, fmt.Errorf("a return URL, a hold or a mandate needs protocol 5, but the network has %d", at.protocol)
 		}
-		offer = only(wire.InstructionCheckout{Value: wire.CheckoutInstructionOffer{Payee: r.Payee, Kind: kind, ReturnUrl: r.ReturnURL}})
 	}
-	once := uint32(1)
-	build := func(at ledgerTime) []wire.Instruction {
-		return append(only(wire.InstructionRequestCreate{
-			To: r.Payee, Asset: r.Asset, Amount: &amount, Times: &once, Until: at.after(cmp.Or(r.ValidFor, 30*time.Minute)),
-			Reference: r.Reference, Note: r.Note,
-		}), offer...)
+	if r.Order != "" {
+		return c.linkOrder(ctx, terms)
 	}
-	result, err := c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payee), build, build})
+	var plan checkoutPlan
+	if r.TimeZone != "" || r.Arrears > 0 {
+		if plan, err = c.plan(ctx, terms); err != nil {
+			return RequestResult{}, err
+		}
+	}
+	build := func(at ledgerTime) []wire.Instruction { return terms.instructions(at, plan.UTCOffset) }
+	result, _, err := c.attempt(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payee), build, build}, reviewRefusal)
 	if err != nil {
-		return RequestResult{TaskResult: result}, err
+		return RequestResult{}, err
+	}
+	if result.Outcome == TaskKeyConflict {
+		result.Message += "; the first link may still be paid, so cancel it first, or name an Order"
 	}
 	return c.withLink(ctx, result)
+}
+
+// checkoutTerms is a valid request, with what it asks for.
+type checkoutTerms struct {
+	CheckoutRequest
+	kind   wire.CheckoutKind
+	amount wire.Amount
+}
+
+func (t checkoutTerms) needsOffer() bool {
+	return t.kind != (wire.CheckoutKindPayment{}) || t.ReturnURL != ""
+}
+
+// instructions returns the request and its offer. A mandate with a UTC offset is a subscription.
+func (t checkoutTerms) instructions(at ledgerTime, utcOffset *int16) []wire.Instruction {
+	once, kind := uint32(1), t.kind
+	create := only(wire.InstructionRequestCreate{
+		To: t.Payee, Asset: t.Asset, Amount: &t.amount, Times: &once, Until: at.after(cmp.Or(t.ValidFor, 30*time.Minute)),
+		Reference: t.Reference, Note: t.Note,
+	})
+	if !t.needsOffer() {
+		return create
+	}
+	if mandate, ok := kind.(wire.CheckoutKindMandate); ok && utcOffset != nil {
+		kind = wire.CheckoutKindSubscription{Period: mandate.Period, UTCOffset: *utcOffset, Arrears: t.Arrears}
+	}
+	return append(create, wire.InstructionCheckout{Value: wire.CheckoutInstructionOffer{Payee: t.Payee, Kind: kind, ReturnUrl: t.ReturnURL}})
 }
 
 type checkoutRecord struct {
@@ -114,7 +156,15 @@ type checkoutRecord struct {
 	Until                          wire.Timestamp
 }
 
+func (c *Client) linkOf(checkout checkoutRecord) string {
+	return cmp.Or(checkout.Link, c.node().url+"/checkout#pay="+checkout.Request.String())
+}
+
+// withLink adds the id, the link and the status of the request that a task has made.
 func (c *Client) withLink(ctx context.Context, result TaskResult) (RequestResult, error) {
+	if !result.IsDone() {
+		return RequestResult{TaskResult: result}, result.RequireDone()
+	}
 	found, err := checkoutRecord{}, errUnidentified
 	if id := result.Transaction; id != nil {
 		found, err = read(ctx, c, request{path: "/v1/checkouts/" + id.String()}, func(r checkoutRecord) error {
@@ -122,7 +172,10 @@ func (c *Client) withLink(ctx context.Context, result TaskResult) (RequestResult
 		})
 	}
 	if err == nil {
-		return RequestResult{result, found.Request, cmp.Or(found.Link, c.node().url+"/checkout#pay="+found.Request.String())}, nil
+		if found.Status == RequestExpired || found.Status == RequestCancelled {
+			result.Message = "an earlier call made this link, which has expired or was cancelled: name an Order to get a new one"
+		}
+		return RequestResult{result, found.Request, c.linkOf(found), found.Status}, nil
 	}
 	if problem := asProblem(err); problem != nil && problem.Status == http.StatusNotFound {
 		err = fmt.Errorf("%w; a node of release 0.3.0 or older has no checkout", err)

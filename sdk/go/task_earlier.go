@@ -51,6 +51,7 @@ func (c *Client) collectionOrder(ctx context.Context, creditor wire.AccountID, k
 			Instructions instructions
 			V4           instructions `json:"all_instructions"`
 			V5           instructions `json:"instructions_v5"`
+			V6           instructions `json:"instructions_v6"`
 		}
 	}
 	own := wire.Order{Run: "tasks", ID: shortKey(key)}
@@ -64,7 +65,7 @@ func (c *Client) collectionOrder(ctx context.Context, creditor wire.AccountID, k
 	if err != nil || first.Content == nil {
 		return own, cmp.Or(err, fmt.Errorf("this node lacks transaction %s, which used the key: call an archive node", id))
 	}
-	for _, each := range slices.Concat(first.Content.Instructions, first.Content.V4, first.Content.V5) {
+	for _, each := range slices.Concat(first.Content.Instructions, first.Content.V4, first.Content.V5, first.Content.V6) {
 		if each.Kind == "mandate-collect" {
 			return wire.Order{Run: each.Run, ID: each.Order}, nil
 		}
@@ -101,10 +102,7 @@ func (c *Client) checkDecisions(ctx context.Context, items []payoutItem) error {
 
 // result has an empty Outcome for a resemblance too, because a task has no person to ask.
 func (p PaymentCheck) result() TaskResult {
-	var first *wire.TransactionID
-	if p.Payment != nil && p.Payment.Payment != nil {
-		first = &p.Payment.Payment.Transaction
-	}
+	first := p.first()
 	switch p.Status {
 	case "new", "resembles":
 		return TaskResult{}

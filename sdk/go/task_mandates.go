@@ -163,6 +163,13 @@ type MandateInfo struct {
 	Payees                 []wire.AccountID
 	Purpose                string
 	Until, LastCollected   time.Time
+	// Period is that of its limit, such as "month". It and the fields below need a node of release 0.5.0.
+	Period string
+	// PeriodStart is when the present period began, and PeriodEnd when the next one begins.
+	PeriodStart, PeriodEnd time.Time
+	// Left is what the present period has left, and Arrears what earlier ones have, which a collection uses first. Both
+	// are exact decimals.
+	Left, Arrears string
 }
 
 type mandateRecord struct {
@@ -201,7 +208,7 @@ func (c *Client) GetMandate(ctx context.Context, r GetMandateRequest) (*MandateI
 		if err := cmp.Or(err, checkSubject("mandate", found.GetMandateRequest, r)); err != nil {
 			return nil, err
 		}
-		return c.mandateInfo(ctx, found)
+		return c.mandateInfo(ctx, found, query)
 	}
 	return nil, c.checkMandateIsLocal(ctx, r)
 }
@@ -220,7 +227,7 @@ func (c *Client) checkMandateIsLocal(ctx context.Context, r GetMandateRequest) e
 	return nil
 }
 
-func (c *Client) mandateInfo(ctx context.Context, m mandateRecord) (*MandateInfo, error) {
+func (c *Client) mandateInfo(ctx context.Context, m mandateRecord, query url.Values) (*MandateInfo, error) {
 	decimals, err := c.decimalsOf(ctx, m.Terms.Asset)
 	if err != nil {
 		return nil, err
@@ -233,6 +240,24 @@ func (c *Client) mandateInfo(ctx context.Context, m mandateRecord) (*MandateInfo
 		if limit := usage.Limit; limit.Period == "month" && limit.Amount != nil {
 			info.MaxPerMonth = cmp.Or(info.MaxPerMonth, limit.Amount.Decimal(decimals))
 		}
+	}
+	type allowance struct {
+		Period  string
+		Start   wire.Timestamp `json:"period_start"`
+		End     wire.Timestamp `json:"period_end"`
+		Left    *wire.Amount
+		Arrears wire.Amount
+	}
+	allowed, err := read(ctx, c, request{path: "/v1/mandates/allowance", query: query}, anyAnswer[allowance])
+	if unlessUnavailable(err) != nil {
+		return nil, err
+	} else if err != nil {
+		return info, nil
+	}
+	info.Period, info.PeriodStart, info.PeriodEnd = allowed.Period, optionalTime(allowed.Start), optionalTime(allowed.End)
+	info.Arrears = allowed.Arrears.Decimal(decimals)
+	if allowed.Left != nil {
+		info.Left = allowed.Left.Decimal(decimals)
 	}
 	return info, nil
 }

@@ -57,6 +57,15 @@ type PayRequest struct {
 	PayerName, PayeeName string
 	// ToBank confirms that a payment to a settlement account is meant for the bank itself, and is no refund to a customer.
 	ToBank bool
+	// Invoice is optional, and is the number of the invoice. From protocol 6 the ledger pays it once, under any
+	// idempotency key. It is also the default Remittance.
+	Invoice string
+	// Supplier, with Invoice, is the supplier's number, if the payer's files declare one.
+	Supplier string
+	// Part, with Invoice, is the number of the instalment. The default is 1.
+	Part uint16
+	// AllowSimilar is a person's answer that the Invoice is to be paid after the refusal "similar_order" or "invoice_returned".
+	AllowSimilar bool
 }
 
 // Pay transfers an amount, unless the node's review stops it. The payer signs. For a customer on another ledger, it
@@ -74,13 +83,20 @@ func (c *Client) Pay(ctx context.Context, r PayRequest) (TaskResult, error) {
 	if err != nil {
 		return TaskResult{}, err
 	}
+	r.Remittance = cmp.Or(r.Remittance, r.Invoice)
+	stopped, identity, err := c.checkInvoice(ctx, r, amount, routes)
+	if err != nil {
+		return TaskResult{}, err
+	} else if stopped.Outcome != "" {
+		return stopped, stopped.RequireDone()
+	}
 	transfer := Transfer(r.Payer, r.Payee, r.Asset, amount)
 	transfer.Remittance, transfer.EndToEndID = optional(r.Remittance), optional(r.EndToEndID)
 	instructions, err := c.routed(ctx, routes, transfer, partyNames{r.PayerName, r.PayeeName}, r.Signers)
 	if err != nil {
 		return TaskResult{}, err
 	}
-	build := func(ledgerTime) []wire.Instruction { return instructions }
+	build := func(ledgerTime) []wire.Instruction { return slices.Concat(instructions, identity) }
 	payment := task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payer), build, nil}
 	result, _, err := c.attempt(ctx, payment, reviewOfPayment(r.ToBank))
 	switch {

@@ -379,6 +379,8 @@ func (f lineFailure) reason() string {
 		return "account " + f.Cause + ", or its balance of the asset, is frozen"
 	case "short":
 		return "insufficient funds"
+	case "identity_paid":
+		return "its invoice or pay period was already paid"
 	case "payment_not_allowed":
 		return "the ledger's rules do not allow the payment, for example because of a pause or an ineligible account"
 	}

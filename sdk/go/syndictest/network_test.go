@@ -60,6 +60,9 @@ func TestTasksOnANetwork(t *testing.T) {
 		{"a payout pays what is missing", payout},
 		{"P-256 and SM2 keys pay", otherSchemes},
 		{"a stream resumes and can be cancelled", stream},
+		{"an order has one payable link", order},
+		{"a subscription's periods begin with the days of its time zone", subscription},
+		{"an invoice is paid once under two keys", invoice},
 		{"calls follow the clock of the node", clock},
 	} {
 		t.Run(each.name, func(t *testing.T) {

@@ -2,9 +2,14 @@ package org.syndic;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.syndic.task.RequestResult;
+import org.syndic.task.TaskResult;
 import org.syndic.wire.AccountId;
 import org.syndic.wire.Amount;
 import org.syndic.wire.AssetCode;
@@ -13,6 +18,8 @@ import org.syndic.wire.Wire;
 /** The arguments of {@link Client#requestPayment}, {@link Client#requestHold} and {@link Client#requestMandate}. */
 public final class CheckoutRequest extends TaskRequest<CheckoutRequest> {
     private static final int REFERENCE_BYTES_MAX = 36;
+    private static final int ORDER_BYTES_MAX = 128;
+    private static final int ARREARS_MAX = 12;
 
     private AccountId payee;
     private String reference;
@@ -21,6 +28,9 @@ public final class CheckoutRequest extends TaskRequest<CheckoutRequest> {
     private Optional<String> note = Optional.empty();
     private Optional<String> returnUrl = Optional.empty();
     private Duration validFor = Duration.ofMinutes(30);
+    private Optional<String> order = Optional.empty();
+    private Optional<String> timeZone = Optional.empty();
+    private int arrears;
 
     /** Required. Sets the account that is paid. It signs. */
     public CheckoutRequest payee(AccountId value) {
@@ -79,19 +89,85 @@ public final class CheckoutRequest extends TaskRequest<CheckoutRequest> {
         return this;
     }
 
+    /**
+     * Names the shop's order, in 1 to 128 bytes. An order has at most one payable link: other terms replace the open
+     * link, an expired one is renewed, and a paid order is refused with {@code order_paid}. The idempotency key is then
+     * neither required nor used.
+     */
+    public CheckoutRequest order(String value) {
+        order = Optional.ofNullable(value).map(name -> Arguments.name("order", name, ORDER_BYTES_MAX));
+        return this;
+    }
+
+    /** For a mandate: sets the IANA time zone whose days begin its periods. It needs protocol 6. */
+    public CheckoutRequest timeZone(String value) {
+        timeZone = Arguments.optional(value);
+        return this;
+    }
+
+    /** With a time zone: sets for how many later periods, at most 12, an uncollected amount can still be collected. */
+    public CheckoutRequest arrears(int periods) {
+        if (periods < 0 || periods > ARREARS_MAX) {
+            throw new IllegalArgumentException("arrears must be 0 to " + ARREARS_MAX + ", but is " + periods);
+        }
+        arrears = periods;
+        return this;
+    }
+
+    @Override
+    boolean usesKey() {
+        return order.isEmpty();
+    }
+
     RequestResult run(Task task, Wire.CheckoutKind kind) {
         var owner = new Wire.Actor.Account(Arguments.required("payee", payee));
         Arguments.name("reference", reference, REFERENCE_BYTES_MAX);
         Amount units = task.amount("amount", amount, Arguments.required("asset", asset));
-        boolean needsOffer = returnUrl.isPresent() || !(kind instanceof Wire.CheckoutKind.Payment);
-        if (needsOffer && task.protocol() < 5) {
+        if (needsOffer(kind) && task.protocol() < 5) {
             throw new IllegalArgumentException("a return URL, a hold or a mandate needs protocol 5");
         }
-        var offer = new Wire.CheckoutInstruction.Offer(payee, kind, returnUrl.orElse(""));
-        return Checkouts.withLink(task.context().transport(), task.runTimed(owner, (now, start) -> {
-            var create = new Wire.Instruction.RequestCreate(new Wire.PaymentRequest(payee, asset, Optional.of(units),
-                    Optional.empty(), Optional.of(1L), now.plus(validFor), reference, note.orElse("")));
-            return needsOffer ? List.of(create, new Wire.Instruction.Checkout(offer)) : List.of(create);
-        }));
+        if (order.isPresent()) {
+            return ShopOrders.link(
+                    task, owner, planQuery(kind, units), (now, utcOffset) -> instructions(kind, units, now, utcOffset));
+        }
+        Transport transport = task.context().transport();
+        Optional<Short> utcOffset = timeZone.isPresent() || arrears > 0
+                ? ShopOrders.plan(transport, planQuery(kind, units)).utcOffset()
+                : Optional.empty();
+        TaskResult result = task.runTimed(owner, (now, start) -> instructions(kind, units, now, utcOffset));
+        return Checkouts.withLink(transport, TaskResults.ifConflict(result,
+                result.message() + "; the first link may still be paid, so cancel it first, or name an `order`"));
+    }
+
+    private boolean needsOffer(Wire.CheckoutKind kind) {
+        return returnUrl.isPresent() || !(kind instanceof Wire.CheckoutKind.Payment);
+    }
+
+    /** Returns the request and its offer. A mandate with a UTC offset is a subscription. */
+    private List<Wire.Instruction> instructions(
+            Wire.CheckoutKind kind, Amount units, Instant now, Optional<Short> utcOffset) {
+        var create = new Wire.Instruction.RequestCreate(new Wire.PaymentRequest(payee, asset, Optional.of(units),
+                Optional.empty(), Optional.of(1L), now.plus(validFor), reference, note.orElse("")));
+        Wire.CheckoutKind offered = kind instanceof Wire.CheckoutKind.Mandate mandate && utcOffset.isPresent()
+                ? new Wire.CheckoutKind.Subscription(mandate.period(), utcOffset.get(), arrears)
+                : kind;
+        var offer = new Wire.CheckoutInstruction.Offer(payee, offered, returnUrl.orElse(""));
+        return needsOffer(kind) ? List.of(create, new Wire.Instruction.Checkout(offer)) : List.of(create);
+    }
+
+    private Request planQuery(Wire.CheckoutKind kind, Amount units) {
+        Map<String, Object> query =
+                new HashMap<>(Map.of("account", payee, "asset", asset, "amount", units, "reference", reference));
+        Map.of("order", order, "note", note, "return_url", returnUrl, "time_zone", timeZone)
+                .forEach((name, text) -> text.ifPresent(present -> query.put(name, present)));
+        if (arrears > 0) {
+            query.put("arrears", arrears);
+        }
+        if (kind instanceof Wire.CheckoutKind.Hold hold) {
+            query.put("hold_for", hold.lasts());
+        } else if (kind instanceof Wire.CheckoutKind.Mandate mandate) {
+            query.put("period", mandate.period().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        }
+        return Request.get("/v1/checkout-plan").with(query);
     }
 }

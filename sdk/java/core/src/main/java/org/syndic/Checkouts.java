@@ -16,6 +16,8 @@ import org.syndic.wire.Wire;
 /** Reads the link and the outcome of a request. */
 final class Checkouts {
     private static final Pattern ID = Pattern.compile("([0-9a-f]{64}):(0|[1-9][0-9]{0,2})");
+    private static final String ENDED =
+            "an earlier call made this link, which has expired or was cancelled: name an `order` to get a new one";
 
     record Checkout(
             String request, RequestOutcome.Status status, String kind, AccountId to, AssetCode asset, int decimals,
@@ -40,14 +42,20 @@ final class Checkouts {
                 found.payer(), found.payment());
     }
 
+    static String link(Transport transport, Checkout checkout) {
+        return checkout.link().orElse(transport.currentUrl() + "/checkout#pay=" + checkout.request());
+    }
+
     static RequestResult withLink(Transport transport, TaskResult result) {
         if (!result.isDone()) {
             return new RequestResult(result, Optional.empty(), Optional.empty());
         }
         try {
             Checkout found = read(transport, result.transaction().orElseThrow().toString());
-            String link = found.link().orElse(transport.currentUrl() + "/checkout#pay=" + found.request());
-            return new RequestResult(result, Optional.of(found.request()), Optional.of(link));
+            boolean hasEnded = found.status() == RequestOutcome.Status.EXPIRED
+                    || found.status() == RequestOutcome.Status.CANCELLED;
+            return new RequestResult(hasEnded ? TaskResults.withMessage(result, ENDED) : result,
+                    Optional.of(found.request()), Optional.of(link(transport, found)), Optional.of(found.status()));
         } catch (RuntimeException e) {
             boolean isAbsent = e instanceof ProblemException failed && failed.problem().status() == 404;
             TaskResult unread = TaskResults.unknown(result.transaction(), Optional.empty(),

@@ -22,6 +22,7 @@ import org.syndic.api.TransactionStatus;
 import org.syndic.proof.Proven;
 import org.syndic.proof.Validators;
 import org.syndic.task.MandateInfo;
+import org.syndic.task.OrderState;
 import org.syndic.task.PayeeCheck;
 import org.syndic.task.PayoutResult;
 import org.syndic.task.RequestOutcome;
@@ -193,6 +194,11 @@ public final class Client {
     /** Returns what became of a request. Fulfil an order only if its status is {@code DONE}. */
     public RequestOutcome requestOutcome(String request) {
         return Checkouts.outcome(tasks.transport(), request);
+    }
+
+    /** Returns the state of the order that a {@link CheckoutRequest} has named. One without a link is unpaid. */
+    public OrderState getOrder(AccountId payee, String order) {
+        return ShopOrders.state(tasks.transport(), payee, order);
     }
 
     /** Ends an open request. */
@@ -380,9 +386,6 @@ public final class Client {
 
     /** Reads any other route of the HTTP API, such as {@code /v1/mandates}, with the same failover and credentials. */
     public JsonNode get(String path, Map<String, ?> parameters) {
-        if (!path.startsWith("/")) {
-            throw new IllegalArgumentException("a path starts with a slash");
-        }
         return transport.read(Request.get(path).with(parameters), Function.identity());
     }
 

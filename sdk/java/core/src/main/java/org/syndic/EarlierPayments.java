@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.syndic.ReturnPaymentRequest.PaymentRecord;
 import org.syndic.api.PaymentCheck;
 import org.syndic.api.Posting;
@@ -37,7 +38,8 @@ final class EarlierPayments {
 
     private EarlierPayments() { }
 
-    static List<PaymentCheck> check(Transport transport, List<Map<String, String>> payments, Map<String, ?> options) {
+    static List<PaymentCheck> check(
+            Transport transport, List<? extends Map<String, ?>> payments, Map<String, ?> options) {
         Map<String, Object> body = new HashMap<>(options);
         body.put("payments", payments);
         return transport.read(Request.post("/v1/payment-checks", Json.of(body)), json -> {
@@ -69,8 +71,8 @@ final class EarlierPayments {
         Optional<Digest> first = checks.stream().findFirst().flatMap(OrderChecks.Check::transaction);
         if (first.isPresent()) {
             JsonNode content = transaction(transport, first.get()).path("content");
-            String older = content.hasNonNull("all_instructions") ? "all_instructions" : "instructions";
-            JsonNode instructions = content.path(content.hasNonNull("instructions_v5") ? "instructions_v5" : older);
+            JsonNode instructions = content.path(Stream.of("instructions_v6", "instructions_v5", "all_instructions")
+                    .filter(content::hasNonNull).findFirst().orElse("instructions"));
             if (instructions.isEmpty()) {
                 throw new IllegalArgumentException(
                         "this node lacks transaction " + first.get() + ", which used the key; call an archive node");
@@ -190,7 +192,7 @@ final class EarlierPayments {
         };
     }
 
-    private static Digest transactionOf(String payment) {
+    static Digest transactionOf(String payment) {
         return Digest.parse(payment.split(":")[0]);
     }
 
@@ -199,7 +201,7 @@ final class EarlierPayments {
     }
 
     /** Skips a route that an older node lacks, or that the node does not offer to this caller. */
-    private static <T> List<T> ifOffered(Supplier<List<T>> read) {
+    static <T> List<T> ifOffered(Supplier<List<T>> read) {
         try {
             return read.get();
         } catch (ProblemException e) {

@@ -2,11 +2,15 @@ package org.syndic;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.syndic.api.PayeeLocation.DepositAddress;
+import org.syndic.api.PaymentCheck;
 import org.syndic.task.TaskResult;
 import org.syndic.wire.AccountId;
+import org.syndic.wire.Amount;
 import org.syndic.wire.AssetCode;
 import org.syndic.wire.Wire;
 
@@ -14,6 +18,7 @@ import org.syndic.wire.Wire;
 public final class PayRequest extends TaskRequest<PayRequest> {
     /** The transfer follows the claim of the key. */
     private static final int TRANSFER_INDEX = 1;
+    private static final int PART_MAX = 65_535;
 
     private AccountId payer;
     private AccountId payee;
@@ -23,6 +28,10 @@ public final class PayRequest extends TaskRequest<PayRequest> {
     private Optional<String> endToEndId = Optional.empty();
     private PartyNames names = PartyNames.NONE;
     private boolean toBank;
+    private Optional<String> invoice = Optional.empty();
+    private Optional<String> supplier = Optional.empty();
+    private Optional<Integer> part = Optional.empty();
+    private boolean allowSimilar;
 
     /** Required. Sets the account that pays. */
     public PayRequest payer(AccountId value) {
@@ -98,26 +107,64 @@ public final class PayRequest extends TaskRequest<PayRequest> {
         return this;
     }
 
+    /**
+     * Sets the number of the invoice. From protocol 6 the ledger pays it once, under any idempotency key. It is also
+     * the default remittance.
+     */
+    public PayRequest invoice(String value) {
+        invoice = Optional.ofNullable(value);
+        return this;
+    }
+
+    /** With an invoice: sets the supplier's number, if the payer's files declare one. */
+    public PayRequest supplier(String value) {
+        supplier = Optional.ofNullable(value);
+        return this;
+    }
+
+    /** With an invoice: sets the number of the instalment. The default is 1. */
+    public PayRequest part(int value) {
+        if (value < 1 || value > PART_MAX) {
+            throw new IllegalArgumentException("part must be 1 to " + PART_MAX + ", but is " + value);
+        }
+        part = Optional.of(value);
+        return this;
+    }
+
+    /** Gives a person's answer to pay the invoice after {@code similar_order} or {@code invoice_returned}. */
+    public PayRequest allowSimilar(boolean value) {
+        allowSimilar = value;
+        return this;
+    }
+
     TaskResult run(Task task) {
-        var transfer = new Wire.Transfer(Arguments.required("payer", payer), Arguments.required("payee", payee),
-                Arguments.required("asset", asset), new Wire.TransferAmount.Exact(task.amount("amount", amount, asset)),
-                Optional.empty(), endToEndId, remittance, Optional.empty());
+        Arguments.required("payer", payer);
+        Arguments.required("payee", payee);
+        Amount units = task.amount("amount", amount, Arguments.required("asset", asset));
+        var transfer = new Wire.Transfer(payer, payee, asset, new Wire.TransferAmount.Exact(units), Optional.empty(),
+                endToEndId, remittance.or(() -> invoice), Optional.empty());
         var owner = new Wire.Actor.Account(payer);
         Routes routes = Routes.of(task, asset, List.of(payee));
         OtherBanks banks = task.otherBanks();
         Optional<DepositAddress> address = routes.deposit(payee);
+        Optional<PaymentCheck> check = checkInvoice(task, units, address.isPresent());
+        Optional<TaskResult> stopped = check.flatMap(found -> Invoices.verdict(found, allowSimilar));
+        if (stopped.isPresent()) {
+            return stopped.get();
+        }
         if (address.isPresent()) {
             List<Wire.Instruction> sealed = task.deposits().instructions(address.get(), transfer, names);
             TaskResult result = TaskResults.ofSealed(task.runReviewed(owner, sealed, toBank));
             return banks.delivered(result, TRANSFER_INDEX, address.get().account());
         }
         List<Wire.Instruction> instructions = new ArrayList<>(List.of(new Wire.Instruction.Transfer(transfer)));
+        if (routes.isProxy(payee) && !names.equals(PartyNames.NONE)) {
+            instructions.add(note(task, routes));
+        }
+        check.flatMap(PaymentCheck::identity).ifPresent(identity -> instructions.add(Task.claim(owner, identity)));
         if (!routes.isProxy(payee)) {
             TaskResult result = task.runReviewed(owner, instructions, toBank);
             return routes.isOfOlderNode() ? banks.explained(result, payee).orElse(result) : result;
-        }
-        if (!names.equals(PartyNames.NONE)) {
-            instructions.add(note(task, routes));
         }
         TaskResult result = task.runReviewed(owner, instructions, toBank);
         if (OtherBanks.lacksAccount(result)) {
@@ -125,6 +172,24 @@ public final class PayRequest extends TaskRequest<PayRequest> {
             result = task.run(owner, instructions.toArray(Wire.Instruction[]::new));
         }
         return banks.delivered(result, TRANSFER_INDEX, payee);
+    }
+
+    private Optional<PaymentCheck> checkInvoice(Task task, Amount units, boolean isSealed) {
+        if (invoice.isEmpty() && supplier.isEmpty() && part.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, Object> payment = new HashMap<>(Map.of(
+                "payer", payer.toString(), "payee", payee.toString(), "asset", asset.toString(),
+                "amount", units.toString(), "idempotency_key", task.key(),
+                "invoice", Arguments.required("with supplier or part, invoice", invoice.orElse(null))));
+        if (isSealed) {
+            throw new IllegalArgumentException(
+                    "invoice: the payee is sealed, so pay it with `syndic transfer --identity-secret`");
+        }
+        Map.of("supplier", supplier, "part", part, "end_to_end_id", endToEndId,
+                "remittance", remittance.or(() -> invoice))
+                .forEach((name, value) -> value.ifPresent(present -> payment.put(name, present)));
+        return Optional.of(Invoices.check(task.context().transport(), payment));
     }
 
     private Wire.Instruction note(Task task, Routes routes) {

@@ -46,6 +46,7 @@ final class Payout {
                 case "account_closed" -> "account " + account + " is closed";
                 case "account_frozen" -> "account " + account + ", or its balance of the asset, is frozen";
                 case "short" -> "insufficient funds";
+                case "identity_paid" -> "its invoice or pay period was already paid";
                 case "payment_not_allowed" -> "the ledger's rules do not allow the payment, for example because of a "
                         + "pause or an ineligible account";
                 default -> "the ledger refused the line with " + code;

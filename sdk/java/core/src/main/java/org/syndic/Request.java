@@ -11,6 +11,9 @@ import org.syndic.wire.Unsigned;
 /** An HTTP request without its node. It is a POST if it has a body. A read may ask the node to wait. */
 record Request(String target, String contentType, byte[] body, Duration waitTime) {
     static Request get(String path) {
+        if (!path.startsWith("/")) {
+            throw new IllegalArgumentException("a path starts with a slash");
+        }
         return new Request(path, "", new byte[0], Duration.ZERO);
     }
 

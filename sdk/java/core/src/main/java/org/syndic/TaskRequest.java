@@ -47,8 +47,12 @@ public abstract class TaskRequest<R extends TaskRequest<R>> {
 
     Task start(TaskContext context) {
         var timer = new TaskTimer(timeout, this instanceof PayOutRequest);
-        return new Task(context.within(timer), Arguments.required("idempotencyKey", idempotencyKey),
-                Arguments.required("signers", signers));
+        String key = usesKey() ? Arguments.required("idempotencyKey", idempotencyKey) : "";
+        return new Task(context.within(timer), key, Arguments.required("signers", signers));
+    }
+
+    boolean usesKey() {
+        return true;
     }
 
     @SuppressWarnings("unchecked") // Only this package has subclasses, and each names itself as R.

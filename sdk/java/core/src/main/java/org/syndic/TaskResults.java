@@ -131,10 +131,11 @@ final class TaskResults {
                 + "use a new key only if that collection was declined");
     }
 
-    private static TaskResult ifConflict(TaskResult result, String message) {
-        if (result.outcome() != TaskOutcome.KEY_CONFLICT) {
-            return result;
-        }
+    static TaskResult ifConflict(TaskResult result, String message) {
+        return result.outcome() == TaskOutcome.KEY_CONFLICT ? withMessage(result, message) : result;
+    }
+
+    static TaskResult withMessage(TaskResult result, String message) {
         return new TaskResult(result.outcome(), result.transaction(), result.height(), result.code(), message,
                 result.detailsKnown(), result.differs(), result.findings());
     }

@@ -13,10 +13,19 @@ import org.syndic.wire.Digest;
  *
  * @param status {@code new}, {@code paid}, {@code pending}, {@code cancelled}, {@code key-conflict}, or
  *     {@code resembles}, which is a question for a person
+ * @param identity from protocol 6, the idempotency key that a payment of an invoice claims in its last instruction
  */
 public record PaymentCheck(
         String status, Optional<String> reason, Optional<Existing> payment, List<String> differs, Optional<Long> row,
-        Optional<Digest> transaction, Optional<String> freeOrder, List<String> decisionKeys) {
+        Optional<Digest> transaction, Optional<String> freeOrder, List<String> decisionKeys,
+        Optional<String> identity) {
+    /** Creates a verdict without an identity. */
+    public PaymentCheck(
+            String status, Optional<String> reason, Optional<Existing> payment, List<String> differs,
+            Optional<Long> row, Optional<Digest> transaction, Optional<String> freeOrder, List<String> decisionKeys) {
+        this(status, reason, payment, differs, row, transaction, freeOrder, decisionKeys, Optional.empty());
+    }
+
     /** A payment that the ledger has made, will make, or was once asked to make. */
     public record Existing(
             String state, Optional<String> kind, AccountId payer, Optional<AccountId> payee, AssetCode asset,

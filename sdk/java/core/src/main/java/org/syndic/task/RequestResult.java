@@ -7,8 +7,15 @@ import java.util.Optional;
  *
  * @param request if it is done, the id to store with the order
  * @param link if it is done, the page to which you send the customer
+ * @param status that of the request; a repeated call that names no order can give a link that is no longer open
  */
-public record RequestResult(TaskResult result, Optional<String> request, Optional<String> link) {
+public record RequestResult(
+        TaskResult result, Optional<String> request, Optional<String> link, Optional<RequestOutcome.Status> status) {
+    /** Creates a result without a status. */
+    public RequestResult(TaskResult result, Optional<String> request, Optional<String> link) {
+        this(result, request, link, Optional.empty());
+    }
+
     /**
      * Returns this result.
      *

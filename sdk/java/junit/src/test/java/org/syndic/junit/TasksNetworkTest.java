@@ -1,28 +1,41 @@
 package org.syndic.junit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.syndic.AccountStream;
+import org.syndic.CheckoutRequest;
 import org.syndic.Client;
+import org.syndic.CollectRequest;
 import org.syndic.Instructions;
 import org.syndic.OpenAccountRequest;
 import org.syndic.PayOutLine;
 import org.syndic.PayOutRequest;
 import org.syndic.PayRequest;
+import org.syndic.ReturnPaymentRequest;
 import org.syndic.Signer;
 import org.syndic.task.AccountEvent;
+import org.syndic.task.MandateInfo;
+import org.syndic.task.OrderState;
+import org.syndic.task.RequestOutcome;
+import org.syndic.task.RequestResult;
 import org.syndic.task.TaskOutcome;
 import org.syndic.task.TaskResult;
 import org.syndic.wire.AccountId;
@@ -31,6 +44,8 @@ import org.syndic.wire.AssetCode;
 import org.syndic.wire.Digest;
 import org.syndic.wire.InstitutionCode;
 import org.syndic.wire.KeyScheme;
+import org.syndic.wire.Unsigned;
+import org.syndic.wire.Wire;
 
 /** Runs tasks against the real ledger, through each control of the fixture. */
 @Timeout(300)
@@ -112,6 +127,109 @@ class TasksNetworkTest {
             client.pay(payment().payer(account).signers(key)).requireDone();
         }
         assertReceived("25.00");
+    }
+
+    @Test
+    void anOrderHasOnePayableLink() {
+        assertOrder("UNPAID 0 0 0");
+        CheckoutRequest basket = checkout().order("order 7");
+        RequestResult first = client.requestPayment(basket).requireDone();
+        RequestResult again = client.requestPayment(basket);
+        assertResult(TaskOutcome.ALREADY_DONE, "", again.result());
+        assertEquals(first.link(), again.link());
+
+        basket.amount("12").note("two books").returnUrl("https://shop.example/?order=7&paid");
+        RequestResult second = client.requestPayment(basket).requireDone();
+        assertEquals(RequestOutcome.Status.CANCELLED, client.requestOutcome(first.request().orElseThrow()).status());
+        assertResult(TaskOutcome.ALREADY_DONE, "", client.requestPayment(basket).result());
+        assertEquals(second.link(), assertOrder("OPEN 0.00 0.00 0.00").link());
+
+        asPayer(new Wire.Instruction.RequestPay(id(second), payer.id(), Amount.ofMinorUnits(1200)));
+        RequestResult paid = client.requestPayment(basket);
+        assertResult(TaskOutcome.REFUSED, "order_paid", paid.result());
+        assertEquals(Optional.empty(), paid.link());
+        client.returnPayment(refund(assertOrder("PAID 12.00 0.00 12.00").payment().orElseThrow()).amount("5"))
+                .requireDone();
+        assertOrder("PAID 12.00 5.00 7.00");
+    }
+
+    @Test
+    void thePeriodsOfASubscriptionBeginWithTheDaysOfItsTimeZone() {
+        CheckoutRequest plan = checkout().timeZone("Asia/Kolkata").arrears(2).idempotencyKey("club");
+        RequestResult asked = client.requestMandate(plan, Wire.Period.HALF_YEAR).requireDone();
+        asPayer(grantFor(asked),
+                new Wire.Instruction.Checkout(new Wire.CheckoutInstruction.Accept(id(asked), payer.id())));
+        assertEquals(Optional.of(RequestOutcome.Status.DONE),
+                client.requestMandate(plan, Wire.Period.HALF_YEAR).status());
+        client.collect(new CollectRequest().payer(payer.id()).creditor(payee.id()).reference("R-7").asset("DEM")
+                .amount("4").idempotencyKey("first").signers(payee.signer())).requireDone();
+        MandateInfo mandate = client.getMandate(payer.id(), payee.id(), "R-7").orElseThrow();
+        assertEquals(List.of(Wire.Period.HALF_YEAR, new BigDecimal("6.00"), new BigDecimal("0.00")),
+                List.of(mandate.period().orElseThrow(), mandate.left().orElseThrow(), mandate.arrears().orElseThrow()));
+        for (var time : List.of(mandate.periodStart(), mandate.periodEnd())) {
+            assertEquals(LocalTime.MIDNIGHT, LocalTime.ofInstant(time.orElseThrow(), ZoneId.of("Asia/Kolkata")));
+        }
+    }
+
+    @Test
+    void anInvoiceIsPaidOnceUnderTwoKeys() {
+        PayRequest invoice = payment().invoice("RE-117").supplier("70001");
+        TaskResult first = client.pay(invoice.idempotencyKey("a")).requireDone();
+        for (String key : List.of("a", "b")) {
+            TaskResult again = client.pay(invoice.idempotencyKey(key));
+            assertResult(TaskOutcome.ALREADY_DONE, "", again);
+            assertEquals(first.transaction(), again.transaction());
+        }
+        assertResult(TaskOutcome.KEY_CONFLICT, "identity_paid", client.pay(invoice.amount("5")));
+        Digest second = client.pay(invoice.part(2)).requireDone().transaction().orElseThrow();
+        client.returnPayment(refund(second.toString())).requireDone();
+        assertResult(TaskOutcome.REFUSED, "invoice_returned", client.pay(invoice.idempotencyKey("c")));
+        assertResult(TaskOutcome.DONE, "", client.pay(invoice.allowSimilar(true)));
+        assertThrows(IllegalArgumentException.class, () -> client.pay(invoice.invoice("RE-1, RE-2")));
+        assertReceived("17.50");
+    }
+
+    private CheckoutRequest checkout() {
+        return new CheckoutRequest().payee(payee.id()).reference("R-7").asset("DEM").amount("10")
+                .signers(payee.signer());
+    }
+
+    private ReturnPaymentRequest refund(String payment) {
+        return new ReturnPaymentRequest().payee(payee.id()).payment(payment).idempotencyKey("refund")
+                .signers(payee.signer());
+    }
+
+    /** Returns the mandate that a customer's wallet grants for the subscription. */
+    private Wire.Instruction grantFor(RequestResult asked) {
+        long created = client.get("/v1/checkouts/" + asked.request().orElseThrow(), Map.of()).path("created").asLong();
+        Instant midnight = Instant.ofEpochMilli(created).atZone(ZoneId.of("Asia/Kolkata"))
+                .truncatedTo(ChronoUnit.DAYS).toInstant();
+        var terms = new Wire.MandateTerms(new AssetCode("DEM"), List.of(), "", Wire.MandateScheme.CORE, midnight,
+                Unsigned.toInstant(-1), (short) 330, 0, 0, Duration.ofDays(1096).toMillis(), 0);
+        Amount amount = Amount.ofMinorUnits(1000);
+        var limit = new Wire.MandateLimit(Wire.Period.HALF_YEAR, true, Optional.of(amount), Optional.empty());
+        return new Wire.Instruction.Mandate(new Wire.MandateInstruction.Mandate(
+                new Wire.MandateId(payer.id(), payee.id(), "R-7"),
+                new Wire.MandateAction.Grant(terms, new Wire.MandateLimits(amount, List.of(limit)))));
+    }
+
+    private void asPayer(Wire.Instruction... instructions) {
+        client.submit(client.sign(List.of(instructions), payer.signer())).orThrow();
+    }
+
+    private static Wire.PaymentId id(RequestResult asked) {
+        String[] parts = asked.request().orElseThrow().split(":");
+        return new Wire.PaymentId(Digest.parse(parts[0]), Integer.parseInt(parts[1]));
+    }
+
+    private OrderState assertOrder(String expected) {
+        OrderState state = client.getOrder(payee.id(), "order 7");
+        assertEquals(expected, state.status() + " " + state.paid() + " " + state.refunded() + " " + state.refundable());
+        return state;
+    }
+
+    private static void assertResult(TaskOutcome outcome, String code, TaskResult result) {
+        assertEquals(outcome + " " + code, result.outcome() + " " + result.code().orElse(""), result.message());
     }
 
     private PayRequest payment() {
