@@ -171,7 +171,7 @@ impl Field {
             after.strip_suffix('*').map_or((after, false), |rest| (rest, true)),
         ];
         let is_plain = |(text, is_open): &(&str, bool)| {
-            !text.contains('*') && !text.contains(WANTED) && !(*is_open && text.is_empty())
+            !(text.contains('*') || text.contains(WANTED) || (*is_open && text.is_empty()))
         };
         parts.iter().all(is_plain).then_some(parts)
     }
