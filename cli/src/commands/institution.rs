@@ -212,7 +212,8 @@ async fn note_if_not_jailed(global: &GlobalArguments, client: &Client, by: Insti
     let Ok(list) = client.institutions().await else { return };
     if !global.json && list.institutions.iter().any(|each| each.code == by.as_str() && each.jailed_since.is_none()) {
         output::note(format_args!(
-            "note:  {by} is not jailed, so this request has no effect; `syndic candidates` says why a candidate is not elected"
+            "note:  {by} is not jailed, so this request has no effect; if `syndic candidates` says that it will be jailed, \
+             repeat this in the next epoch"
         ));
     }
 }

@@ -9,11 +9,12 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use syndic_back_office::failure::{Exit, Failure};
 use syndic_back_office::tables::text::{table, text};
+use syndic_client::api::election::ElectionQuery;
 use syndic_client::api::history::{HISTORY_RANGE, HistoryRange};
 use syndic_client::api::node::{Membership, NODE, NodeInfo, NodeRole};
 use syndic_client::api::number::Whole;
 use syndic_client::api::status::{ProtocolReport, Status, ViewOutcome, VotingState};
-use syndic_client::client::Client;
+use syndic_client::client::{Client, ClientError};
 use syndic_client::time_text::utc;
 use syndic_types::numbers::Timestamp;
 
@@ -47,7 +48,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StatusCommand) -> Re
                 .answer(&answer, || format!("this node is a {}: stopping it does not affect the quorum", role.name()));
             return Ok(());
         }
-        let left = IfStopped::of(&status, &client.validators().await?);
+        let left = if_stopped(&client, &status).await?;
         global.answer(&left, || left.text());
         return if left.is_quorum { Ok(()) } else { Err(Failure::reported(Exit::Refused)) };
     }
@@ -55,6 +56,15 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StatusCommand) -> Re
     let report = Report { status, node, history };
     global.answer(&report, || screen(&report, client.node()));
     Ok(())
+}
+
+/// What is left of a quorum if the client's node stops.
+pub(crate) async fn if_stopped(client: &Client, status: &Status) -> Result<IfStopped, ClientError> {
+    let election = match client.trial_election(&ElectionQuery::default()).await {
+        Err(error) if error.problem().is_some_and(|problem| problem.status == 404) => None,
+        answer => Some(answer?),
+    };
+    Ok(IfStopped::of(status, &client.validators().await?, election.as_ref()))
 }
 
 /// The answer of a route that nodes up to release 0.2.0 lack, and that visitors may not call.

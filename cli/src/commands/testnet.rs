@@ -2,7 +2,7 @@
 //!
 //! Progress goes to standard error; the table of nodes and what to type next go to standard output.
 
-use crate::commands::status::if_stopped::IfStopped;
+use crate::commands::status::if_stopped;
 use crate::context::GlobalArguments;
 use crate::terminal::output;
 use crate::testnet::directory::{DEFAULT_DIRECTORY, Members, Node, Testnet, default_codes};
@@ -215,7 +215,7 @@ fn show_table(global: &GlobalArguments, testnet: &Testnet) -> Result<(), Failure
 /// What `syndic status --if-stopped` says, if the node answers.
 fn quorum_without(testnet: &Testnet, node: &Node) -> Option<String> {
     process::id(testnet, node)?;
-    status::query(node, async |client| Ok(IfStopped::of(&client.status().await?, &client.validators().await?).text()))
+    status::query(node, async |client| Ok(if_stopped(client, &client.status().await?).await?.text()))
 }
 
 fn up(global: &GlobalArguments, command: &TestnetCommand, testnet: &Testnet) -> Result<(), Failure> {

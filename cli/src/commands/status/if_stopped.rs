@@ -2,9 +2,11 @@
 //!
 //! - a validator counts as there if it has voted in the last views, and its node is connected and says that it votes, or only
 //!   lacks a link to this one;
-//! - those that are left must all be connected with each other, because nodes of release 0.4.0 and earlier relay no votes.
+//! - those that are left must all be connected with each other, because nodes of release 0.4.0 and earlier relay no votes;
+//! - the validators that would be elected now need a quorum too, because a stopped node that has declared itself ready is elected.
 
 use serde::Serialize;
+use syndic_client::api::election::TrialElection;
 use syndic_client::api::number::Whole;
 use syndic_client::api::status::{Peer, Status, ViewOutcome, ViewReport, VotingState};
 use syndic_client::api::validator::{Validator, ValidatorList};
@@ -26,11 +28,38 @@ pub(crate) struct IfStopped {
     away: Vec<String>,
     /// Those that are there, but not counted because they lack a link to another.
     unlinked: Vec<String>,
+    /// Present if only the validators of the next epoch would lack a quorum.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next_epoch: Option<NextEpoch>,
+}
+
+#[derive(Debug, PartialEq, Eq, Serialize)]
+struct NextEpoch {
+    epoch: Whole,
+    weight_left: Whole,
+    weight_total: Whole,
+    away: Vec<String>,
+}
+
+impl NextEpoch {
+    /// None if the others would have a quorum. `lacking` are the present validators that do not count.
+    fn without_quorum(election: &TrialElection, own: &str, lacking: &[&str]) -> Option<Self> {
+        let others = election.validators.iter().filter(|each| each.institution != own);
+        let (there, away): (Vec<_>, Vec<_>) =
+            others.partition(|each| each.is_heard && !lacking.contains(&each.institution.as_str()));
+        let left = there.iter().fold(0u64, |sum, each| sum.saturating_add(each.weight.0));
+        (!Weight::new(left).is_quorum_of(Weight::new(election.weight_total.0))).then(|| Self {
+            epoch: election.epoch,
+            weight_left: Whole(left),
+            weight_total: election.weight_total,
+            away: away.iter().map(|each| each.institution.clone()).collect(),
+        })
+    }
 }
 
 impl IfStopped {
-    /// By a node's status and the validators of its epoch.
-    pub(crate) fn of(status: &Status, list: &ValidatorList) -> Self {
+    /// By a node's status, the validators of its epoch, and its trial election if it holds one.
+    pub(crate) fn of(status: &Status, list: &ValidatorList, election: Option<&TrialElection>) -> Self {
         let others = list.validators.iter().filter(|validator| validator.institution != status.institution);
         let (mut there, away): (Vec<&Validator>, Vec<&Validator>) =
             others.partition(|validator| is_there(status, &validator.institution));
@@ -39,19 +68,35 @@ impl IfStopped {
             unlinked.push(there.remove(place).institution.clone());
         }
         let left = there.iter().fold(0u64, |sum, validator| sum.saturating_add(validator.weight.0));
+        let has_quorum = Weight::new(left).is_quorum_of(Weight::new(list.weight_total.0));
+        let lacking: Vec<&str> =
+            away.iter().map(|each| &each.institution).chain(&unlinked).map(String::as_str).collect();
+        let next_epoch = election
+            .filter(|election| has_quorum && !election.sitting_go_on)
+            .and_then(|election| NextEpoch::without_quorum(election, &status.institution, &lacking));
         Self {
             institution: status.institution.clone(),
             weight_left: Whole(left),
             weight_total: list.weight_total,
-            is_quorum: Weight::new(left).is_quorum_of(Weight::new(list.weight_total.0)),
+            is_quorum: has_quorum && next_epoch.is_none(),
             away: away.iter().map(|validator| validator.institution.clone()).collect(),
             unlinked,
+            next_epoch,
         }
     }
 
     /// The same for people.
     pub(crate) fn text(&self) -> String {
-        let Self { institution, weight_left, weight_total, is_quorum, away, unlinked } = self;
+        let Self { institution, weight_left, weight_total, is_quorum, away, unlinked, next_epoch } = self;
+        if let Some(NextEpoch { epoch, weight_left, weight_total, away }) = next_epoch {
+            let away =
+                if away.is_empty() { String::new() } else { format!("; already unavailable: {}", away.join(", ")) };
+            return format!(
+                "without {institution}, the other validators elected for epoch {epoch} would have a weight of {weight_left} of \
+                 {weight_total}, NO quorum: the chain halts when this epoch ends{away}\n\
+                 `syndic candidates` shows the next election"
+            );
+        }
         let end = match (is_quorum, unlinked.is_empty()) {
             (true, _) => "a quorum: the chain continues",
             (false, true) => "NO quorum: the chain halts",
@@ -198,7 +243,7 @@ mod tests {
             next_leaders: Vec::new(),
             validators: ["AB", "CD", "EF", "GH"].map(validator).to_vec(),
         };
-        let said = IfStopped::of(&status, &list).text();
+        let said = IfStopped::of(&status, &list, None).text();
         let (left, undo) = said.split_once('\n').unwrap();
         assert_eq!(left, format!("without AB, the other validators have a weight of {expected}"));
         assert!(undo.starts_with("when the node is started again"), "{undo}");

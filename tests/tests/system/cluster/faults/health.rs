@@ -5,6 +5,7 @@ use syndic_tests::byzantine::payments::Payments;
 use syndic_tests::faults::links::Links;
 use syndic_tests::faults::wrong_clock::Clock;
 use syndic_tests::network::cluster::Cluster;
+use syndic_tests::network::members::wait_for_validators;
 use syndic_tests::network::processes::{Network, Node, Said, number};
 use syndic_tests::network::time;
 use syndic_types::codec::encode;
@@ -64,6 +65,26 @@ fn a_stop_is_approved_only_if_the_others_vote_and_are_connected_with_each_other(
     network.nodes[3].start();
     wait_status(&network, &network.nodes[0], "\"is_voting\":false");
     wait_verdict(&network, 1, "already unavailable: GH");
+}
+
+#[test]
+fn a_stop_is_not_approved_if_the_next_validators_would_have_no_quorum() {
+    let mut network =
+        Cluster::always_virtual(&["AB", "CD", "EF", "GH", "IJ"], "epoch_length = 30000\nidle_interval = 500");
+    network.start_all();
+    network.nodes[4].kill();
+    wait_for_validators(&network, &network.nodes[..1], &CODES);
+    network.nodes[4].start();
+    let if_stopped = |network: &Network| network.syndic(&["status", "--if-stopped", "--node", &network.nodes[0].url()]);
+    // IJ declares itself ready, and so is elected although it stops again.
+    time::sleep(std::time::Duration::from_secs(15));
+    if_stopped(&network).done();
+    network.nodes[4].kill();
+    let said = network.wait("the stop is refused", || Some(if_stopped(&network)).filter(|said| said.status == 1));
+    assert!(
+        said.out.contains("3 of 5, NO quorum: the chain halts when this epoch ends; already unavailable: IJ"),
+        "{said:?}"
+    );
 }
 
 #[test]
