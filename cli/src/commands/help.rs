@@ -33,8 +33,9 @@ const FILE_OPTIONS: &str = "delimiter sheet ignore-column ignore-titles book-sep
 /// What `-h` also leaves out of single commands.
 const RARE_OPTIONS: &[(&str, &str)] = &[
     ("syndic transfer", "at-least keep payer-name payee-name ultimate-payer ultimate-payee refundable-days to-bank"),
+    ("syndic transfer", "identity-secret"),
     ("syndic pay-file", FILE_OPTIONS),
-    ("syndic pay-file", "payee"),
+    ("syndic pay-file", "payee skip-bad"),
     ("syndic mandate collect-file", FILE_OPTIONS),
     ("syndic mandate collect-file", "all-or-nothing schedule replace"),
     ("syndic asset create", "kyc-level trust expire-after expiry-period redeemable-at redeemable-from"),

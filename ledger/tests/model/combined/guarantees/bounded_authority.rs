@@ -239,7 +239,9 @@ fn invoked(id: PaymentId, up_to: &[Any]) -> Vec<Subject> {
         ) => {
             vec![Subject::Terms(*contract)]
         }
-        (_, Family::Payout(payout::Instruction::Chunk(chunk))) => vec![Subject::Instruction(chunk.payout.opened)],
+        (_, Family::Payout(payout::Instruction::Chunk(chunk) | payout::Instruction::IdentifiedChunk { chunk, .. })) => {
+            vec![Subject::Instruction(chunk.payout.opened)]
+        }
         (_, Family::Payout(payout::Instruction::Line(_))) => return invoked(id, &up_to[..up_to.len() - 1]),
         (_, Family::Fx(fx::Instruction::Pay { asset, route, .. })) => {
             let taken = [*asset].into_iter().chain(route.iter().map(|hop| hop.asset));

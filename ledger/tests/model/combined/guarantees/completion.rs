@@ -38,9 +38,10 @@ pub(super) fn observe(step: Step<'_>) {
                 }
             }
             Family::Agreement(agreement::Instruction::Run { agreement: id }) => check_paused_clause(step, *id),
-            Family::Payout(payout::Instruction::Chunk(payout::Chunk { step: payout::Step::Stage, .. })) => {
-                check_staged(step)
-            }
+            Family::Payout(
+                payout::Instruction::Chunk(payout::Chunk { step: payout::Step::Stage, .. })
+                | payout::Instruction::IdentifiedChunk { chunk: payout::Chunk { step: payout::Step::Stage, .. }, .. },
+            ) => check_staged(step),
             // The receiver has accepted nothing yet, so it may still close its account.
             Family::Interbank(&interbank::Instruction::Send {
                 channel, total, mode: interbank::Mode::Gross, ..

@@ -219,7 +219,8 @@ fn any_checkout(dice: &Dice, ledger: &Ledger) -> Vec<Any> {
         reference: text(&dice.below(1_000).to_string()),
         note: text(""),
     };
-    let kind = dice.pick(&[Kind::Payment, Kind::Hold { lasts: 1_000 }, Kind::Mandate { period }]);
+    let subscription = Kind::Subscription { period, utc_offset: 60, arrears: 0 };
+    let kind = dice.pick(&[Kind::Payment, Kind::Hold { lasts: 1_000 }, Kind::Mandate { period }, subscription]);
     vec![
         Any::RequestCreate(Box::new(request)),
         checkout::Instruction::Offer { payee, kind, return_url: text("") }.into(),

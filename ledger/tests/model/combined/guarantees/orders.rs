@@ -1,10 +1,13 @@
-//! Generators of stored files and of standing orders with explicit dates. The lines of a file follow from its salt.
+//! Generators of stored files and of standing orders with explicit dates. The lines of a file and their identities
+//! follow from its salt.
 
 use super::super::payout::{any_header, chunk_roots, lines_of};
 use super::scenes::{Cue, cast, interference, send};
 use super::*;
 use payout::{Chunk, FileChunk, Header, Instruction, PayoutId};
-use syndic_types::receipt_tree::ReceiptPath;
+use syndic_types::hash::Digest;
+use syndic_types::identity::Identity;
+use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
 
 /// The file that was prepared last.
 fn newest(ledger: &Ledger) -> Option<(PayoutId, Header)> {
@@ -12,16 +15,33 @@ fn newest(ledger: &Ledger) -> Option<(PayoutId, Header)> {
     files.into_iter().max_by_key(|(_, file)| file.prepared).map(|(id, file)| (id, file.header.clone()))
 }
 
-fn chunks(id: PayoutId, header: &Header) -> Vec<FileChunk> {
+/// Half of the files have identities, and share them with each other.
+fn identities(header: &Header, chunk: usize, lines: usize) -> Vec<Identity> {
+    let places = (0..lines as u8).filter(|_| header.salt[0] % 2 == 1);
+    places.map(|place| Identity::new([place; 12], [chunk as u8; 8], 1)).collect()
+}
+
+fn chunk_leaves(header: &Header) -> Vec<Digest> {
     let lines = lines_of(header.payer, header.salt, header.count);
-    let paths = ReceiptPath::all(&chunk_roots(&header.salt, &lines));
-    let parts = paths.into_iter().zip(lines.chunks(payout::CHUNK_LINES));
-    parts.map(|(path, lines)| FileChunk { payout: id, path, lines: list(lines.iter().cloned()) }).collect()
+    let roots = chunk_roots(&header.salt, &lines).into_iter().zip(lines.chunks(payout::CHUNK_LINES));
+    roots
+        .enumerate()
+        .map(|(chunk, (root, lines))| payout::chunk_leaf(root, &identities(header, chunk, lines.len())))
+        .collect()
+}
+
+fn chunks(id: PayoutId, header: &Header) -> Vec<(FileChunk, Vec<Identity>)> {
+    let lines = lines_of(header.payer, header.salt, header.count);
+    let parts = ReceiptPath::all(&chunk_leaves(header)).into_iter().zip(lines.chunks(payout::CHUNK_LINES));
+    let chunk = |(number, (path, lines)): (usize, (ReceiptPath, &[payout::Line]))| {
+        (FileChunk { payout: id, path, lines: list(lines.iter().cloned()) }, identities(header, number, lines.len()))
+    };
+    parts.enumerate().map(chunk).collect()
 }
 
 pub(super) fn store(_: &Dice, ledger: &Ledger) -> Vec<Any> {
     let all = newest(ledger).into_iter().flat_map(|(id, header)| chunks(id, &header));
-    all.map(|chunk| Any::from(Instruction::Store(chunk))).collect()
+    all.map(|(chunk, identities)| Any::from(Instruction::storing(chunk, list(identities)))).collect()
 }
 
 pub(super) fn release(_: &Dice, ledger: &Ledger) -> Vec<Any> {
@@ -35,15 +55,16 @@ pub(super) fn cancel(_: &Dice, ledger: &Ledger) -> Vec<Any> {
 /// Pays or stages a chunk, whether or not it is due.
 pub(super) fn run_chunk(dice: &Dice, ledger: &Ledger) -> Vec<Any> {
     let Some((id, header)) = newest(ledger) else { return vec![] };
-    let FileChunk { path, lines, .. } = dice.pick(&chunks(id, &header));
+    let (FileChunk { path, lines, .. }, identities) = dice.pick(&chunks(id, &header));
     let step = if header.mode == payout::Mode::LineByLine { payout::Step::Pay } else { payout::Step::Stage };
-    let first = Instruction::Chunk(Chunk { payout: id, path, step });
+    let first = Instruction::running(Chunk { payout: id, path, step }, list(identities));
     [first].into_iter().chain(lines.into_vec().into_iter().map(Instruction::Line)).map(Any::from).collect()
 }
 
 /// One key prepares a file. Something happens before or after its release, and its chunks are tried at every stage.
 pub(super) fn stored_file(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
-    let header = any_header(dice, ledger.now);
+    let mut header = any_header(dice, ledger.now);
+    header.root = receipts_root(&chunk_leaves(&header));
     let (owner, until) = (Actor::Account(header.payer), header.until);
     let clerk = restricted_key::Key { owner, key: delegation::key_for(Permission::Transfer) };
     let by = dice.mostly(dice.among(ledger.members(owner)), 40, None).unwrap_or(clerk.key);

@@ -3,6 +3,7 @@
 
 use super::*;
 use payout::{Chunk, Header, Instruction, PayoutId};
+use syndic_types::identity::Identity;
 use syndic_types::receipt_tree::receipts_root;
 
 pub(super) const FILE_PAID: &str = "a payment of a stored file";
@@ -24,7 +25,12 @@ impl Signed {
     }
 
     /// Records a chunk, and says whether the payer's signature covers it.
-    fn take(&mut self, Step { after, sent, .. }: Step<'_>, Chunk { path, step, .. }: &Chunk) -> bool {
+    fn take(
+        &mut self,
+        Step { after, sent, .. }: Step<'_>,
+        Chunk { path, step, .. }: &Chunk,
+        identities: &[Identity],
+    ) -> bool {
         let Header { salt, root, from, until, mode, .. } = self.header;
         let leaves = payout::leaves(&salt, path.position, sent.lines().into_iter());
         let is_accepted = *step == payout::Step::Settle
@@ -34,7 +40,7 @@ impl Signed {
             matches!(sent.instruction_of(each).family(), Family::Payout(Instruction::Line(line))
                 if (Some(line.payee), line.asset, line.amount) == (each.beneficiary, each.asset, each.amount))
         });
-        path.root(receipts_root(&leaves)) == Some(root)
+        path.root(payout::chunk_leaf(receipts_root(&leaves), identities)) == Some(root)
             && is_accepted
             && is_as_written
             && (sent.payments.is_empty() || may_pay && self.paid.insert(path.position))
@@ -72,9 +78,15 @@ impl Checker {
                     self.signed.remove(id);
                 }
                 // This discards a staged chunk.
-                Instruction::Chunk(Chunk { step: payout::Step::Settle, .. }) if sent.payments.is_empty() => {}
+                Instruction::Chunk(Chunk { step: payout::Step::Settle, .. })
+                | Instruction::IdentifiedChunk { chunk: Chunk { step: payout::Step::Settle, .. }, .. }
+                    if sent.payments.is_empty() => {}
                 Instruction::Chunk(chunk) | Instruction::IdentifiedChunk { chunk, .. } => {
-                    if !self.signed.get_mut(&chunk.payout).is_some_and(|signed| signed.take(step, chunk)) {
+                    if !self
+                        .signed
+                        .get_mut(&chunk.payout)
+                        .is_some_and(|signed| signed.take(step, chunk, own.identities()))
+                    {
                         report("a chunk ran without its payer's consent");
                     } else if self.signed[&chunk.payout].is_file && !sent.payments.is_empty() {
                         coverage.add(FILE_PAID);
