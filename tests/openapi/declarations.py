@@ -14,7 +14,8 @@ HEAD = re.compile(
     r"(?P<attributes>(?:#\[[^\n]*\]\s*)*)(?:pub(?:\(\w+\))? )?(?P<form>struct|enum|names) (?P<name>\w+)"
     r"(?P<mirror> = \w+)? \{"
 )
-ATTRIBUTE = re.compile(r"#\[.*?\)\]$", re.DOTALL | re.MULTILINE)
+#: A list in an example can also end a line with `)]`, but an attribute is never followed by a brace.
+ATTRIBUTE = re.compile(r"#\[.*?\)\]$(?!\s*\})", re.DOTALL | re.MULTILINE)
 FIELD = re.compile(r"(?:r#)?(\w+): ([\w:<>]+)\s*(?:,|}|$)")
 PRIMITIVES = {"String": "string", "bool": "boolean", "u8": "integer", "u16": "integer", "u32": "integer"}
 
