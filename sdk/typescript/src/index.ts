@@ -34,7 +34,7 @@ export { type LocalSigner, type Signer, generateSigner, signerFromSeed } from '.
 export { type SubmitOptions, type SubmitOutcome, earlierPayment } from './submission.js';
 export { TaskClient } from './task-client.js';
 export type { AccountEvent, AccountEvents, AccountStatement, Entry } from './tasks/bookings.js';
-export type { OrderState, RequestOutcome, RequestResult } from './tasks/checkout.js';
+export type { RequestOutcome, RequestResult, ShopOrderState } from './tasks/checkout.js';
 export type { MandateInfo } from './tasks/mandates.js';
 export type { PayeeCheck } from './tasks/other-banks.js';
 export type * from './tasks/requests.js';

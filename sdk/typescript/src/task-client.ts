@@ -113,7 +113,7 @@ export class TaskClient extends Client {
   }
 
   /** The state of an order, with what was paid and refunded. One that never had a link is `unpaid`. */
-  getOrder(request: requests.GetOrderRequest): Promise<checkout.OrderState> {
+  getOrder(request: requests.GetOrderRequest): Promise<checkout.ShopOrderState> {
     return checkout.getOrder(this.ledger(), request);
   }
 

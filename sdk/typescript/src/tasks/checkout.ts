@@ -62,7 +62,7 @@ export interface RequestOutcome {
 }
 
 /** Amounts are decimals. */
-export interface OrderState {
+export interface ShopOrderState {
   status: Api['ShopOrderStatus'];
   /** Its newest request. */
   request: string | undefined;
@@ -214,7 +214,7 @@ export async function requestOutcome(ledger: Ledger, fields: requests.RequestOut
   return { request, status, kind, payee, asset, amount, reference, until, payer, payment };
 }
 
-export async function getOrder(ledger: Ledger, fields: requests.GetOrderRequest): Promise<OrderState> {
+export async function getOrder(ledger: Ledger, fields: requests.GetOrderRequest): Promise<ShopOrderState> {
   checkFields('getOrder', fields, 'payee order signal?');
   const { payee, order, signal } = fields;
   checkOrder(payee, order);
