@@ -8,6 +8,8 @@ import (
 	"syndic.local/sdk/wire"
 )
 
+const codeIdentityPaid = "identity_paid"
+
 // checkInvoice asks the node whether the invoice of a payment was paid. If it must not be paid, the result has an
 // Outcome. Otherwise the instructions, if any, claim its identity, and must end the transaction.
 func (c *Client) checkInvoice(ctx context.Context, r PayRequest, amount wire.Amount, routes routes) (TaskResult, []wire.Instruction, error) {
@@ -39,7 +41,7 @@ func (p PaymentCheck) invoiceResult(allowSimilar bool) TaskResult {
 	switch {
 	case p.Status == "key-conflict" && p.Reason == "key" && slices.Equal(p.Differs, []string{"invoice"}):
 		result = keyConflict(nil, codeKeyConflict, p.Differs)
-		result.Message = "the idempotency key paid another invoice, so nothing was done: use a new key"
+		result.Message = "the idempotency key paid another invoice, so nothing was done: use a new key only if both invoices are due"
 	// The ledger answers a retry under its own key.
 	case p.Status == "new", p.Reason == "key" && (p.Status == "paid" || p.Status == "key-conflict"),
 		p.Status == "resembles" && allowSimilar:
@@ -54,7 +56,7 @@ func (p PaymentCheck) invoiceResult(allowSimilar bool) TaskResult {
 		result = alreadyDone(nil, true)
 		result.Message = "an earlier payment has paid this invoice"
 	case p.Status == "key-conflict":
-		result = keyConflict(nil, "identity_paid", p.Differs)
+		result = keyConflict(nil, codeIdentityPaid, p.Differs)
 		result.Message = "the invoice is paid or waiting with another payee or amount, so nothing was done: " +
 			"set Part for a further instalment"
 	default:

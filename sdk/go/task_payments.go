@@ -112,6 +112,12 @@ func (c *Client) Pay(ctx context.Context, r PayRequest) (TaskResult, error) {
 	if err != nil {
 		return TaskResult{}, err
 	}
+	// Another payment came between the check and the transaction. If the node cannot compare them, the refusal stands.
+	if result.Code == codeIdentityPaid {
+		if verdict, _, err := c.checkInvoice(ctx, r, amount, routes); err == nil && verdict.Outcome != "" {
+			return verdict, verdict.RequireDone()
+		}
+	}
 	if !result.IsDone() || !routes.isOutbound(r.Payee) {
 		return result, result.RequireDone()
 	}

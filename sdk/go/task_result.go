@@ -143,7 +143,8 @@ func keyConflict(first *wire.TransactionID, code string, differs []string) TaskR
 	}
 	return TaskResult{
 		Outcome: TaskKeyConflict, Transaction: first, Code: code, DetailsKnown: true, Differs: differs,
-		Message: message + ": repeat the first request unchanged, or use a new key for a new one",
+		Message: message + ": to retry, repeat the first arguments in the same order; " +
+			"a new key would be executed in addition, so check the earlier transaction",
 	}
 }
 

@@ -71,6 +71,13 @@ def test_a_changed_basket_replaces_the_link_of_its_order(shop: Shop) -> None:
     assert shop.order().link in [each.link for each in changed]
 
 
+def test_only_an_order_needs_no_idempotency_key(shop: Shop) -> None:
+    terms = {name: value for name, value in shop.terms.items() if name != "idempotency_key"}
+    assert shop.client.request_payment(**terms, order="7").outcome == "done"
+    with pytest.raises(TypeError, match="idempotency_key is required"):
+        shop.client.request_payment(**terms)
+
+
 def test_an_expired_link_is_renewed_for_an_order_and_otherwise_called_expired(shop: Shop) -> None:
     first, plain = shop.ask(order="7"), shop.ask()
     conflict = shop.ask(amount="15")
@@ -142,7 +149,7 @@ def test_an_invoice_is_paid_once_under_any_key(shop: Shop) -> None:
     assert ending(pay(idempotency_key="e", invoice="INV-2001")) == ("refused", "similar_order")
     with ThreadPoolExecutor(2) as pool:
         race = list(pool.map(lambda key: pay(idempotency_key=key, invoice="INV-3001", supplier="4471"), "fg"))
-    assert [str(each.outcome) for each in race].count("done") == 1
+    assert sorted(str(each.outcome) for each in race) == ["already_done", "done"]
     statement = client.statement(account=payee.id, asset="DEM")
     assert (statement.closing, statement.entries[0].remittance) == (Decimal(21), "INV-1001")
     for wrong in (partial(pay, invoice="N/A"), partial(by_hand, part=2)):

@@ -93,17 +93,17 @@ export class TaskClient extends Client {
   }
 
   /** Asks for a payment, and returns the link for the customer. The payee signs. */
-  requestPayment(request: requests.RequestPaymentRequest): Promise<checkout.RequestResult> {
+  requestPayment(request: requests.KeyOrOrder<requests.RequestPaymentRequest>): Promise<checkout.RequestResult> {
     return checkout.requestPayment(this.ledger(), request);
   }
 
   /** Like `requestPayment`, for a hold with the same reference. */
-  requestHold(request: requests.RequestHoldRequest): Promise<checkout.RequestResult> {
+  requestHold(request: requests.KeyOrOrder<requests.RequestHoldRequest>): Promise<checkout.RequestResult> {
     return checkout.requestHold(this.ledger(), request);
   }
 
   /** Like `requestPayment`, for a mandate with the same reference. Accepting it pays nothing. */
-  requestMandate(request: requests.RequestMandateRequest): Promise<checkout.RequestResult> {
+  requestMandate(request: requests.KeyOrOrder<requests.RequestMandateRequest>): Promise<checkout.RequestResult> {
     return checkout.requestMandate(this.ledger(), request);
   }
 

@@ -20,6 +20,9 @@ const PLANS_MAX = 4;
 const ENDED = 'an earlier call made this link, which has expired or was cancelled: name an `order` to get a new one';
 const CANCEL_FIRST = 'the first link may still be paid, so cancel it first, or name an `order`';
 
+type PaymentFields = requests.KeyOrOrder<requests.RequestPaymentRequest>;
+type HoldFields = requests.KeyOrOrder<requests.RequestHoldRequest>;
+type MandateFields = requests.KeyOrOrder<requests.RequestMandateRequest>;
 type PlanQuery = GetOptions<'/v1/checkout-plan'>['query'];
 /** Makes the request and its offer, with a subscription's offset from UTC. */
 type Create = (clock: Clock, utcOffset: number | undefined) => Instruction[];
@@ -142,7 +145,7 @@ async function linkOrder(task: Task, query: PlanQuery, create: Create): Promise<
   return new TaskResult('unknown', { reason: 'other calls keep changing the order' });
 }
 
-async function ask(task: Task, fields: requests.RequestMandateRequest, kind: CheckoutKind): Promise<RequestResult> {
+async function ask(task: Task, fields: MandateFields, kind: CheckoutKind): Promise<RequestResult> {
   const { payee, reference, asset, note = '', returnUrl = '', order, timeZone, arrears } = fields;
   checkName('reference', reference, 36);
   const validFor = BigInt(millisecondsOf('validFor', fields.validFor ?? { minutes: 30 }));
@@ -189,18 +192,21 @@ function checkOrder(payee: string, order: unknown): void {
   if (typeof order !== 'string') invalid('order: expected a string');
 }
 
-export async function requestPayment(ledger: Ledger, fields: requests.RequestPaymentRequest): Promise<RequestResult> {
-  return ask(new Task(ledger, 'requestPayment', fields, FIELDS), fields, { type: 'Payment' });
+/** The fields are not checked yet. */
+const usesKey = (fields: PaymentFields | undefined): boolean => fields?.order === undefined;
+
+export async function requestPayment(ledger: Ledger, fields: PaymentFields): Promise<RequestResult> {
+  return ask(new Task(ledger, 'requestPayment', fields, FIELDS, usesKey(fields)), fields, { type: 'Payment' });
 }
 
-export async function requestHold(ledger: Ledger, fields: requests.RequestHoldRequest): Promise<RequestResult> {
-  const task = new Task(ledger, 'requestHold', fields, `${FIELDS} holdFor?`);
+export async function requestHold(ledger: Ledger, fields: HoldFields): Promise<RequestResult> {
+  const task = new Task(ledger, 'requestHold', fields, `${FIELDS} holdFor?`, usesKey(fields));
   const lasts = BigInt(millisecondsOf('holdFor', fields.holdFor ?? { days: 7 }));
   return ask(task, fields, { type: 'Hold', lasts });
 }
 
-export async function requestMandate(ledger: Ledger, fields: requests.RequestMandateRequest): Promise<RequestResult> {
-  const task = new Task(ledger, 'requestMandate', fields, `${FIELDS} period? timeZone? arrears?`);
+export async function requestMandate(ledger: Ledger, fields: MandateFields): Promise<RequestResult> {
+  const task = new Task(ledger, 'requestMandate', fields, `${FIELDS} period? timeZone? arrears?`, usesKey(fields));
   const period = PERIODS.get(fields.period ?? 'month');
   if (!period) invalid(`period: expected one of ${[...PERIODS.keys()].join(', ')}`);
   return ask(task, fields, { type: 'Mandate', period });

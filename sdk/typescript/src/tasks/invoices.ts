@@ -6,6 +6,7 @@ import { ConnectionError, ProblemError } from '../errors.js';
 import type { Instruction } from '../generated/types.js';
 import { idempotencyKey } from '../instructions.js';
 import type { Payment } from '../interbank/deposits.js';
+import { throwIfAborted } from '../timing.js';
 import type { PayRequest } from './requests.js';
 import { TaskResult } from './result.js';
 import type { Task } from './task.js';
@@ -19,7 +20,8 @@ function verdictOf(check: Api['PaymentCheck'], allowsSimilar: boolean): TaskResu
   const conflict = (code: string, message: string): TaskResult =>
     new TaskResult('key_conflict', { transaction, code, differs, message });
   if (status === 'key-conflict' && reason === 'key' && differs.join() === 'invoice') {
-    const message = 'the idempotency key paid another invoice, so nothing was done: use a new key';
+    const message =
+      'the idempotency key paid another invoice, so nothing was done: use a new key only if both invoices are due';
     return conflict('idempotency_key_conflict', message);
   }
   // The ledger answers a retry under its own key.
@@ -88,4 +90,18 @@ export async function checkInvoice(
   const [check] = checks;
   if (!check) throw new ConnectionError(ledger.transport.node, 'the response has no result for the payment');
   return verdictOf(check, allowSimilar) ?? (check.identity ? [idempotencyKey({ by: payer, key: check.identity })] : []);
+}
+
+/** Compares a payment that came between the check and the transaction. If the node cannot, the refusal stands. */
+export async function recheckInvoice(
+  task: Task,
+  request: PayRequest,
+  payment: Payment,
+  result: TaskResult,
+): Promise<TaskResult> {
+  if (result.code !== 'identity_paid') return result;
+  const verdict = await checkInvoice(task, request, payment, false).catch(() => {
+    throwIfAborted(task.signal);
+  });
+  return verdict instanceof TaskResult ? verdict : result;
 }

@@ -7,7 +7,7 @@ import { singleKey } from '../identifiers.js';
 import { transfer } from '../instructions.js';
 import type { Names, Payment } from '../interbank/deposits.js';
 import { openNotes } from '../interbank/open-notes.js';
-import { checkInvoice } from './invoices.js';
+import { checkInvoice, recheckInvoice } from './invoices.js';
 import { delivered, explained, lacksAccount, openPayee, proxiesOf } from './other-banks.js';
 import type * as requests from './requests.js';
 import { TaskResult, withDetails } from './result.js';
@@ -62,7 +62,8 @@ export async function pay(ledger: Ledger, request: requests.PayRequest): Promise
   const identity = await checkInvoice(task, request, payment, depositor !== undefined);
   if (identity instanceof TaskResult) return identity;
   if (!depositor && !routes.proxies.has(payee)) {
-    const result = await task.claimReviewed(payer, transfer(payment), ...identity);
+    const sent = await task.claimReviewed(payer, transfer(payment), ...identity);
+    const result = await recheckInvoice(task, request, payment, sent);
     return routes.locations ? result : ((await explained(ledger.client, result, payee, signal)) ?? result);
   }
   const names = {
@@ -78,6 +79,7 @@ export async function pay(ledger: Ledger, request: requests.PayRequest): Promise
     await openPayee(task, payer, payee);
     result = await task.claim(payer, ...instructions);
   }
+  if (result.code === 'identity_paid') return recheckInvoice(task, request, payment, result);
   // The transfer follows the claim of the key.
   return delivered(task, result, 1, depositor?.account ?? payee);
 }

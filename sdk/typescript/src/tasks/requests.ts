@@ -136,7 +136,7 @@ export interface RequestPaymentRequest extends TaskOptions {
   returnUrl?: string | undefined;
   /** The default is 30 minutes. */
   validFor?: Duration | undefined;
-  /** The shop's order, in 1 to 128 bytes. It has at most one payable link, and `idempotencyKey` is then not used. */
+  /** The shop's order, in 1 to 128 bytes. It has at most one payable link, and needs no `idempotencyKey`. */
   order?: string | undefined;
 }
 
@@ -153,6 +153,10 @@ export interface RequestMandateRequest extends RequestPaymentRequest {
   /** With `timeZone`: for how many later periods an amount that was not collected can still be; at most 12. */
   arrears?: number | undefined;
 }
+
+/** A checkout's request, whose `idempotencyKey` is optional if it names an order. */
+export type KeyOrOrder<Request extends RequestPaymentRequest> =
+  Request | (Omit<Request, 'idempotencyKey'> & { order: string; idempotencyKey?: string | undefined });
 
 export interface GetOrderRequest extends Pick<TaskOptions, 'signal'> {
   payee: string;

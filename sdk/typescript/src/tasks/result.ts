@@ -12,7 +12,9 @@ const AGAIN = 'call again with the same idempotency key and arguments';
 const MESSAGES: Record<TaskOutcome, string> = {
   done: 'done',
   already_done: 'an earlier call did this, and nothing was repeated',
-  key_conflict: 'the key was used for another request: check the arguments, or use a new key for a new request',
+  key_conflict:
+    'the key was used for another request: to retry, repeat the first arguments in the same order; ' +
+    'a new key would be executed in addition, so check the earlier transaction',
   refused: 'nothing was changed',
   expired: `the transaction expired and changed nothing: ${AGAIN}`,
   unknown: `the outcome is unknown: ${AGAIN}`,

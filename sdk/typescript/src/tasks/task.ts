@@ -62,6 +62,8 @@ export interface Sending {
   review?: 'before' | 'after-refusal' | 'never' | undefined;
 }
 
+type Options = Omit<TaskOptions, 'idempotencyKey'> & SettlementOverride & { idempotencyKey?: string | undefined };
+
 /** The status is there if this transaction was applied. */
 type Sent = [TaskResult, Api['TransactionStatus']?];
 
@@ -88,11 +90,11 @@ export class Task {
   private readonly key: string;
 
   /** `names` are the task's own fields, as for `checkFields`. */
-  constructor(ledger: Ledger, name: string, request: TaskOptions & SettlementOverride, names: string) {
-    checkFields(name, request, `${names} signers idempotencyKey timeout? signal?`);
-    checkName('idempotencyKey', request.idempotencyKey, 64);
+  constructor(ledger: Ledger, name: string, request: Options, names: string, usesKey = true) {
+    checkFields(name, request, `${names} signers idempotencyKey${usesKey ? '' : '?'} timeout? signal?`);
+    if (usesKey) checkName('idempotencyKey', request.idempotencyKey, 64);
     this.ledger = ledger;
-    this.key = request.idempotencyKey;
+    this.key = request.idempotencyKey ?? '';
     this.signers = [request.signers].flat();
     if (this.signers.length === 0 || !this.signers.every((each: Partial<Signer> | null) => each?.sign)) {
       invalid('signers: expected a signer or a list of signers');

@@ -59,6 +59,14 @@ test('a changed basket replaces the link of its order', TIMEOUT, async () => {
   assert.deepEqual(statuses.sort(), ['cancelled', 'cancelled', 'cancelled', 'open']);
 });
 
+test('only an order needs no idempotency key', TIMEOUT, async () => {
+  const { payee, reference, amount, signers } = await newShop();
+  const terms = { payee, reference, asset, amount, signers };
+  assert.equal((await client.requestPayment({ ...terms, order })).outcome, 'done');
+  // @ts-expect-error It has neither a key nor an order.
+  await assert.rejects(client.requestPayment(terms), /idempotencyKey is required/);
+});
+
 test('an expired link is renewed for an order, and otherwise called expired', TIMEOUT, async () => {
   const shop = await newShop();
   const [first, plain] = [await client.requestHold({ ...shop, order }), await client.requestPayment(shop)];
@@ -103,7 +111,8 @@ test('an invoice is paid once under any key', TIMEOUT, async () => {
 
   (await pay('d', { invoice: undefined, remittance: 'INV-2001' })).requireDone();
   assert.equal(ending(await pay('e', { invoice: 'INV-2001' })), 'refused similar_order');
-  await Promise.all(['f', 'g'].map((key) => pay(key, { invoice: 'INV-3001', supplier: '4471' })));
+  const race = await Promise.all(['f', 'g'].map((key) => pay(key, { invoice: 'INV-3001', supplier: '4471' })));
+  assert.deepEqual(race.map(ending).sort(), ['already_done', 'done']);
   const { closing, entries } = await client.statement({ account: payee, asset });
   assert.deepEqual([closing, entries[0]?.remittance], ['21.00', 'INV-1001']);
   await assert.rejects(pay('h', { invoice: 'N/A' }), sdk.InputError);

@@ -50,14 +50,21 @@ class TaskGroup(Banking):
 
 class Call:
     def __init__(
-        self, session: Banking, signers: values.Signers, key: str, timeout: timedelta, *, to_bank: bool = False
+        self,
+        session: Banking,
+        signers: values.Signers,
+        key: str,
+        timeout: timedelta,
+        *,
+        to_bank: bool = False,
+        uses_key: bool = True,
     ) -> None:
         if not isinstance(to_bank, bool):
             raise TypeError(f"to_bank must be a bool, not {type(to_bank).__name__}")
         self._overrides = ["to_bank"] if to_bank else []
         self.session = session
         self.signers = values.signer_list(signers)
-        self.key = values.identifier("idempotency_key", key, values.KEY_BYTES_MAX)
+        self.key = values.identifier("idempotency_key", key, values.KEY_BYTES_MAX) if uses_key else ""
         self._timeout = values.milliseconds("timeout", timeout) / 1000
 
     @property
@@ -189,7 +196,10 @@ def already_done(transaction: str | None, *, details_known: bool = True) -> Task
 
 def key_conflict(transaction: str | None, code: str, differs: tuple[str, ...]) -> TaskResult:
     fields = f" (it differs in {', '.join(differs)})" if differs else ""
-    message = f"this key was used for another request{fields}: repeat the original arguments, or use a new key"
+    message = (
+        f"this key was used for another request{fields}: to retry, repeat the first arguments in the same order; "
+        "a new key would be executed in addition, so check the earlier transaction"
+    )
     outcome = TaskOutcome.KEY_CONFLICT
     return TaskResult(outcome=outcome, transaction=transaction, code=code, differs=differs, message=message)
 

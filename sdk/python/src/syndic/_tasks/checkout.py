@@ -121,7 +121,7 @@ class CheckoutTasks(TaskGroup):
         asset: str,
         amount: Amount,
         signers: Signers,
-        idempotency_key: str,
+        idempotency_key: str | None = None,
         note: str | None = None,
         return_url: str | None = None,
         valid_for: timedelta = VALIDITY,
@@ -130,10 +130,10 @@ class CheckoutTasks(TaskGroup):
     ) -> RequestResult:
         """Asks for one payment, and gives the link for the customer. The payee signs.
 
-        An `order` has at most one payable link: the call keeps, replaces or renews it, and does not use its
+        An `order` has at most one payable link: the call keeps, replaces or renews it, and needs no
         idempotency key. A paid order is refused with `order_paid`.
         """
-        call = Call(self, signers, idempotency_key, timeout)
+        call = self._call(signers, idempotency_key, order, timeout)
         terms = await self._terms(payee, reference, asset, amount, note)
         return await self._ask(call, terms, wire.CheckoutKindPayment(), return_url, valid_for, order)
 
@@ -146,7 +146,7 @@ class CheckoutTasks(TaskGroup):
         asset: str,
         amount: Amount,
         signers: Signers,
-        idempotency_key: str,
+        idempotency_key: str | None = None,
         note: str | None = None,
         return_url: str | None = None,
         valid_for: timedelta = VALIDITY,
@@ -155,7 +155,7 @@ class CheckoutTasks(TaskGroup):
         timeout: timedelta = TIMEOUT,
     ) -> RequestResult:
         """Like `request_payment`, for a hold that lasts for `hold_for` after the request's deadline."""
-        call = Call(self, signers, idempotency_key, timeout)
+        call = self._call(signers, idempotency_key, order, timeout)
         kind = wire.CheckoutKindHold(lasts=values.milliseconds("hold_for", hold_for))
         terms = await self._terms(payee, reference, asset, amount, note)
         return await self._ask(call, terms, kind, return_url, valid_for, order)
@@ -169,7 +169,7 @@ class CheckoutTasks(TaskGroup):
         asset: str,
         amount: Amount,
         signers: Signers,
-        idempotency_key: str,
+        idempotency_key: str | None = None,
         note: str | None = None,
         return_url: str | None = None,
         valid_for: timedelta = VALIDITY,
@@ -184,7 +184,7 @@ class CheckoutTasks(TaskGroup):
         From protocol 6, the periods begin with the days of `time_zone`, such as `Europe/Berlin`. An amount that was not
         collected in its period can then be collected for `arrears` later ones.
         """
-        call = Call(self, signers, idempotency_key, timeout)
+        call = self._call(signers, idempotency_key, order, timeout)
         if period not in PERIODS:
             raise ValueError(f"period must be one of {', '.join(PERIODS)}, not {period!r}")
         terms = await self._terms(payee, reference, asset, amount, note)
@@ -240,6 +240,11 @@ class CheckoutTasks(TaskGroup):
             refunded=decimal(found.refunded),
             refundable=decimal(found.refundable),
         )
+
+    def _call(self, signers: Signers, key: str | None, order: str | None, timeout: timedelta) -> Call:
+        if key is None and order is None:
+            raise TypeError("idempotency_key is required without an order")
+        return Call(self, signers, "" if key is None else key, timeout, uses_key=order is None)
 
     async def _terms(
         self, payee: Account, reference: str, asset: str, amount: Amount, note: str | None

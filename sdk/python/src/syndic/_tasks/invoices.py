@@ -1,15 +1,18 @@
 """The `invoice` of the task `pay`: the node says whether it was paid, and which identity the payment claims."""
 
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any
 
 from syndic import instructions, wire
 from syndic._tasks import earlier
 from syndic._tasks.call import Call, already_done, key_conflict, refused
-from syndic.errors import ApiError
+from syndic.errors import ApiError, SyndicError
 from syndic.tasks import TaskResult
 
-OTHER_INVOICE = "the idempotency key paid another invoice, so nothing was done: use a new key"
+OTHER_INVOICE = (
+    "the idempotency key paid another invoice, so nothing was done: use a new key only if both invoices are due"
+)
 OTHER_DETAILS = (
     "the invoice is paid or waiting with another payee or amount, so nothing was done: "
     "set `part` for a further instalment"
@@ -64,6 +67,15 @@ async def check(call: Call, transfer: wire.Transfer, invoice: Invoice) -> TaskRe
     if result := _verdict(found, allows_similar=invoice.allows_similar):
         return result
     return [instructions.idempotency_key(transfer.from_, found["identity"])] if found.get("identity") else []
+
+
+async def recheck(call: Call, transfer: wire.Transfer, invoice: Invoice, result: TaskResult) -> TaskResult:
+    """Compares a payment that came between the check and the transaction. If the node cannot, the refusal stands."""
+    if result.code == "identity_paid":
+        with suppress(SyndicError):
+            if isinstance(verdict := await check(call, transfer, invoice), TaskResult):
+                return verdict
+    return result
 
 
 def _verdict(found: dict[str, Any], *, allows_similar: bool) -> TaskResult | None:

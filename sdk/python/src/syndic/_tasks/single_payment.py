@@ -25,8 +25,10 @@ async def pay(call: Call, transfer: wire.Transfer, invoice: invoices.Invoice, na
     if isinstance(identity := await invoices.check(call, transfer, invoice), TaskResult):
         return identity
     if payee in routes.proxies:
-        return await _pay_proxy(call, transfer, routes, names, identity)
+        result = await _pay_proxy(call, transfer, routes, names, identity)
+        return await invoices.recheck(call, transfer, invoice, result)
     result = await call.perform(payer, wire.InstructionTransfer(transfer), *identity, review_first=True)
+    result = await invoices.recheck(call, transfer, invoice, result)
     return (await other_banks.explained(call.session, [(payee, result)]))[0] if routes.is_from_older_node else result
 
 

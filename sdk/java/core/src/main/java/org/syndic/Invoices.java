@@ -30,7 +30,8 @@ final class Invoices {
         boolean hasOwnKey = "key".equals(reason);
         if ("key-conflict".equals(check.status()) && hasOwnKey && check.differs().equals(List.of("invoice"))) {
             return conflict(check, "idempotency_key_conflict",
-                    "the idempotency key paid another invoice, so nothing was done: use a new key");
+                    "the idempotency key paid another invoice, so nothing was done: "
+                            + "use a new key only if both invoices are due");
         }
         // The ledger answers a retry under its own key.
         return switch (check.status()) {

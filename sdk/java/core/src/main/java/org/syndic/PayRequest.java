@@ -163,7 +163,7 @@ public final class PayRequest extends TaskRequest<PayRequest> {
         }
         check.flatMap(PaymentCheck::identity).ifPresent(identity -> instructions.add(Task.claim(owner, identity)));
         if (!routes.isProxy(payee)) {
-            TaskResult result = task.runReviewed(owner, instructions, toBank);
+            TaskResult result = rechecked(task, units, task.runReviewed(owner, instructions, toBank));
             return routes.isOfOlderNode() ? banks.explained(result, payee).orElse(result) : result;
         }
         TaskResult result = task.runReviewed(owner, instructions, toBank);
@@ -171,7 +171,20 @@ public final class PayRequest extends TaskRequest<PayRequest> {
             banks.confirm(payer, payee, Optional.empty());
             result = task.run(owner, instructions.toArray(Wire.Instruction[]::new));
         }
-        return banks.delivered(result, TRANSFER_INDEX, payee);
+        return result.isDone() ? banks.delivered(result, TRANSFER_INDEX, payee) : rechecked(task, units, result);
+    }
+
+    /** Compares a payment that came between the check and the transaction. If the node cannot, the refusal stands. */
+    private TaskResult rechecked(Task task, Amount units, TaskResult result) {
+        if (!result.code().equals(Optional.of("identity_paid"))) {
+            return result;
+        }
+        try {
+            return checkInvoice(task, units, false).flatMap(found -> Invoices.verdict(found, allowSimilar))
+                    .orElse(result);
+        } catch (SyndicException e) {
+            return result;
+        }
     }
 
     private Optional<PaymentCheck> checkInvoice(Task task, Amount units, boolean isSealed) {

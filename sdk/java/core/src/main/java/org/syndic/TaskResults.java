@@ -70,7 +70,8 @@ final class TaskResults {
         String message = "the idempotency key was used for another request"
                 + first.map(id -> ", in transaction " + id).orElse("")
                 + (differs.isEmpty() ? "" : ", which differs in " + String.join(", ", differs))
-                + "; if this request is a new one, give it a key of its own";
+                + ": to retry, repeat the first arguments in the same order; "
+                + "a new key would be executed in addition, so check the earlier transaction";
         return new TaskResult(
                 TaskOutcome.KEY_CONFLICT, first, Optional.empty(), Optional.of(code), message, true, differs);
     }
