@@ -8,6 +8,13 @@ class Present:
     """Matches any value but null."""
 
 
+@dataclass(frozen=True)
+class Containing:
+    """Matches a text that has this part."""
+
+    part: str
+
+
 class Either:
     """Matches what one of its patterns matches."""
 
@@ -23,6 +30,8 @@ def matches(pattern: object, value: object) -> bool:
     match pattern, value:
         case Present(), _:
             return value is not None
+        case Containing(part=part), str() as text:
+            return part in text
         case Either(patterns=patterns), _:
             return any(matches(each, value) for each in patterns)
         case dict() as wanted, dict() as found:

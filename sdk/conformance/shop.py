@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
 
-from expectations import Present
+from expectations import Containing, Present
 from network import PATIENCE_SECONDS, Json, account_id
 from task_steps import ASSET, Steps, Task
 
@@ -149,6 +149,7 @@ class Shop(Steps):
             split.ends("done"),
             split.again("again").ends("already_done"),
             (split.again("other", parts=parts[:1]), CONFLICT),
+            (split.again("reversed", parts=parts[::-1]), CONFLICT | {"message": Containing("executed in addition")}),
             (split.again("closed", idempotency_key="closed", parts=closed), refused("no_account")),
             (split.again("twice", parts=parts * 2), ERROR),
             (split.again("empty", parts=[]), ERROR),

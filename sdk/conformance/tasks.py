@@ -8,6 +8,7 @@ from pathlib import Path
 from expectations import Present
 from interception import intercepting
 from network import PATIENCE_SECONDS, DevNetwork, Json, account_id, clean_environment, dev_network
+from orders import Orders
 from runner import Runner
 from shop import Shop
 from task_steps import ASSET, TWO_SUBMISSIONS, Steps, Task
@@ -261,4 +262,6 @@ def check(runner: Runner, binaries: Path) -> list[str]:
         failures += Shop(runner, network, "shop on protocol 3").check_without_offers()
     with dev_network(binaries) as network:
         failures += Shop(runner, network, "shop").check()
+    with dev_network(binaries) as network:
+        failures += Orders(runner, network, "orders").check()
     return failures + (check_rust_recipes(binaries) if runner.language == "rust" else [])

@@ -136,11 +136,12 @@ async function runTask(step: TaskStep): Promise<object> {
     return { events };
   }
   if (step.task === 'get_mandate') {
-    const { status, asset, maxAmount, maxPerMonth, payees } = (await client.getMandate(
+    const { status, asset, maxAmount, maxPerMonth, payees, period, left, arrears } = (await client.getMandate(
       request as sdk.GetMandateRequest,
     )) ?? { status: null };
-    return { status, asset, max_amount: maxAmount, max_per_month: maxPerMonth, payees };
+    return { status, asset, max_amount: maxAmount, max_per_month: maxPerMonth, payees, period, left, arrears };
   }
+  if (step.task === 'get_order') return client.getOrder(request as sdk.GetOrderRequest);
   if (step.task === 'request_outcome') {
     const outcome = await client.requestOutcome(request as sdk.RequestOutcomeRequest);
     const { status, kind, amount, reference, payer, payment } = outcome;
@@ -156,7 +157,8 @@ async function runTask(step: TaskStep): Promise<object> {
     ...(request as sdk.RequestHoldRequest),
     signers,
   });
-  return { ...describeResult(result), differs: result.differs, request: result.request, link: result.link };
+  const { message, differs, link, status } = result;
+  return { ...describeResult(result), message, differs, request: result.request, link, status };
 }
 
 function verify(proof: Uint8Array | sdk.Api['ProofDocument'], anchorFile: string): object {

@@ -38,6 +38,7 @@ func (a taskArguments) request(ctx context.Context, client *syndic.Client, task 
 	request := syndic.CheckoutRequest{
 		Payee: a.Payee, Reference: a.Reference, Asset: a.Asset, Amount: a.Amount, Note: a.Note, ReturnURL: a.ReturnURL,
 		ValidFor: time.Duration(a.ValidFor) * time.Millisecond, IdempotencyKey: a.Key, Signers: signers,
+		Order: a.Order, TimeZone: a.TimeZone, Arrears: a.Arrears,
 	}
 	var result syndic.RequestResult
 	var err error
@@ -50,10 +51,18 @@ func (a taskArguments) request(ctx context.Context, client *syndic.Client, task 
 		result, err = client.RequestPayment(ctx, request)
 	}
 	observed, err := observeResult(result.TaskResult, err)
-	if result.Link != "" {
-		observed["request"], observed["link"] = result.Request, result.Link
+	if result.Status != "" {
+		observed["request"], observed["link"], observed["status"] = result.Request, result.Link, result.Status
 	}
-	return observed, err
+	return withoutEmptyTexts(observed), err
+}
+
+func (a taskArguments) getOrder(ctx context.Context, client *syndic.Client) (observation, error) {
+	got, err := client.GetOrder(ctx, a.Payee, a.Order)
+	return withoutEmptyTexts(observation{
+		"status": got.Status, "request": got.Request, "link": got.Link, "amount": got.Amount, "payer": got.Payer, "payment": got.Payment,
+		"held": got.Held, "paid": got.Paid, "refunded": got.Refunded, "refundable": got.Refundable,
+	}), err
 }
 
 func (a taskArguments) requestOutcome(ctx context.Context, client *syndic.Client) (observation, error) {
@@ -74,7 +83,7 @@ func (a taskArguments) getMandate(ctx context.Context, client *syndic.Client) (o
 	}
 	return withoutEmptyTexts(observation{
 		"status": got.Status, "asset": got.Asset, "max_amount": got.MaxAmount, "max_per_month": got.MaxPerMonth,
-		"payees": append([]wire.AccountID{}, got.Payees...),
+		"payees": append([]wire.AccountID{}, got.Payees...), "period": got.Period, "left": got.Left, "arrears": got.Arrears,
 	}), nil
 }
 

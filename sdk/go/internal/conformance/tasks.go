@@ -34,6 +34,14 @@ type taskArguments struct {
 	PayerName string `json:"payer_name"`
 	PayeeName string `json:"payee_name"`
 
+	Invoice, Supplier string
+	Part              uint16
+	AllowSimilar      bool `json:"allow_similar"`
+
+	Order    string
+	TimeZone string `json:"time_zone"`
+	Arrears  uint8
+
 	Payments  []syndic.PlannedPayment
 	Close     *wire.AccountID
 	Overrides []string
@@ -83,6 +91,8 @@ func (s step) task(ctx context.Context, client *syndic.Client) (observation, err
 		return s.Args.locatePayees(ctx, client)
 	case "get_mandate":
 		return s.Args.getMandate(ctx, client)
+	case "get_order":
+		return s.Args.getOrder(ctx, client)
 	case "statement":
 		return s.Args.statement(ctx, client)
 	case "follow_account":
@@ -97,6 +107,7 @@ func observeResult(result syndic.TaskResult, err error) (observation, error) {
 	}
 	observed := describeResult(result)
 	observed["differs"] = append([]string{}, result.Differs...)
+	observed["message"] = result.Message
 	return observed, nil
 }
 
@@ -114,6 +125,7 @@ func (a taskArguments) change(
 			Payer: a.Payer, Payee: a.Payee, Asset: a.Asset, Amount: a.Amount,
 			Remittance: a.Remittance, EndToEndID: a.EndToEndID, IdempotencyKey: a.Key, Signers: signers,
 			PayerName: a.PayerName, PayeeName: a.PayeeName, ToBank: a.ToBank,
+			Invoice: a.Invoice, Supplier: a.Supplier, Part: a.Part, AllowSimilar: a.AllowSimilar,
 		})
 	case "hold":
 		return client.Hold(ctx, syndic.HoldRequest{

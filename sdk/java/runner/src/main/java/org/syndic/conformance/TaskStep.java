@@ -35,6 +35,7 @@ import org.syndic.StatementRequest;
 import org.syndic.TaskRequest;
 import org.syndic.task.AccountEvent;
 import org.syndic.task.Entry;
+import org.syndic.task.OrderState;
 import org.syndic.task.PayoutResult;
 import org.syndic.task.RequestOutcome;
 import org.syndic.task.RequestResult;
@@ -83,6 +84,7 @@ final class TaskStep {
             case "revoke_mandate" -> describe(client.revokeMandate(endMandate()), out);
             case "surrender_mandate" -> describe(client.surrenderMandate(endMandate()), out);
             case "get_mandate" -> getMandate(out.putNull("status"));
+            case "get_order" -> getOrder(out);
             case "request_payment" -> describe(client.requestPayment(checkout()), out);
             case "request_hold" -> describe(requestHold(), out);
             case "request_mandate" -> describe(requestMandate(), out);
@@ -107,6 +109,12 @@ final class TaskStep {
 
     private PayRequest pay() {
         var request = common(new PayRequest()).toBank(args.flag("to_bank"));
+        request.allowSimilar(args.flag("allow_similar"));
+        args.ifText("invoice", request::invoice);
+        args.ifText("supplier", request::supplier);
+        if (args.has("part")) {
+            request.part(args.number("part"));
+        }
         args.ifText("payee_name", request::payeeName);
         args.ifText("payer_name", request::payerName);
         args.ifText("payer", request::payer);
@@ -251,6 +259,11 @@ final class TaskStep {
         args.ifText("amount", request::amount);
         args.ifText("note", request::note);
         args.ifText("return_url", request::returnUrl);
+        args.ifText("order", request::order);
+        args.ifText("time_zone", request::timeZone);
+        if (args.has("arrears")) {
+            request.arrears(args.number("arrears"));
+        }
         args.ifDuration("valid_for", request::validFor);
         return request;
     }
@@ -271,15 +284,26 @@ final class TaskStep {
 
     private void requestOutcome(ObjectNode out) {
         RequestOutcome found = client.requestOutcome(args.text("request"));
-        out.put("status", found.status().name().toLowerCase(Locale.ROOT)).put("kind", found.kind())
+        out.put("status", word(found.status())).put("kind", found.kind())
                 .put("amount", text(found.amount())).put("reference", text(found.reference()))
                 .put("payer", text(found.payer())).put("payment", text(found.payment()));
+    }
+
+    private void getOrder(ObjectNode out) {
+        OrderState found = client.getOrder(args.account("payee"), args.text("order"));
+        out.put("status", word(found.status())).put("request", text(found.request())).put("link", text(found.link()))
+                .put("amount", text(found.amount())).put("payer", text(found.payer()))
+                .put("payment", text(found.payment())).put("held", found.held().toPlainString())
+                .put("paid", found.paid().toPlainString()).put("refunded", found.refunded().toPlainString())
+                .put("refundable", found.refundable().toPlainString());
     }
 
     private void getMandate(ObjectNode out) {
         client.getMandate(args.account("payer"), args.account("creditor"), args.text("reference")).ifPresent(found -> {
             ArrayNode payees = out.put("status", found.status()).put("asset", found.asset().toString())
                     .put("max_amount", found.maxAmount().toPlainString())
+                    .put("period", text(found.period().map(TaskStep::word))).put("left", text(found.left()))
+                    .put("arrears", text(found.arrears()))
                     .put("max_per_month", text(found.maxPerMonth())).putArray("payees");
             found.payees().forEach(payee -> payees.add(payee.toString()));
         });
@@ -340,12 +364,18 @@ final class TaskStep {
         return value.map(Object::toString).orElse(null);
     }
 
+    private static String word(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
     private static void describe(RequestResult asked, ObjectNode out) {
-        describe(asked.result(), out).put("request", text(asked.request())).put("link", text(asked.link()));
+        describe(asked.result(), out).put("request", text(asked.request())).put("link", text(asked.link()))
+                .put("status", text(asked.status().map(TaskStep::word)));
     }
 
     private static ObjectNode describe(TaskResult result, ObjectNode out) {
-        out.put("outcome", result.outcome().toString()).put("details_known", result.detailsKnown());
+        out.put("outcome", result.outcome().toString()).put("details_known", result.detailsKnown())
+                .put("message", result.message());
         result.transaction().ifPresent(id -> out.put("transaction", id.toString()));
         result.code().ifPresent(code -> out.put("code", code));
         result.differs().forEach(out.putArray("differs")::add);
