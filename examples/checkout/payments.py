@@ -59,7 +59,6 @@ def request(order: Order) -> None:
         note=order.name,
         return_url=f"{URL}/orders/{order.id}",
         signers=key,
-        idempotency_key=order.id,
     )
     if result.code != "order_paid":
         result.require_done()

@@ -29,7 +29,17 @@ func (c *Client) checkInvoice(ctx context.Context, r PayRequest, amount wire.Amo
 		return TaskResult{}, nil, err
 	}
 	check := checks[0]
-	if result := check.invoiceResult(r.AllowSimilar); result.Outcome != "" || check.Identity == "" {
+	result := check.invoiceResult(r.AllowSimilar)
+	// A payment to another bank is not done while it is on its way.
+	if result.IsDone() && routes.isOutbound(r.Payee) {
+		if check.first() == nil {
+			result.setPending(errUnidentified)
+		} else {
+			first := check.Payment.Payment
+			c.awaitDeliveries(ctx, []delivery{{outboundID(first.Transaction, first.Instruction), routes.credited(r.Payee), &result}})
+		}
+	}
+	if result.Outcome != "" || check.Identity == "" {
 		return result, nil, nil
 	}
 	return TaskResult{}, only(claim(wire.ActorAccount(r.Payer), check.Identity)), nil

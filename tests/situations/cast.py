@@ -96,6 +96,13 @@ def on_shared_ledger(shared: Network, private_ledger: Api, client: str) -> Cast:
     return Cast(shared.open_url, names, (shared.tls_url, str(shared.tls / "ca.pem")))
 
 
+def on_private_ledger(shared: Cast) -> Cast:
+    """The same accounts, through the node of the private customer's bank."""
+    private = shared.names["private"]
+    assert isinstance(private, Account)
+    return Cast(private.node, shared.names)
+
+
 def on_dev_ledger(dev: DevNetwork, client: str) -> Cast:
     """The firm has taken back the shop's direct debit of the invoice INV-JAN."""
     shop, firm, supplier = (str(Account.unused(SHARED, "AB")) for _ in range(3))

@@ -18,7 +18,7 @@ import banks
 import failed_returns
 import routes
 import rows
-from cast import Cast, let_keys_expire, on_dev_ledger, on_shared_ledger
+from cast import Cast, let_keys_expire, on_dev_ledger, on_private_ledger, on_shared_ledger
 from command_line import CommandLine
 from demokit.steps import StepError, concurrently
 from network import Api, Json, Network, ScenarioError, dev_network
@@ -132,7 +132,7 @@ def run(names: list[str], binaries: Path) -> bool:
         http = PlainHttp(shared.open_url)
         clients: dict[str, Client] = {"cli": CommandLine(), "http": http, **sdks}
         trials = [
-            Trial(name, own_rows[name], {"shared": first, "dev": second}, clients)
+            Trial(name, own_rows[name], {"shared": first, "private": on_private_ledger(first), "dev": second}, clients)
             for name, first, second in zip(names, on_shared, on_dev, strict=True)
         ]
         results = concurrently(passes, trials)

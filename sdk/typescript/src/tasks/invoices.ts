@@ -7,8 +7,10 @@ import type { Instruction } from '../generated/types.js';
 import { idempotencyKey } from '../instructions.js';
 import type { Payment } from '../interbank/deposits.js';
 import { throwIfAborted } from '../timing.js';
+import { awaitDeliveries } from './other-banks.js';
 import type { PayRequest } from './requests.js';
 import { TaskResult } from './result.js';
+import type { Routes } from './routes.js';
 import type { Task } from './task.js';
 
 /** What a check means for a payment that must not be sent; undefined if it may be. */
@@ -63,15 +65,18 @@ function rejectArgument(error: unknown): never {
 
 /** The task's result if its invoice must not be paid, and otherwise the instructions that end its transaction. */
 export async function checkInvoice(
-  { ledger, signal }: Task,
+  task: Task,
   request: PayRequest,
   payment: Payment,
-  isSealed: boolean,
+  routes: Routes,
 ): Promise<TaskResult | Instruction[]> {
+  const { ledger, signal } = task;
   const { payer, payee, asset, invoice, supplier, part, allowSimilar = false } = request;
   if (typeof allowSimilar !== 'boolean') invalid('allowSimilar: expected true or false');
   if (invoice === undefined && supplier === undefined && part === undefined) return [];
-  if (isSealed) invalid('invoice: the payee is sealed: pay it with `syndic transfer --identity-secret`');
+  if (routes.depositors.has(payee)) {
+    invalid('invoice: the payee is sealed: pay it with `syndic transfer --identity-secret`');
+  }
   const intended = {
     payer,
     payee,
@@ -89,7 +94,14 @@ export async function checkInvoice(
     .catch(rejectArgument);
   const [check] = checks;
   if (!check) throw new ConnectionError(ledger.transport.node, 'the response has no result for the payment');
-  return verdictOf(check, allowSimilar) ?? (check.identity ? [idempotencyKey({ by: payer, key: check.identity })] : []);
+  const result = verdictOf(check, allowSimilar);
+  if (!result) return check.identity ? [idempotencyKey({ by: payer, key: check.identity })] : [];
+  if (!result.isDone || !routes.proxies.has(payee)) return result;
+  // A payment to another bank is not done while it is on its way.
+  const first = check.payment?.payment;
+  const delivery = { payment: first ? `${first}.0` : undefined, payee, result };
+  await awaitDeliveries(task, [delivery]);
+  return delivery.result;
 }
 
 /** Compares a payment that came between the check and the transaction. If the node cannot, the refusal stands. */
@@ -97,10 +109,11 @@ export async function recheckInvoice(
   task: Task,
   request: PayRequest,
   payment: Payment,
+  routes: Routes,
   result: TaskResult,
 ): Promise<TaskResult> {
   if (result.code !== 'identity_paid') return result;
-  const verdict = await checkInvoice(task, request, payment, false).catch(() => {
+  const verdict = await checkInvoice(task, request, payment, routes).catch(() => {
     throwIfAborted(task.signal);
   });
   return verdict instanceof TaskResult ? verdict : result;

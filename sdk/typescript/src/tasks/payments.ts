@@ -59,11 +59,11 @@ export async function pay(ledger: Ledger, request: requests.PayRequest): Promise
   const payment = { from: payer, to: payee, asset, amount, ...references };
   const routes = await routesOf(task, asset, [payee]);
   const depositor = routes.depositors.get(payee);
-  const identity = await checkInvoice(task, request, payment, depositor !== undefined);
+  const identity = await checkInvoice(task, request, payment, routes);
   if (identity instanceof TaskResult) return identity;
   if (!depositor && !routes.proxies.has(payee)) {
     const sent = await task.claimReviewed(payer, transfer(payment), ...identity);
-    const result = await recheckInvoice(task, request, payment, sent);
+    const result = await recheckInvoice(task, request, payment, routes, sent);
     return routes.locations ? result : ((await explained(ledger.client, result, payee, signal)) ?? result);
   }
   const names = {
@@ -79,7 +79,7 @@ export async function pay(ledger: Ledger, request: requests.PayRequest): Promise
     await openPayee(task, payer, payee);
     result = await task.claim(payer, ...instructions);
   }
-  if (result.code === 'identity_paid') return recheckInvoice(task, request, payment, result);
+  if (result.code === 'identity_paid') return recheckInvoice(task, request, payment, routes, result);
   // The transfer follows the claim of the key.
   return delivered(task, result, 1, depositor?.account ?? payee);
 }

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from syndic import instructions, wire
-from syndic._tasks import earlier
+from syndic._tasks import earlier, other_banks
 from syndic._tasks.call import Call, already_done, key_conflict, refused
 from syndic.errors import ApiError, SyndicError
 from syndic.tasks import TaskResult
@@ -40,7 +40,9 @@ class Invoice:
         return (self.number, self.supplier, self.part) != (None, None, None)
 
 
-async def check(call: Call, transfer: wire.Transfer, invoice: Invoice) -> TaskResult | list[wire.Instruction]:
+async def check(
+    call: Call, transfer: wire.Transfer, invoice: Invoice, *, is_proxy: bool
+) -> TaskResult | list[wire.Instruction]:
     """The task's result if its invoice must not be paid, and otherwise the instructions that end its transaction."""
     if not invoice.is_stated:
         return []
@@ -65,23 +67,33 @@ async def check(call: Call, transfer: wire.Transfer, invoice: Invoice) -> TaskRe
             raise ValueError(error.problem.detail.removeprefix("payments[0].")) from None
         raise
     if result := _verdict(found, allows_similar=invoice.allows_similar):
+        # A payment to another bank is not done while it is on its way.
+        if result.is_done and is_proxy:
+            return await other_banks.delivered_earlier(call, result, _payment_of(found), transfer.to)
         return result
     return [instructions.idempotency_key(transfer.from_, found["identity"])] if found.get("identity") else []
 
 
-async def recheck(call: Call, transfer: wire.Transfer, invoice: Invoice, result: TaskResult) -> TaskResult:
+async def recheck(
+    call: Call, transfer: wire.Transfer, invoice: Invoice, result: TaskResult, *, is_proxy: bool
+) -> TaskResult:
     """Compares a payment that came between the check and the transaction. If the node cannot, the refusal stands."""
     if result.code == "identity_paid":
         with suppress(SyndicError):
-            if isinstance(verdict := await check(call, transfer, invoice), TaskResult):
+            if isinstance(verdict := await check(call, transfer, invoice, is_proxy=is_proxy), TaskResult):
                 return verdict
     return result
+
+
+def _payment_of(found: dict[str, Any]) -> str | None:
+    """The id of the other payment, if that was made."""
+    return (found.get("payment") or {}).get("payment") or None
 
 
 def _verdict(found: dict[str, Any], *, allows_similar: bool) -> TaskResult | None:
     """What a check means for a payment that must not be sent; none if it may be."""
     status, reason, differs = found["status"], found.get("reason"), tuple(found.get("differs") or ())
-    first = ((found.get("payment") or {}).get("payment") or "").partition(":")[0] or None
+    first = (_payment_of(found) or "").partition(":")[0] or None
     if (status, reason, differs) == ("key-conflict", "key", ("invoice",)):
         return replace(key_conflict(first, "idempotency_key_conflict", differs), message=OTHER_INVOICE)
     # The ledger answers a retry under its own key.

@@ -217,6 +217,14 @@ async def delivered(call: Call, result: TaskResult, instruction: int, payee: Acc
     return (await _await_outcomes(call, {payment: (payee, result)}))[payment]
 
 
+async def delivered_earlier(call: Call, result: TaskResult, payment: str | None, payee: AccountId) -> TaskResult:
+    """The result of a task that found an earlier payment, `TRANSACTION:INSTRUCTION`, to a proxy account."""
+    if not payment:
+        return _pending(result, UNIDENTIFIED)
+    outbound = f"{payment}.0"
+    return (await _await_outcomes(call, {outbound: (payee, result)}))[outbound]
+
+
 async def _payments_of(session: Session, lines: Sequence[wire.PayoutLine]) -> dict[str, str]:
     """The id of each paid line's payment, by the line's id."""
 

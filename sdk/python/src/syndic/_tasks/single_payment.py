@@ -22,13 +22,14 @@ async def pay(call: Call, transfer: wire.Transfer, invoice: invoices.Invoice, na
         sealed = (await call.sealer()).deposit(transfer, address, names)
         result = other_banks.sealed_result(await call.perform(payer, *sealed, review_first=True))
         return await other_banks.delivered(call, result, TRANSFER_INDEX, address.account)
-    if isinstance(identity := await invoices.check(call, transfer, invoice), TaskResult):
+    is_proxy = payee in routes.proxies
+    if isinstance(identity := await invoices.check(call, transfer, invoice, is_proxy=is_proxy), TaskResult):
         return identity
-    if payee in routes.proxies:
+    if is_proxy:
         result = await _pay_proxy(call, transfer, routes, names, identity)
-        return await invoices.recheck(call, transfer, invoice, result)
+        return await invoices.recheck(call, transfer, invoice, result, is_proxy=True)
     result = await call.perform(payer, wire.InstructionTransfer(transfer), *identity, review_first=True)
-    result = await invoices.recheck(call, transfer, invoice, result)
+    result = await invoices.recheck(call, transfer, invoice, result, is_proxy=False)
     return (await other_banks.explained(call.session, [(payee, result)]))[0] if routes.is_from_older_node else result
 
 

@@ -63,7 +63,12 @@ final class Invoices {
                 message, true, check.differs()));
     }
 
+    /** Returns the id of the other payment, if that was made. */
+    static Optional<String> payment(PaymentCheck check) {
+        return check.payment().flatMap(PaymentCheck.Existing::payment);
+    }
+
     private static Optional<Digest> first(PaymentCheck check) {
-        return check.payment().flatMap(PaymentCheck.Existing::payment).map(EarlierPayments::transactionOf);
+        return payment(check).map(EarlierPayments::transactionOf);
     }
 }

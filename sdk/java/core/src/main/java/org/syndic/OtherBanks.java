@@ -105,7 +105,19 @@ record OtherBanks(Transport transport) {
         int place = result.outcome() == TaskOutcome.ALREADY_DONE
                 ? EarlierPayments.place(transport, result.transaction().get(), payee).orElse(instruction)
                 : instruction;
-        String payment = paymentId(result.transaction().get(), place);
+        return awaitOne(paymentId(result.transaction().get(), place), payee, result);
+    }
+
+    /** Returns the result of a task that found an earlier payment, {@code TRANSACTION:INSTRUCTION}, to a proxy. */
+    TaskResult deliveredEarlier(TaskResult result, Optional<String> payment, AccountId payee) {
+        if (!result.isDone()) {
+            return result;
+        }
+        return payment.map(id -> awaitOne(id + ".0", payee, result))
+                .orElseGet(() -> TaskResults.pending(result, UNIDENTIFIED));
+    }
+
+    private TaskResult awaitOne(String payment, AccountId payee, TaskResult result) {
         return await(Map.of(payment, new Debit(payee, result))).get(payment);
     }
 

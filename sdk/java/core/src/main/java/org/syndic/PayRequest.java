@@ -148,7 +148,7 @@ public final class PayRequest extends TaskRequest<PayRequest> {
         OtherBanks banks = task.otherBanks();
         Optional<DepositAddress> address = routes.deposit(payee);
         Optional<PaymentCheck> check = checkInvoice(task, units, address.isPresent());
-        Optional<TaskResult> stopped = check.flatMap(found -> Invoices.verdict(found, allowSimilar));
+        Optional<TaskResult> stopped = check.flatMap(found -> verdict(task, routes, found));
         if (stopped.isPresent()) {
             return stopped.get();
         }
@@ -163,7 +163,7 @@ public final class PayRequest extends TaskRequest<PayRequest> {
         }
         check.flatMap(PaymentCheck::identity).ifPresent(identity -> instructions.add(Task.claim(owner, identity)));
         if (!routes.isProxy(payee)) {
-            TaskResult result = rechecked(task, units, task.runReviewed(owner, instructions, toBank));
+            TaskResult result = rechecked(task, routes, units, task.runReviewed(owner, instructions, toBank));
             return routes.isOfOlderNode() ? banks.explained(result, payee).orElse(result) : result;
         }
         TaskResult result = task.runReviewed(owner, instructions, toBank);
@@ -171,17 +171,25 @@ public final class PayRequest extends TaskRequest<PayRequest> {
             banks.confirm(payer, payee, Optional.empty());
             result = task.run(owner, instructions.toArray(Wire.Instruction[]::new));
         }
-        return result.isDone() ? banks.delivered(result, TRANSFER_INDEX, payee) : rechecked(task, units, result);
+        return result.isDone()
+                ? banks.delivered(result, TRANSFER_INDEX, payee)
+                : rechecked(task, routes, units, result);
+    }
+
+    /** Returns the result if the invoice must not be paid. A payment to another bank is not done while on its way. */
+    private Optional<TaskResult> verdict(Task task, Routes routes, PaymentCheck check) {
+        return Invoices.verdict(check, allowSimilar).map(result -> routes.isProxy(payee)
+                ? task.otherBanks().deliveredEarlier(result, Invoices.payment(check), payee)
+                : result);
     }
 
     /** Compares a payment that came between the check and the transaction. If the node cannot, the refusal stands. */
-    private TaskResult rechecked(Task task, Amount units, TaskResult result) {
+    private TaskResult rechecked(Task task, Routes routes, Amount units, TaskResult result) {
         if (!result.code().equals(Optional.of("identity_paid"))) {
             return result;
         }
         try {
-            return checkInvoice(task, units, false).flatMap(found -> Invoices.verdict(found, allowSimilar))
-                    .orElse(result);
+            return checkInvoice(task, units, false).flatMap(found -> verdict(task, routes, found)).orElse(result);
         } catch (SyndicException e) {
             return result;
         }
