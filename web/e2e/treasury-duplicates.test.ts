@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { accountId, approve, grantRestrictedKey, transfer } from '@syndic/sdk';
-import type { Page } from 'playwright-core';
 import { checkPayments, checkSimilar } from '../app/shared/similar.ts';
 import { answerAll, planOf } from '../app/treasury/file/answers.ts';
 import { intendedOf } from '../app/treasury/file/orders.ts';
@@ -13,6 +12,7 @@ import { network, newAccount, type Open, send } from './harness/index.ts';
 import * as steps from './treasury-steps.ts';
 import { button, fill, inMilliseconds, press, see } from './wallet-steps.ts';
 
+const { hasStates } = steps;
 const asset = network.currency;
 const SUBMIT = 'Submit for approval';
 const inDays = (days: number): string => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
@@ -47,17 +47,14 @@ async function office(open: Open, { asClerk = false } = {}) {
   return { firm, ann, ben, page, payByHand, cosign, files };
 }
 
-const hasStates = (page: Page, ...states: string[]) =>
-  eventually(async () => assert.deepEqual(await page.locator('td .badge').allInnerTexts(), states));
-
 browserTest('each resemblance is a question, and another device knows the answers', async ({ open }) => {
   const { firm, ann, ben, page, payByHand, cosign } = await office(open);
   await payByHand(ann, 5000n, 'INV-1');
   await payByHand(ben, 3000n, 'INV-2');
   const rows = [`A1,${ann.account},50.00,inv-001`, `A2,${ben.account},30.00,INV-2`, `A3,${ann.account},50.00,INV-3`];
   const file = ['Order id,Account,Amount,End to end id', ...rows].join('\n');
-  await steps.checkFile(page, file, 'suppliers');
-  await hasStates(page, 'May be a repeat', 'May be a repeat', 'New');
+  await steps.checkFile(page, file, 'suppliers', '');
+  await hasStates(page, 'In question', 'In question', 'New');
   await page.getByLabel('Answer for line 2').selectOption('same');
   await see(page, 'Line 3 needs your answer');
   assert.equal(await button(page, SUBMIT).count(), 0);
@@ -73,8 +70,8 @@ browserTest('each resemblance is a question, and another device knows the answer
   await payByHand(ann, 100n, 'INV-4');
   const { page: other } = await open('treasury', { language: 'zh' });
   await steps.signInWithKeyFile(other, firm.account, ben);
-  await steps.checkFile(other, `${file}\nA4,${ann.account},1.00,INV-4`, 'suppliers');
-  await hasStates(other, '疑似重复', '此前已付', '此前已付', '此前已付');
+  await steps.checkFile(other, `${file}\nA4,${ann.account},1.00,INV-4`, 'suppliers', '');
+  await hasStates(other, '待确认', '此前已付', '此前已付', '此前已付');
   await other.getByLabel('第 5 行如何处理').selectOption('same');
   await checkScreen(other, 'treasury-questions-phone');
   await press(other, '记录确认结果');
@@ -127,7 +124,7 @@ browserTest('a correction replaces a waiting file, and a change of signers names
   assert.ok(Number((await cosign()).terms.expires) < Date.parse(day));
   assert.deepEqual(await files(), ['corrected scheduled', 'corrected scheduled', 'wages cancelled', 'wages cancelled']);
   await steps.checkFile(page, payroll('101.00'), 'wages');
-  await hasStates(page, 'Cancelled', 'Cancelled');
+  await hasStates(page, 'In question', 'In question');
   await see(page, 'replaced by a correction');
 
   await steps.openTab(page, /Signers/);
@@ -167,7 +164,8 @@ browserTest('a contradicting column, a failed check and a cancelled file each ne
   await steps.checkFile(page, file.replace('6.00', '7.00'), 'bills');
   await hasStates(page, 'New', 'New');
   await steps.checkFile(page, file, 'bills');
-  await hasStates(page, 'Cancelled', 'Cancelled');
+  await hasStates(page, 'In question', 'In question');
+  await see(page, 'Cancelled.');
   assert.equal(await button(page, SUBMIT).count(), 0);
   await page.getByLabel('Pay the cancelled rows').click();
   await steps.submitFile(page);
@@ -187,7 +185,7 @@ browserTest('a clerk records an answer and replaces a file with a restricted key
   await steps.submitFile(page);
   await steps.checkFile(page, `${file}.50`, 'bills');
   await page.getByLabel('Waiting file').selectOption('replace');
-  await hasStates(page, 'Paid before', 'New');
+  await hasStates(page, 'New', 'Paid before');
   await steps.submitFile(page);
   assert.deepEqual(await files(), ['bills awaiting-approval', 'bills cancelled']);
 });

@@ -2,12 +2,13 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { accountId } from '@syndic/sdk';
+import { accountId, type Client } from '@syndic/sdk';
 import { setLanguage } from '../app/shared/i18n.ts';
 import { accountOf } from '../app/treasury/file/accounts.ts';
+import { identifiedOrders } from '../app/treasury/file/identities.ts';
 import { ordersOf } from '../app/treasury/file/orders.ts';
 import { isDeclaration, readFile, type ReadOptions } from '../app/treasury/file/reader.ts';
-import { rootOfLines } from '../app/treasury/file/root.ts';
+import { treeOf } from '../app/treasury/file/root.ts';
 import { keyOfSignerCode, signerCode } from '../app/treasury/signer-code.ts';
 import { payoutTree } from '../app/treasury/wire.ts';
 import { paidAtOnce } from '../app/wallet/agreement-signing.ts';
@@ -63,14 +64,52 @@ test('a layout that declares its source is recognised, and is never read as paym
   assert.ok(!isDeclaration(Buffer.from(`id,account,amount,purpose\n1,${ANN},3,[pays]`)));
 });
 
-test('the root of a stored file covers every field of every identity', () => {
+test('the root of a stored file covers every field of every identity, and every mandate', () => {
   const [salt, line] = [new Uint8Array(16), { payer: FIRM, payee: ANN, asset: 'EUR', amount: 1n }];
   const lines = Array.from({ length: 130 }, (_, id) => ({ ...line, order: { run: 'May', id: String(id) } }));
   const identity = `identity:${'0'.repeat(48)}`;
-  const rootWith = (last: string) => rootOfLines(salt, lines, [...lines.slice(1).map(() => identity), last]);
+  const endingIn = (last: string) => [...lines.slice(1).map(() => identity), last];
+  const rootWith = (last: string) => treeOf(salt, { lines, identities: endingIn(last) }).root;
   const changed = [9, 33, 52, 56].map((place) => `${identity.slice(0, place)}1${identity.slice(place + 1)}`);
-  assert.equal(rootOfLines(salt, lines, []), payoutTree(salt, lines).root);
-  assert.equal(new Set([rootOfLines(salt, lines, []), ...[identity, ...changed].map(rootWith)]).size, 6);
+  const plain = payoutTree(salt, lines).root;
+  const mandates = (last: string) => [...lines.slice(1).map(() => 'M-1'), last];
+  const debits = ['M-1', 'M-2'].map((last) => treeOf(salt, { lines, identities: [], mandates: mandates(last) }));
+  assert.equal(treeOf(salt, { lines, identities: [] }).root, plain);
+  assert.equal(new Set([plain, ...[identity, ...changed].map(rootWith), ...debits.map(({ root }) => root)]).size, 8);
+});
+
+/** Reads a file of invoices. The test gives the node's protocol versions, and the route of every payee. */
+async function declared(rows: string[], protocol: { known: number; in_force: number }, route = 'local') {
+  const pays = { kind: 'invoices', invoice: { column: 'Invoice' } } as const;
+  const file = { reader, bytes: Buffer.from(['Invoice,Account,Amount', ...rows].join('\n')) };
+  const reading = await readFile(file, { payer: FIRM, today: '2026-01-01', asset: 'EUR', pays });
+  const sent: unknown[] = [];
+  const client = {
+    status: () => Promise.resolve({ protocol }),
+    locatePayees: (_: string, payees: string[]) => Promise.resolve(payees.map((payee) => ({ payee, route }))),
+    post: (_: string, body: { rows: unknown[] }) => {
+      sent.push(body);
+      return Promise.resolve({ rows: body.rows.map((_, place) => ({ identity: `identity:${place}` })) });
+    },
+  } as unknown as Client;
+  const known = { payer: FIRM, decimals: new Map([['EUR', 2]]), directory: new Map(), now: 0, pays };
+  return { ...(await identifiedOrders(client, reading, known)), sent };
+}
+
+test('identities are only checked below protocol 6, and an older node is not asked for them', async () => {
+  const below = await declared([`INV-1,${ANN},5`], { known: 6, in_force: 5 });
+  assert.deepEqual([below.isEnforced, below.orders[0]?.identity], [false, 'identity:0']);
+  const older = await declared([`INV-1,${ANN},5`], { known: 5, in_force: 5 });
+  assert.deepEqual([older.isEnforced, older.orders.map(({ invoice }) => invoice), older.sent], [false, [undefined], []]);
+});
+
+test('a credit note and a sealed payee stop a declared file, and the node learns no sealed invoice', async () => {
+  const protocol = { known: 6, in_force: 6 };
+  const credited = await declared([`INV-1,${ANN},5`, `CN-1,${ANN},-2`], protocol);
+  assert.match(credited.faults.map(({ line, reason }) => `${line}: ${reason}`).join(), /^3: This is a credit note/);
+  const sealed = await declared([`INV-1,${ANN},5`], protocol, 'deposit');
+  assert.match(sealed.faults[0]?.reason ?? '', /secret/);
+  assert.deepEqual([sealed.orders, sealed.sent], [[], []]);
 });
 
 test('no payment is skipped as a title or a total', async () => {

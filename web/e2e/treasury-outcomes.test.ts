@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import type { Api } from '@syndic/sdk';
 import { follow, isException } from '../app/treasury/file/outcomes.ts';
 import type { Session } from '../app/treasury/session.ts';
+import type { StoredFile } from '../app/treasury/wire.ts';
 
 const [PAYER, PAYEE] = ['AB11-1001', 'CD23-2002'];
 
@@ -35,7 +36,7 @@ test('a debited line to another bank is paid only while it is settled', async ()
     const session = { account: PAYER, client: { get, find: get } } as unknown as Session;
     const result = isRepeat ? { status: 'refused', failure: { code: 'order_repeated' } } : { status: 'paid' };
     const line = { line: { order: '1', payee: PAYEE, amount: '5' }, payment: 'b2:1', ...result } as Api['StoredLine'];
-    const { outcomes } = await follow(session, { header: { run: 'May' } } as Api['StoredFile'], [line], new Map());
+    const { outcomes } = await follow(session, { header: { run: 'May' } } as StoredFile, [line], new Map());
     assert.deepEqual(
       outcomes.map((each) => [each.state, isException(each)]),
       [[expected, /returned|suspense/.test(expected)]],

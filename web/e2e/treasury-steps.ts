@@ -1,6 +1,7 @@
 // Steps on the treasury page, in either language.
+import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { activate, api, chooseFile, enterText, type Holder, send } from './harness/index.ts';
+import { activate, api, chooseFile, enterText, eventually, type Holder, send } from './harness/index.ts';
 
 export const openRequests = async (owner: string) =>
   (await api.get('/v1/approvals', { query: { owner, open: true } })).requests;
@@ -43,16 +44,30 @@ export async function proposeSigner(page: Page, code: string, name: string): Pro
   await pressInDialog(page, SUBMIT);
 }
 
-/** Chooses a file and has it checked. A pain.001 file needs no run. */
-export async function checkFile(page: Page, content: string, run?: string): Promise<void> {
+/** A pain.001 file needs no run. */
+export async function uploadFile(page: Page, content: string, run?: string): Promise<void> {
   await openTab(page, /Files|批量付款/);
   await activate(page.getByRole('button', { name: /Upload a file|上传文件/ }));
   const file = { name: 'payroll', mimeType: 'text/plain', buffer: Buffer.from(content) };
   await chooseFile(page.getByLabel(/^(Payment file|付款文件)$/), file);
   if (run !== undefined) await enterText(page.getByLabel(/^(Run|批次号)$/), run);
+}
+
+export async function checkUpload(page: Page): Promise<void> {
   await activate(page.getByRole('button', { name: /Check the file|校验文件/ }));
   await page.getByRole('table').waitFor();
 }
+
+/** Chooses a file and has it checked, with the declaration that is saved or proposed unless `pays` names a kind. */
+export async function checkFile(page: Page, content: string, run?: string, pays?: string): Promise<void> {
+  await uploadFile(page, content, run);
+  if (pays !== undefined) await page.getByLabel(/Each row pays|每行支付的是/).selectOption(pays);
+  await checkUpload(page);
+}
+
+/** Waits until the rows of the preview or the review have these states. */
+export const hasStates = (page: Page, ...states: string[]): Promise<void> =>
+  eventually(async () => assert.deepEqual(await page.locator('td .badge').allInnerTexts(), states));
 
 /** Submits the checked file. It ends at the request. */
 export async function submitFile(page: Page): Promise<void> {
@@ -67,7 +82,7 @@ export async function askToSign(page: Page): Promise<string> {
 }
 
 export const confirmSignature = (page: Page): Promise<void> =>
-  pressInDialog(page, /^(Sign|Sign and pay|Confirm|签署|签署并付款|确认|确定)$/);
+  pressInDialog(page, /^(Sign|Sign and (pay|collect)|Confirm|签署|签署并[付收]款|确认|确定)$/);
 
 export async function sign(page: Page): Promise<string> {
   const text = await askToSign(page);

@@ -19,6 +19,7 @@ import type { Page } from 'playwright-core';
 import { termsOf } from '../app/shared/approvals.ts';
 import { api, balanceOf, browserTest, checkScreen, cli, eventually, type Holder } from './harness/index.ts';
 import { network, newAccount, newMerchant, operator, send } from './harness/index.ts';
+import { collectDebits, correctPayroll, uploadInvoices } from './treasury-declared-steps.ts';
 import * as steps from './treasury-steps.ts';
 import { fill, follow, inMilliseconds, press, see, visit } from './wallet-steps.ts';
 
@@ -46,7 +47,7 @@ browserTest('two officers approve a payroll, which neither the page nor pay-file
   await steps.submitFile(first);
   assert.match(await steps.sign(first), /0 of 2 signed\. Yours is not the last, so no money moves now/);
   await steps.checkFile(first, payroll, 'pay-11');
-  assert.equal(await first.getByText('Already waiting').count(), 3);
+  await steps.hasStates(first, 'Already waiting', 'Already waiting', 'Already waiting');
   assert.equal(await balanceOf(ann.account), 0n);
 
   await see(second, '已签署 1/2');
@@ -120,22 +121,27 @@ function pain(id: string, from: string, to: string): string {
   );
 }
 
-browserTest('the page recognises a pain.001 file that pay-file paid, and signs a declared file', async ({ open }) => {
-  const [firm, ann] = await Promise.all([newAccount({ funds: 10_000n }), newAccount()]);
+browserTest('the page recognises a pain.001 file that pay-file paid, and handles declared files', async ({ open }) => {
+  const [firm, ann] = await Promise.all([newAccount({ funds: 20_000n }), newAccount()]);
   const file = join(network.directory, `${firm.account}.xml`);
   await writeFile(file, pain('M-1', firm.account, ann.account));
   await cli('pay-file', file, '--key', firm.keyFile);
   const { page } = await open('treasury', { desktop: true });
   await steps.signInWithKeyFile(page, firm.account, firm);
   await steps.checkFile(page, pain('M-1', firm.account, ann.account));
-  assert.equal(await page.getByText('Paid before').count(), 3);
+  await steps.hasStates(page, 'Paid before', 'Paid before', 'Paid before');
   await steps.checkFile(page, pain('M-2', firm.account, ann.account));
   assert.equal(await page.getByText('May be a repeat').count(), 3);
-  await signDeclaredFile(page, firm);
+  const supplier = await signDeclaredFile(page, firm);
+  const { page: other } = await open('treasury', { language: 'zh' });
+  await steps.signInWithKeyFile(other, firm.account, firm);
+  await uploadInvoices(page, firm, supplier);
+  await correctPayroll([page, other], firm, [ann, supplier]);
+  await collectDebits([page, other], firm, open);
 });
 
 /** Signs a declared file of which one invoice was paid meanwhile, and opens a request that pays that invoice again. */
-async function signDeclaredFile(page: Page, firm: Holder): Promise<void> {
+async function signDeclaredFile(page: Page, firm: Holder): Promise<Holder> {
   const ann = await newAccount();
   const [file, layout] = [
     join(network.directory, `${ann.account}.csv`),
@@ -170,7 +176,7 @@ async function signDeclaredFile(page: Page, firm: Holder): Promise<void> {
   await see(page, 'Paid only once');
   assert.match(await steps.sign(page), /only the first is made: INV-1001\n/);
   await follow(page, 'Follow the payments');
-  for (const text of ['This invoice or pay period was already paid', 'Do not upload it here']) await see(page, text);
+  for (const text of ['This invoice or pay period was already paid', 'only unpaid invoices']) await see(page, text);
   await eventually(async () => assert.equal(await balanceOf(ann.account), 6400n));
 
   const instructions = paying(first.replace(/0$/, '1'));
@@ -185,6 +191,10 @@ async function signDeclaredFile(page: Page, firm: Holder): Promise<void> {
   await see(page, 'Paid AGAIN');
   assert.match(await steps.askToSign(page), /period AGAIN(?!.*only the first).*Pay them as additional payments/s);
   await checkScreen(page, 'treasury-sign-again');
+  await page.keyboard.press('Escape');
+  await press(page, 'Reject');
+  await steps.pressInDialog(page, /Reject/);
+  return ann;
 }
 
 browserTest('a co-signer is told when a signature pays, and to whom', async ({ open }) => {

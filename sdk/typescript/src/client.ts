@@ -234,7 +234,9 @@ export class Client {
     const digest = bodyDigest(template, body);
     const route = routeOf(template, path, digest);
     const call: Call = { route, body, afterWrites: true, wait: Number(values['wait'] ?? 0), signal };
-    if (digest || template === '/v1/payment-checks') call.reader = this.options.readAs;
+    if (digest || ['/v1/payment-checks', '/v1/payment-identities'].includes(template)) {
+      call.reader = this.options.readAs;
+    }
     call.mismatch = (answer) => otherCount(template, values, answer);
     return this.readFromNodes(call);
   }

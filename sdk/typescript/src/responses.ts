@@ -21,6 +21,7 @@ const LISTS: Partial<Record<string, readonly [string, string]>> = {
   '/v1/locations/query': ['payees', 'payees'],
   '/v1/payment-checks': ['payments', 'checks'],
   '/v1/payment-checks/keys': ['keys', 'checks'],
+  '/v1/payment-identities': ['rows', 'rows'],
   '/v1/transactions/query': ['ids', 'transactions'],
 };
 

@@ -6,15 +6,18 @@ import { isIdentity } from '../shared/identity.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { kindName } from '../shared/sentences/kinds.ts';
 import { recoveryWords } from '../shared/ui/recovery-notice.tsx';
+import { debitWords } from './debit-words.ts';
 import type { Payment } from './file/orders.ts';
 import { type Labels, loadLabels } from './labels.ts';
 import { requestWords as t } from './request-words.ts';
+import type { StoredFile } from './wire.ts';
 import { words } from './words.ts';
 
 export type Step =
   | { kind: 'payment'; payment: Payment }
   | { kind: 'file'; payout: string; header: PayoutHeader }
-  | { kind: 'cancel-file'; payout: string }
+  /** The instruction does not say whether the file collects: see `withFiles`. */
+  | { kind: 'cancel-file'; payout: string; collects?: boolean }
   | { kind: 'signers'; keys: KeySet }
   | { kind: 'agreement'; agreement: string; clause?: number }
   | { kind: 'stop-recovery' }
@@ -90,27 +93,41 @@ export function describe(request: Api['ApprovalRequest']): Described {
   return { request, instructions: [], steps: [{ kind: 'other' }] };
 }
 
+/** Marks the steps that cancel one of the account's files of direct debits. */
+export function withFiles(described: Described, files: readonly StoredFile[]): Described {
+  const collects = (id: string): boolean => files.some((file) => file.payout === id && file.collects);
+  const marked = (step: Step): Step => (step.kind === 'cancel-file' ? { ...step, collects: collects(step.payout) } : step);
+  return { ...described, steps: described.steps.map(marked) };
+}
+
+/** Whether a step releases or cancels a file of direct debits. */
+export const isCollection = (step: Step): boolean =>
+  step.kind === 'file' ? step.header.mode === 'Collect' : step.kind === 'cancel-file' && step.collects === true;
+
 /** The ids of the files that the steps release. */
 export const releasedBy = (steps: readonly Step[]): string[] =>
   steps.flatMap((step) => (step.kind === 'file' ? step.payout : []));
 
-/** What the steps take from the account, for each payment and each total of a file. */
-export const spentBy = (steps: readonly Step[]): { asset: string; amount: bigint }[] =>
+const amountsOf = (steps: readonly Step[]): { asset: string; amount: bigint }[] =>
   steps.flatMap((step) => {
     if (step.kind === 'file') return step.header.totals.map(([asset, amount]) => ({ asset, amount }));
     return step.kind === 'payment' ? [step.payment] : [];
   });
 
+/** What the steps take from the account, for each payment and each total of a file of payments. */
+export const spentBy = (steps: readonly Step[]) => amountsOf(steps.filter((step) => !isCollection(step)));
+
 export const labelsFor = (steps: readonly Step[], moreAssets: readonly string[] = []): Promise<Labels> =>
   loadLabels(
-    [...spentBy(steps).map(({ asset }) => asset), ...moreAssets],
+    [...amountsOf(steps).map(({ asset }) => asset), ...moreAssets],
     steps.flatMap((step) => (step.kind === 'payment' ? step.payment.payee : [])),
   );
 
-export function kindOf(steps: readonly Step[]): 'payment' | 'file' | 'proposal' {
+export function kindOf(steps: readonly Step[]): 'payment' | 'file' | 'debits' | 'proposal' {
   if (steps.every(({ kind }) => kind === 'payment')) return 'payment';
   const paying = steps.filter(({ kind }) => kind !== 'cancel-file');
-  return paying.length > 0 && paying.every(({ kind }) => kind === 'file') ? 'file' : 'proposal';
+  if (paying.length === 0 || paying.some(({ kind }) => kind !== 'file')) return 'proposal';
+  return paying.every(isCollection) ? 'debits' : 'file';
 }
 
 export function titleOf(step: Step, labels: Labels): string {
@@ -119,10 +136,12 @@ export function titleOf(step: Step, labels: Labels): string {
       return t.paymentTitle(labels.money(step.payment.amount, step.payment.asset), labels.party(step.payment.payee));
     case 'file': {
       const { run, count, totals } = step.header;
-      return t.fileTitle(`\u2068${run}\u2069`, words.payments(count), labels.totals(totals));
+      const [name, sum] = [`\u2068${run}\u2069`, labels.totals(totals)];
+      if (isCollection(step)) return debitWords.title(name, debitWords.debits(count), sum);
+      return t.fileTitle(name, words.payments(count), sum);
     }
     case 'cancel-file':
-      return t.cancelFileTitle;
+      return step.collects ? debitWords.cancelTitle : t.cancelFileTitle;
     case 'signers':
       return t.signersTitle;
     case 'agreement':
@@ -136,7 +155,8 @@ export function titleOf(step: Step, labels: Labels): string {
   }
 }
 
-export const paysAtOnce = (step: Step): boolean =>
+/** Whether the last signature moves money at once, in either direction. */
+export const runsAtOnce = (step: Step): boolean =>
   step.kind === 'payment' || (step.kind === 'file' && Number(step.header.from) <= ledgerNow());
 
 function effectOf(step: Step, labels: Labels, isLast: boolean): string {
@@ -147,12 +167,15 @@ function effectOf(step: Step, labels: Labels, isLast: boolean): string {
     case 'file': {
       const { count, totals, from, mode } = step.header;
       const sum = labels.totals(totals);
-      if (paysAtOnce(step)) return t.paysFile(sum, words.payments(count), now);
+      if (isCollection(step)) {
+        return debitWords.collects(sum, debitWords.debits(count), runsAtOnce(step) ? now : t.on(dateTime(from)));
+      }
+      if (runsAtOnce(step)) return t.paysFile(sum, words.payments(count), now);
       const later = t.paysFile(sum, words.payments(count), t.on(dateTime(from)));
       return mode === 'AllOrNothing' ? t.reservesFile(sum) + t.and + later : later;
     }
     case 'cancel-file':
-      return t.cancelsFile;
+      return step.collects ? debitWords.cancels : t.cancelsFile;
     case 'signers':
       return t.setsSigners(
         step.keys.threshold,

@@ -9,7 +9,9 @@ import { dateTime, decimalText } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { asStop } from '../shared/similar.ts';
 import { Badge, Button, Empty, ErrorNotice, Facts, Loaded, Notice, Row, Text } from '../shared/ui/index.ts';
+import { debitWords } from './debit-words.ts';
 import { titleOf } from './describe.ts';
+import { FileReviews, loadReviews } from './file-review.tsx';
 import { fileWords as t } from './file-words.ts';
 import { correctionsOf, versionOfRun } from './file/corrections.ts';
 import { paymentOfLine, type StoredLine } from './file/orders.ts';
@@ -25,12 +27,14 @@ import {
 } from './file/storing.ts';
 import { type Labels, loadLabels } from './labels.ts';
 import { PagedTable } from './paged-table.tsx';
+import { requestWords } from './request-words.ts';
 import { apply, propose, requestRoute, useTreasury } from './session.ts';
 import { findRepeats } from './signing.tsx';
-import { CHUNK_LINES, headerOf } from './wire.ts';
+import { CHUNK_LINES, headerOf, type StoredFile as File } from './wire.ts';
 import { words } from './words.ts';
 
-type File = Api['StoredFile'];
+/** The words that depend on whether a file pays or collects. */
+const wordsFor = ({ collects }: File) => (collects ? debitWords : t);
 
 export const fileAssets = (files: readonly File[]): string[] =>
   files.flatMap(({ header }) => header.totals.map(({ asset }) => asset));
@@ -38,16 +42,19 @@ export const fileAssets = (files: readonly File[]): string[] =>
 export const hasExceptions = ({ refused, blocked, status }: File): boolean =>
   refused > 0 || blocked !== undefined || status === 'expired' || status === 'void';
 
-export const fileTitle = ({ payout, header }: File, labels: Labels): string =>
-  titleOf({ kind: 'file', payout, header: headerOf(header) }, labels);
+export const fileTitle = (file: File, labels: Labels): string =>
+  titleOf({ kind: 'file', payout: file.payout, header: headerOf(file) }, labels);
 
-export const fileStatusOf = ({ status, refused }: File): string =>
-  words.fileStatuses[status] + (refused > 0 ? ` · ${t.refused(refused)}` : '');
+const statusText = ({ status, collects }: File): string =>
+  collects && status === 'running' ? debitWords.running : words.fileStatuses[status];
+
+export const fileStatusOf = (file: File): string =>
+  statusText(file) + (file.refused > 0 ? ` · ${t.refused(file.refused)}` : '');
 
 export function FileRow({ file, labels }: { file: File; labels: Labels }): JSX.Element {
   return (
     <Row
-      icon={hasExceptions(file) ? 'alert' : 'list'}
+      icon={hasExceptions(file) ? 'alert' : file.collects ? 'receive' : 'list'}
       title={<Text>{fileTitle(file, labels)}</Text>}
       detail={`${dateTime(file.prepared)} · ${fileStatusOf(file)}`}
       href={`#/file/${file.payout}`}
@@ -111,14 +118,18 @@ interface DetailsProps {
 function FileDetails({ file, request, labels }: DetailsProps): JSX.Element {
   const treasury = useTreasury();
   const { ask, go } = treasury;
-  const { header, status } = file;
-  const facts = [[words.files, <Text key="title">{fileTitle(file, labels)}</Text>]];
+  const { header, status, collects } = file;
+  const own = wordsFor(file);
+  const facts = [[requestWords.kinds[collects ? 'debits' : 'file'], <Text key="title">{fileTitle(file, labels)}</Text>]];
   const isReleased = status === 'scheduled' || status === 'running';
   const isUnsubmitted = status === 'awaiting-approval' && !request;
   // While its request is open, a file is cancelled by rejecting that.
   const isAbandoned = status === 'preparing' || (status === 'awaiting-approval' && !(request && isOpen(request)));
+  const reviewed = status === 'awaiting-approval' ? [file.payout] : [];
+  const reference = request && isOpen(request) ? request.terms.reference : undefined;
+  const reviews = useLoad(() => loadReviews(treasury, reviewed, reference), [reviewed.join(), reference]);
   const submit = useAction(async () => {
-    const lines = await checkedLines(treasury, file.payout, headerOf(header));
+    const lines = await checkedLines(treasury, file.payout, headerOf(file));
     const payments = lines.map((line) => paymentOfLine(line, header.from));
     const { notice, consent, recheck } = await findRepeats(treasury, payments, { file: true, ignore: [file.payout] });
     const run = async (since: number): Promise<void> => {
@@ -139,7 +150,7 @@ function FileDetails({ file, request, labels }: DetailsProps): JSX.Element {
       if (isReleased) go(requestRoute(await propose(treasury, 'cancel', { since, instructions })));
       else await apply(treasury, { id: `cancel:${file.payout}`, since, instructions });
     };
-    const details = <p class="muted">{isReleased ? t.cancelReleasedRule : t.cancelRule}</p>;
+    const details = <p class="muted">{isReleased ? own.cancelReleasedRule : own.cancelRule}</p>;
     ask({ title: t.cancel, confirm: isReleased ? words.submit : t.cancel, danger: true, facts, details, run });
   };
   return (
@@ -150,15 +161,16 @@ function FileDetails({ file, request, labels }: DetailsProps): JSX.Element {
       <section class="card stack">
         <Facts
           items={[
-            [words.status, words.fileStatuses[status]],
-            [words.payOn, header.from === '0' ? words.onApproval : dateTime(header.from)],
-            [t.progress, t.counts(file.paid, file.refused, header.count)],
+            [words.status, statusText(file)],
+            [collects ? debitWords.collectOn : words.payOn, header.from === '0' ? words.onApproval : dateTime(header.from)],
+            [t.progress, own.counts(file.paid, file.refused, header.count)],
           ]}
         />
         {request && <a href={`#/${requestRoute(request.terms.reference)}`}>{t.openRequest}</a>}
       </section>
       {file.blocked && <Notice tone="warning">{refusalText(file.blocked)}</Notice>}
-      {status === 'preparing' && <Notice tone="warning">{t.interrupted}</Notice>}
+      {status === 'preparing' && <Notice tone="warning">{own.interrupted}</Notice>}
+      <FileReviews of={reviews} />
       {file.chunks_stored * CHUNK_LINES >= header.count && <Outcomes file={file} labels={labels} />}
       <ErrorNotice error={submit.error} />
       {isUnsubmitted && (
@@ -175,29 +187,38 @@ function FileDetails({ file, request, labels }: DetailsProps): JSX.Element {
   );
 }
 
-function reasonOf({ failure, reason = '' }: Outcome): string {
+function reasonOf({ failure, reason = '' }: Outcome, { collects }: File): string {
   if (!failure) return reason;
+  if (collects && failure === 'short') return debitWords.short;
   return (
     (t.failures as Record<string, string | undefined>)[failure] ?? refusalText({ code: failure, message: failure })
   );
 }
 
-function resultFile(outcomes: readonly Outcome[], labels: Labels): string {
+function resultFile(file: File, outcomes: readonly Outcome[], labels: Labels): string {
   const rows = outcomes.map((each) => {
     const { order, payer, payee, amount, asset } = each.line;
     const sum = decimalText(amount, labels.decimals(asset));
-    return [order, payer, payee, sum, asset, each.state, each.payment ?? '', reasonOf(each)];
+    return [order, payer, payee, sum, asset, each.state, each.payment ?? '', reasonOf(each, file)];
   });
   return csv([['order', 'payer', 'payee', 'amount', 'asset', 'outcome', 'payment', 'detail'], ...rows]);
 }
 
-function OutcomeTable({ title, rows, labels }: { title: string; rows: Outcome[]; labels: Labels }): JSX.Element {
+interface TableProps {
+  file: File;
+  title: string;
+  rows: Outcome[];
+  labels: Labels;
+}
+
+function OutcomeTable({ file, title, rows, labels }: TableProps): JSX.Element {
+  const names = { ...t.outcomes, ...wordsFor(file).outcomes };
   const status = (each: Outcome) => (
     <>
       <Badge tone={isException(each) ? 'danger' : each.state === 'paid' ? 'success' : undefined}>
-        {t.outcomes[each.state]}
+        {names[each.state]}
       </Badge>{' '}
-      <Text>{reasonOf(each)}</Text>
+      <Text>{reasonOf(each, file)}</Text>
     </>
   );
   return (
@@ -208,7 +229,9 @@ function OutcomeTable({ title, rows, labels }: { title: string; rows: Outcome[];
         rows={rows}
         columns={[
           { heading: words.orderId, cell: ({ line }) => <Text>{line.order}</Text> },
-          { heading: words.payee, cell: ({ line }) => line.payee },
+          file.collects
+            ? { heading: debitWords.debtor, cell: ({ line }) => line.payer }
+            : { heading: words.payee, cell: ({ line }) => line.payee },
           { heading: words.amount, isNumber: true, cell: ({ line }) => labels.money(line.amount, line.asset) },
           { heading: words.status, cell: status },
         ]}
@@ -225,36 +248,40 @@ function Outcomes({ file, labels }: { file: File; labels: Labels }): JSX.Element
   const load = async () => {
     const isCurrent = known.current?.version === version;
     const lines =
-      (isCurrent && known.current?.lines) || (await checkedLines(treasury, file.payout, headerOf(file.header)));
+      (isCurrent && known.current?.lines) || (await checkedLines(treasury, file.payout, headerOf(file)));
     known.current = { version, lines };
     const isDeclared = lines.some(({ identity }) => identity !== undefined);
     const followed = { ...(await follow(treasury, file, lines, deliveries.current)), isDeclared };
     // A line whose identity was paid keeps that reason: the other payment came first, and may have other details.
     const isUnpaid = ({ state, failure }: Outcome): boolean =>
       (state === 'refused' && failure !== 'identity_paid') || state === 'not-run';
-    if (!followed.outcomes.some(isUnpaid)) return followed;
+    // In a declared file, a used order id may belong to another invoice or period.
+    const isUnsure = ({ state }: Outcome): boolean => isDeclared && state === 'paid-before';
+    if (!followed.outcomes.some((each) => isUnpaid(each) || isUnsure(each))) return followed;
     const { run } = file.header;
     const later = await correctionsOf(treasury, file, versionOfRun(await listFiles(treasury, run), run)).catch(asStop);
     if (later instanceof Error) return { ...followed, isComplete: false };
-    const outcomes = followed.outcomes.map((each): Outcome =>
-      isUnpaid(each) && later.paid.has(each.line.order) ? { line: each.line, state: 'paid-later' } : each,
-    );
+    const outcomes = followed.outcomes.map((each): Outcome => {
+      const { line } = each;
+      if (later.paid.has(line.order)) return isUnpaid(each) ? { line, state: 'paid-later' } : each;
+      return isUnsure(each) ? { line, state: 'refused', failure: 'order_repeated' } : each;
+    });
     return { ...followed, outcomes };
   };
   const loaded = useLoad(load, [version], { every: 5000 });
   const content = ({ outcomes, isComplete, isDeclared }: Awaited<ReturnType<typeof load>>) => {
     const exceptions = outcomes.filter(isException);
-    const save = () => download(`${file.header.run}.result.csv`, resultFile(outcomes, labels), 'text/csv');
+    const save = () => download(`${file.header.run}.result.csv`, resultFile(file, outcomes, labels), 'text/csv');
     return (
       <>
         {!isComplete && <Notice tone="warning">{t.returnsUnknown}</Notice>}
         {exceptions.length > 0 && (
           <>
-            <OutcomeTable title={t.exceptions} rows={exceptions} labels={labels} />
-            <Notice>{isDeclared ? t.declaredExceptionsHint : t.exceptionsHint}</Notice>
+            <OutcomeTable file={file} title={t.exceptions} rows={exceptions} labels={labels} />
+            <Notice>{isDeclared && !file.collects ? t.declaredExceptionsHint : wordsFor(file).exceptionsHint}</Notice>
           </>
         )}
-        <OutcomeTable title={t.all} rows={outcomes} labels={labels} />
+        <OutcomeTable file={file} title={wordsFor(file).all} rows={outcomes} labels={labels} />
         <Button kind="secondary" icon="download" onClick={save}>
           {t.results}
         </Button>

@@ -9,7 +9,7 @@ import { defineMessages } from '../shared/i18n.ts';
 import { Empty, type IconName, Loaded, Row, Segmented, Stat, Text } from '../shared/ui/index.ts';
 import { awaitsKey, ownSignatures } from '../wallet/agreement-signing.ts';
 import { agreementWords } from '../wallet/agreement-words.ts';
-import { awaits, describe, type Described, kindOf, labelsFor, releasedBy, titleOf } from './describe.ts';
+import { awaits, describe, type Described, kindOf, labelsFor, releasedBy, titleOf, withFiles } from './describe.ts';
 import { correctionsOf, versionOfRun } from './file/corrections.ts';
 import { listFiles } from './file/storing.ts';
 import { FileRow, fileAssets, hasExceptions } from './files.tsx';
@@ -17,6 +17,7 @@ import { keyName, type Labels } from './labels.ts';
 import { requestWords } from './request-words.ts';
 import { statusOf } from './request.tsx';
 import { collect, requestRoute, type Session, useTreasury } from './session.ts';
+import type { StoredFile } from './wire.ts';
 import { words } from './words.ts';
 
 const t = defineMessages(
@@ -51,7 +52,12 @@ const t = defineMessages(
 );
 
 const ENDED_SHOWN = 200;
-const ICONS: Record<ReturnType<typeof kindOf>, IconName> = { payment: 'send', file: 'list', proposal: 'users' };
+const ICONS: Record<ReturnType<typeof kindOf>, IconName> = {
+  payment: 'send',
+  file: 'list',
+  debits: 'receive',
+  proposal: 'users',
+};
 
 async function loadInbox(session: Session, isEnded: boolean) {
   const { client, account } = session;
@@ -63,17 +69,17 @@ async function loadInbox(session: Session, isEnded: boolean) {
   ]);
   const wanted = all.filter((request) => isOpen(request) !== isEnded);
   wanted.sort((left, right) => Number(right.submitted) - Number(left.submitted));
-  const requests = wanted.slice(0, isEnded ? ENDED_SHOWN : undefined).map(describe);
+  const requests = wanted.slice(0, isEnded ? ENDED_SHOWN : undefined).map((each) => withFiles(describe(each), files));
   const submitted = new Set(requests.flatMap(({ steps }) => releasedBy(steps)));
-  const isStuck = (file: Api['StoredFile']): boolean =>
+  const isStuck = (file: StoredFile): boolean =>
     file.status === 'preparing' || (file.status === 'awaiting-approval' && !submitted.has(file.payout));
-  const isCorrected = (file: Api['StoredFile']): Promise<boolean> =>
+  const isCorrected = (file: StoredFile): Promise<boolean> =>
     correctionsOf(session, file, versionOfRun(files, file.header.run)).then(
       ({ isComplete }) => isComplete,
       // A file that cannot be checked stays in the inbox, and its own screen shows the error.
       () => false,
     );
-  const troubled: Api['StoredFile'][] = [];
+  const troubled: StoredFile[] = [];
   for (const file of isEnded ? [] : files) {
     if (isStuck(file) || (hasExceptions(file) && !(await isCorrected(file)))) troubled.push(file);
   }

@@ -97,7 +97,8 @@ function factsOf({ subject, rows, replaced, labels }: Reviewed, { orders, decisi
 async function askToSubmit(treasury: Treasury, reviewed: Reviewed, plan: Plan, reload: () => void): Promise<void> {
   const { subject, replaced, labels } = reviewed;
   const { orders, decisions } = plan;
-  await checkReplaceable(treasury, replaced);
+  const { run, isEnforced } = subject;
+  if (!isEnforced) await checkReplaceable(treasury, replaced);
   const located = await locatePayees(treasury.client, orders);
   const notices = [...(await noticesFor(located)), ...(await detailsOf(treasury, located)).notices];
   const disputed = await openPayees(treasury, located);
@@ -124,7 +125,7 @@ async function askToSubmit(treasury: Treasury, reviewed: Reviewed, plan: Plan, r
         )}
       </>
     ),
-    subject: { payments: orders.map((order) => plannedOf(treasury.account, { ...order, run: subject.run })) },
+    subject: { payments: orders.map((order) => plannedOf(treasury.account, { ...order, run })) },
     consent: names ? t.payDisputed : undefined,
     run: async (since) => {
       // A colleague, another tab or `syndic pay-file` may have submitted the same rows since the check.
@@ -139,7 +140,7 @@ async function askToSubmit(treasury: Treasury, reviewed: Reviewed, plan: Plan, r
         toast(t.recorded);
         return reload();
       }
-      const [first, second] = await storeOrders(treasury, { run: subject.run, orders, replaced, since });
+      const [first, second] = await storeOrders(treasury, { run, orders, isEnforced, replaced, since });
       treasury.go(first !== undefined && second === undefined ? requestRoute(first) : '', { replace: true });
     },
   });
@@ -161,7 +162,9 @@ function Orders({ reviewed, isBlocked, asksBatchBooking, reload }: OrdersProps):
   const answers: Answers = given?.rows === rows ? given.answers : new Map();
   const [insists, setInsists] = useState(false);
   const [acceptsBooking, setAcceptsBooking] = useState(false);
-  const plan = isBlocked || (stop && !insists) ? undefined : planOf(rows, answers);
+  // Only the check finds the payments that were made without an identity, and the ids that are taken.
+  const mayInsist = !reviewed.subject.isEnforced;
+  const plan = isBlocked || (stop && !(mayInsist && insists)) ? undefined : planOf(rows, answers);
   const orders = plan?.orders ?? [];
   const pays = orders.length > 0;
   const submit = useAction(async (chosen: Plan) => {
@@ -172,7 +175,7 @@ function Orders({ reviewed, isBlocked, asksBatchBooking, reload }: OrdersProps):
     <>
       <Rows rows={rows} labels={labels} answers={answers} onAnswers={(next) => setGiven({ answers: next, rows })} />
       <ErrorNotice error={stop} onRetry={reload} />
-      {stop && <Checkbox label={words.insist} checked={insists} onValue={setInsists} />}
+      {stop && mayInsist && <Checkbox label={words.insist} checked={insists} onValue={setInsists} />}
       {plan && !pays && <Notice>{replaced.length > 0 ? t.nothingReplaces : t.nothingNew}</Notice>}
       {plan && (pays || (plan.decisions.length > 0 && replaced.length === 0)) && (
         <>

@@ -2,7 +2,7 @@ import { defineMessages } from '../shared/i18n.ts';
 
 export const requestWords = defineMessages(
   {
-    kinds: { payment: 'Payment', file: 'Payment file', proposal: 'Proposal' },
+    kinds: { payment: 'Payment', file: 'Payment file', debits: 'Direct debit file', proposal: 'Proposal' },
     statuses: {
       pending: 'Awaits signatures',
       approved: 'Approved, not executed yet',
@@ -88,7 +88,7 @@ export const requestWords = defineMessages(
     openAgreement: 'Open the agreement',
   },
   {
-    kinds: { payment: '单笔付款', file: '批量付款', proposal: '提案' },
+    kinds: { payment: '单笔付款', file: '批量付款', debits: '批量代扣', proposal: '提案' },
     statuses: {
       pending: '待签署',
       approved: '已通过，待执行',

@@ -8,8 +8,10 @@ import { useAction, useLoad } from '../shared/hooks.ts';
 import { paysAgain } from '../shared/identity.ts';
 import { ProposedInstructions } from '../shared/sentences/proposed.tsx';
 import { Badge, Button, ErrorNotice, type Fact, Facts, Loaded, Loading, Notice, Text } from '../shared/ui/index.ts';
+import { debitWords } from './debit-words.ts';
 import { awaits, consequenceOf, describe, type Described, hasSentence, kindOf, labelsFor } from './describe.ts';
-import { progressOf, releasedBy, type Step, titleOf } from './describe.ts';
+import { isCollection, progressOf, releasedBy, type Step, titleOf, withFiles } from './describe.ts';
+import { FileReviews, loadReviews } from './file-review.tsx';
 import { type Payment, paymentOfLine } from './file/orders.ts';
 import { checkedLines, listFiles, loadFile } from './file/storing.ts';
 import { fileStatusOf } from './files.tsx';
@@ -18,6 +20,7 @@ import { PagedTable } from './paged-table.tsx';
 import { requestWords as t } from './request-words.ts';
 import { type Session, useTreasury } from './session.ts';
 import { isLastSigner, rejectionQuestion, signingQuestion } from './signing.tsx';
+import type { StoredFile } from './wire.ts';
 import { words } from './words.ts';
 
 export function RequestScreen({ reference }: { reference: string }): JSX.Element {
@@ -26,16 +29,17 @@ export function RequestScreen({ reference }: { reference: string }): JSX.Element
     const request = await findRequest(treasury, reference);
     if (!request) throw new UserError(t.notFound);
     const described = describe(request);
-    const files =
-      request.status === 'executed' && releasedBy(described.steps).length > 0 ? await listFiles(treasury) : [];
-    return { described, files, labels: await labelsFor(described.steps) };
+    const { steps } = described;
+    const isReleased = request.status === 'executed' && releasedBy(steps).length > 0;
+    const files = isReleased || steps.some(({ kind }) => kind === 'cancel-file') ? await listFiles(treasury) : [];
+    return { described: withFiles(described, files), files, labels: await labelsFor(steps) };
   };
   const loaded = useLoad(load, [reference, treasury.round], { every: 1500 });
   return <Loaded of={loaded}>{(data) => <Request {...data} />}</Loaded>;
 }
 
 /** Executing a file's request only releases the file, which can still become void, so its own status counts. */
-export function statusOf({ request, steps }: Described, threshold: number, files: Api['StoredFile'][]): string {
+export function statusOf({ request, steps }: Described, threshold: number, files: StoredFile[]): string {
   if (request.status === 'pending') return progressOf(request, threshold);
   const released = releasedBy(steps).map((id) => files.find(({ payout }) => payout === id));
   if (request.status === 'executed' && released.length > 0) {
@@ -57,9 +61,10 @@ async function loadLines(session: Session, { request, steps }: Described): Promi
   return payments;
 }
 
-function identityText(identity: string | undefined): JSX.Element | string | undefined {
+function identityText({ identity, debit }: Payment): JSX.Element | string | undefined {
   if (identity === undefined) return undefined;
-  return paysAgain(identity) ? <Badge tone="danger">{t.paidAgain}</Badge> : t.paidOnce;
+  if (paysAgain(identity)) return <Badge tone="danger">{t.paidAgain}</Badge>;
+  return debit ? debitWords.collectedOnce : t.paidOnce;
 }
 
 function factsOf(session: Session, step: Step, labels: Labels, isPending: boolean): Fact[] {
@@ -70,11 +75,13 @@ function factsOf(session: Session, step: Step, labels: Labels, isPending: boolea
       [words.amount, labels.money(amount, asset)],
       (endToEndId ?? id) && [words.reference, <Text key="reference">{endToEndId ?? id}</Text>],
       remittance && [words.message, <Text key="message">{remittance}</Text>],
-      identity && [t.identity, identityText(identity)],
+      identity && [t.identity, identityText(step.payment)],
     ];
   }
-  if (step.kind === 'file')
-    return [[words.payOn, step.header.from > 0n ? dateTime(step.header.from) : words.onApproval]];
+  if (step.kind === 'file') {
+    const { from } = step.header;
+    return [[isCollection(step) ? debitWords.collectOn : words.payOn, from > 0n ? dateTime(from) : words.onApproval]];
+  }
   if (step.kind !== 'signers') return [];
   const has = (keys: readonly { key: string }[], wanted: string): boolean => keys.some(({ key }) => key === wanted);
   const removed = isPending ? session.details.keys.filter(({ key }) => !has(step.keys.keys, key)) : [];
@@ -100,7 +107,9 @@ function StepCard({ step, labels, isPending }: { step: Step; labels: Labels; isP
         <Text>{titleOf(step, labels)}</Text>
       </h3>
       {facts.length > 0 && <Facts items={facts} />}
-      {'payout' in step && <a href={`#/file/${step.payout}`}>{t.openFile}</a>}
+      {'payout' in step && (
+        <a href={`#/file/${step.payout}`}>{isCollection(step) ? debitWords.openFile : t.openFile}</a>
+      )}
       {step.kind === 'agreement' && <a href={`#/agreement/${step.agreement}`}>{t.openAgreement}</a>}
     </section>
   );
@@ -127,16 +136,27 @@ function Signatures({ request }: { request: Api['ApprovalRequest'] }): JSX.Eleme
   );
 }
 
-function Lines({ lines, labels }: { lines: readonly Payment[]; labels: Labels }): JSX.Element {
-  const identities = { heading: t.identity, cell: ({ identity }: Payment) => identityText(identity) };
+/** The lines are all payments or all direct debits. */
+function Lines({ lines, labels }: { lines: readonly Payment[]; labels: Labels }): JSX.Element | null {
+  const { account } = useTreasury();
+  if (lines.length === 0) return null;
+  const collects = lines.some(({ debit }) => debit);
+  // A platform collects for its sub-merchants.
+  const hasPayees = !collects || lines.some(({ payee }) => payee !== account);
+  const identities = { heading: t.identity, cell: identityText };
+  const debtors = [
+    { heading: debitWords.debtor, cell: ({ debit }: Payment) => debit?.debtor },
+    { heading: debitWords.mandate, cell: ({ debit }: Payment) => <Text>{debit?.mandate}</Text> },
+  ];
   return (
     <section class="card stack">
       <PagedTable
-        label={words.payments(lines.length)}
+        label={(collects ? debitWords.debits : words.payments)(lines.length)}
         rows={lines}
         columns={[
           { heading: words.orderId, cell: ({ id }) => <Text>{id}</Text> },
-          { heading: words.payee, cell: ({ payee }) => payee },
+          ...(collects ? debtors : []),
+          ...(hasPayees ? [{ heading: words.payee, cell: ({ payee }: Payment) => payee }] : []),
           { heading: words.amount, isNumber: true, cell: ({ amount, asset }) => labels.money(amount, asset) },
           ...(lines.some(({ identity }) => identity) ? [identities] : []),
           { heading: words.message, cell: ({ remittance }) => <Text>{remittance}</Text> },
@@ -149,7 +169,7 @@ function Lines({ lines, labels }: { lines: readonly Payment[]; labels: Labels })
 interface RequestProps {
   described: Described;
   labels: Labels;
-  files: Api['StoredFile'][];
+  files: StoredFile[];
 }
 
 function Request({ described, labels, files }: RequestProps): JSX.Element {
@@ -158,6 +178,11 @@ function Request({ described, labels, files }: RequestProps): JSX.Element {
   const { ask, signer, weight, details } = treasury;
   const isPending = request.status === 'pending';
   const lines = useLoad(() => loadLines(treasury, described), [request.transaction, isPending]);
+  const reviewed = isPending ? releasedBy(steps) : [];
+  const { reference } = request.terms;
+  const reviews = useLoad(() => loadReviews(treasury, reviewed, reference), [request.transaction, isPending]);
+  const subjectOf = (payout: string): string | undefined =>
+    steps.flatMap((step) => (step.kind === 'file' && step.payout === payout ? titleOf(step, labels) : []))[0];
   const sign = useAction(async (fileLines: Payment[]) => {
     ask(await signingQuestion(treasury, described, labels, fileLines));
   });
@@ -192,8 +217,10 @@ function Request({ described, labels, files }: RequestProps): JSX.Element {
           ))}
         </Notice>
       )}
-      {lines.loading && <Loading />}
-      {fileLines && fileLines.length > 0 && <Lines lines={fileLines} labels={labels} />}
+      {!lines.error && <FileReviews of={reviews} subjectOf={subjectOf} />}
+      {lines.loading && !reviews.loading && <Loading />}
+      <Lines lines={fileLines?.filter(({ debit }) => !debit) ?? []} labels={labels} />
+      <Lines lines={fileLines?.filter(({ debit }) => debit) ?? []} labels={labels} />
       <Signatures request={request} />
       {request.blocked && (
         <Notice tone="warning">
@@ -202,7 +229,7 @@ function Request({ described, labels, files }: RequestProps): JSX.Element {
       )}
       {isPending && weight === 0 && <Notice>{t.readOnly}</Notice>}
       <ErrorNotice error={lines.error ?? sign.error} />
-      {mustSign && fileLines && (
+      {mustSign && fileLines && !reviews.loading && (
         <>
           <p>{consequenceOf(described, labels, details.threshold, isLastSigner(treasury, request))}</p>
           <Button block busy={sign.busy} onClick={() => sign.run(fileLines)}>

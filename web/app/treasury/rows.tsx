@@ -1,8 +1,8 @@
 // The checked rows of a payment file, with a question for each one that may repeat a payment.
 import type { JSX } from 'preact';
 import { dateTime } from '../shared/format.ts';
-import { wasPaid } from '../shared/similar.ts';
 import { Badge, Notice, Select, Text } from '../shared/ui/index.ts';
+import { declarationWords } from './declaration-words.ts';
 import { fileWords as t } from './file-words.ts';
 import {
   type Answer,
@@ -16,6 +16,8 @@ import {
 } from './file/answers.ts';
 import type { Labels } from './labels.ts';
 import { PagedTable } from './paged-table.tsx';
+import { requestWords } from './request-words.ts';
+import { changesOf, countsText, isolated, remarkOf, type RowState, StateBadge, STATES } from './verdicts.tsx';
 import { words } from './words.ts';
 
 interface Props {
@@ -25,50 +27,63 @@ interface Props {
   onAnswers: (answers: Answers) => void;
 }
 
-const isolated = (text: string): string => `\u2068${text}\u2069`;
+const REVIEW_STATES: Record<NonNullable<Row['check']>['status'], RowState> = {
+  new: 'new',
+  paid: 'paid',
+  pending: 'waiting',
+  'key-conflict': 'changed',
+  cancelled: 'in-question',
+  resembles: 'in-question',
+};
 
-function remarkOf({ check }: Row, { rows, labels }: Props): string {
-  if (!check?.reason) return '';
-  const { status, reason, payment: other } = check;
-  const twin = rows[check.row ?? -1];
-  if (twin) return t.twin(twin.line);
-  if (reason === 'mangled-id') return t.mangled;
-  if (!other) return status === 'resembles' && reason === 'decision' ? t.undecided : '';
-  if (other.replaced_by) return t.wasReplaced;
-  if (reason === 'key' && status !== 'key-conflict' && status !== 'resembles') return '';
-  const { order, run, amount, asset, payee = '', time, end_to_end_id: reference } = other;
-  const name =
-    order && run ? t.order(isolated(order), isolated(run)) : t.aPayment(reference ? isolated(reference) : '');
-  const state = !wasPaid(check)
-    ? t.stillWaiting
-    : other.state === 'returned'
-      ? t.cameBack
-      : t.paidOn(dateTime(time ?? 0));
-  const comparison = t.resembles(name, amount === undefined ? asset : labels.money(amount, asset), payee, state);
-  return reason === 'key' && status === 'resembles' ? `${t.reusedKey} ${comparison}` : comparison;
+const reviewStateOf = ({ check }: Row): RowState | undefined => check && REVIEW_STATES[check.status];
+
+function detailOf(row: Row, { rows, labels }: Props): string {
+  const { check } = row;
+  const { payee, asset = '', amount } = (check?.status === 'key-conflict' && check.payment) || {};
+  const isKnown = payee !== undefined && amount !== undefined;
+  const now = { account: row.payee, asset: row.asset, amount: row.amount };
+  const changes = isKnown ? changesOf({ account: payee, asset, amount }, now, labels) : [];
+  const notes: Partial<Record<string, string>> = t.notes;
+  const remark = remarkOf(check, { labels, twin: rows[check?.row ?? -1]?.line, showsChanges: changes.length > 0 });
+  const newId = check?.status === 'new' && check.free_order && t.newId(isolated(check.free_order));
+  return [notes[stateOf(row)], ...changes, remark, newId].filter(Boolean).join(' ');
+}
+
+function declaredOf({ declared }: Row): JSX.Element | undefined {
+  if (!declared) return undefined;
+  const { subject, party, part } = declared;
+  return (
+    <>
+      <Text>{subject}</Text>
+      <div class="muted">
+        <Text>{[party, part > 1 && declarationWords.part(part)].filter(Boolean).join(' · ')}</Text>
+      </div>
+    </>
+  );
 }
 
 /** A waiting payment keeps its own date, whatever the row says. */
 function dateOf({ check, due }: Row): string {
-  if (check?.status === 'paid' || check?.status === 'cancelled') return '';
+  const isChanged = check?.status === 'key-conflict' && check.reason === 'identity';
+  if (check?.status === 'paid' || check?.status === 'cancelled' || isChanged) return '';
   const time = check?.status === 'pending' ? Number(check.payment?.due ?? 0) : due;
   return time ? dateTime(time) : words.onApproval;
 }
 
-const optionsOf = (answers: readonly Answer[]): { value: Answer | ''; label: string }[] => [
-  { value: '', label: t.chooseAnswer },
-  ...answers.map((value) => ({ value, label: t.answers[value] })),
-];
+function optionsOf(answers: readonly Answer[], row?: Row): { value: Answer | ''; label: string }[] {
+  const isOwn = row && ['changed', 'came-back'].includes(stateOf(row));
+  const names = { ...t.answers, ...(isOwn && t.identityAnswers) };
+  return [{ value: '', label: t.chooseAnswer }, ...answers.map((value) => ({ value, label: names[value] }))];
+}
 
 export function Rows(props: Props): JSX.Element {
   const { rows, labels, answers, onAnswers } = props;
   const questions = rows.filter(isQuestion);
+  const badge = (state: RowState | undefined) => (state ? <StateBadge state={state} /> : <Badge>{t.unchecked}</Badge>);
   const status = (row: Row) => (
     <div class={row.check?.reason && 'verdict'}>
-      <Badge tone={isQuestion(row) ? 'warning' : stateOf(row) === 'new' ? 'info' : undefined}>
-        {t.states[stateOf(row)]}
-      </Badge>{' '}
-      {remarkOf(row, props)}
+      {badge(reviewStateOf(row))} {detailOf(row, props)}
       {isQuestion(row) && (
         <Select
           label={t.answerFor(row.line)}
@@ -78,7 +93,7 @@ export function Rows(props: Props): JSX.Element {
               : undefined
           }
           value={answers.get(row.line) ?? ''}
-          options={optionsOf(answersFor(row))}
+          options={optionsOf(answersFor(row), row)}
           onValue={(answer) => onAnswers(new Map(answers).set(row.line, answer || undefined))}
         />
       )}
@@ -99,16 +114,23 @@ export function Rows(props: Props): JSX.Element {
       {row.payee} <Text>{row.payeeName}</Text>
     </>
   );
-  const rank = (row: Row): number => (isQuestion(row) ? 2 : Number((row.check?.reason ?? 'key') !== 'key'));
+  // Within a state, the rows with a question or a warning come first.
+  const rank = (row: Row): number =>
+    2 * STATES.indexOf(reviewStateOf(row) ?? 'new') +
+    Number(!isQuestion(row) && ['key', 'identity'].includes(row.check?.reason ?? 'key'));
+  const counts = countsText((state) => rows.filter((row) => reviewStateOf(row) === state).length);
+  const subjects = rows.some(({ declared }) => declared) ? [{ heading: requestWords.identity, cell: declaredOf }] : [];
   const open = questions.filter(({ line }) => !answers.get(line));
   return (
     <>
+      {counts && <p>{counts}</p>}
       <PagedTable
         label={t.understood}
-        rows={[...rows].sort((left, right) => rank(right) - rank(left))}
+        rows={[...rows].sort((left, right) => rank(left) - rank(right))}
         columns={[
           { heading: t.line, cell: ({ line }) => line },
           { heading: words.orderId, cell: names },
+          ...subjects,
           { heading: words.payee, cell: payee },
           { heading: words.amount, isNumber: true, cell: ({ amount, asset }) => labels.money(amount, asset) },
           { heading: words.status, cell: status },
@@ -128,7 +150,10 @@ export function Rows(props: Props): JSX.Element {
           }
         />
       )}
-      {questions.some((row) => !answersFor(row).includes('additional')) && <p class="muted small">{t.editedRule}</p>}
+      {questions.some((row) => stateOf(row) === 'changed') && <p class="muted small">{t.changedRule}</p>}
+      {questions.some((row) => stateOf(row) === 'key-conflict' && !answersFor(row).includes('additional')) && (
+        <p class="muted small">{t.editedRule}</p>
+      )}
     </>
   );
 }

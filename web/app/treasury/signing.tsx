@@ -6,7 +6,9 @@ import { paysAgain } from '../shared/identity.ts';
 import { ProposedInstructions } from '../shared/sentences/proposed.tsx';
 import { asStop, type Check, type CheckOptions, checkPayments, otherOf } from '../shared/similar.ts';
 import { type Fact, Notice, Text, toast } from '../shared/ui/index.ts';
-import { consequenceOf, type Described, hasSentence, kindOf, paysAtOnce, spentBy, titleOf } from './describe.ts';
+import { debitWords } from './debit-words.ts';
+import { consequenceOf, type Described, hasSentence, isCollection, kindOf } from './describe.ts';
+import { runsAtOnce, spentBy, titleOf } from './describe.ts';
 import { intendedOf, type Payment, plannedOf, totalsOf } from './file/orders.ts';
 import { cancellation, loadFile } from './file/storing.ts';
 import type { Labels } from './labels.ts';
@@ -111,9 +113,11 @@ export async function signingQuestion(
     if (!isSame) throw new UserError(t.changed);
     await repeats.recheck();
   };
+  const running = isLast ? steps.filter(runsAtOnce) : [];
+  const planned = lines.filter(({ debit }) => !debit).map((line) => plannedOf(session.account, line));
   return {
     title: t.signTitle,
-    confirm: isLast && steps.some(paysAtOnce) ? t.signAndPay : t.sign,
+    confirm: running.length === 0 ? t.sign : running.every(isCollection) ? debitWords.signAndCollect : t.signAndPay,
     amount: spent.length > 0 && labels.totals(totalsOf(spent)),
     facts: summaryOf(described, labels),
     details: (
@@ -129,7 +133,7 @@ export async function signingQuestion(
         {repeats.notice}
       </>
     ),
-    subject: { instructions: described.instructions, payments: lines.map((line) => plannedOf(session.account, line)) },
+    subject: { instructions: described.instructions, payments: planned },
     consent: repeats.consent,
     run: async (since) => {
       const instructions = [approve(termsOf(request), session.signer.publicKey)];
@@ -152,7 +156,7 @@ export function rejectionQuestion(session: Session, described: Described, labels
     }
     await apply(session, { id: `reject:${terms.reference}`, since, instructions });
   };
-  const details = <p class="muted">{t.rejectRule}</p>;
+  const details = <p class="muted">{kindOf(described.steps) === 'debits' ? debitWords.rejectRule : t.rejectRule}</p>;
   return { title: t.rejectTitle, confirm: t.reject, danger: true, facts: summaryOf(described, labels), details, run };
 }
 

@@ -1,8 +1,8 @@
 // Choosing a payment file, and saying how it is to be read.
 import type { JSX } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { UserError } from '../shared/errors.ts';
-import { useAction, useElementId, useLoad } from '../shared/hooks.ts';
+import { useAction, useElementId, useLatest, useLoad } from '../shared/hooks.ts';
 import { language } from '../shared/i18n.ts';
 import { cached, ledgerNow } from '../shared/ledger.ts';
 import {
@@ -18,11 +18,22 @@ import {
   Select,
   Text,
 } from '../shared/ui/index.ts';
+import { declarationWords } from './declaration-words.ts';
+import { type Declared, Declaring } from './declaring.tsx';
 import { fileWords as t } from './file-words.ts';
 import { readWithAccounts } from './file/accounts.ts';
-import { ordersOf } from './file/orders.ts';
+import {
+  hasIdentities,
+  likelyDeclaration,
+  needsPeriod,
+  saveDeclaration,
+  savedDeclaration,
+  SOURCE_DEFAULT,
+} from './file/declaration.ts';
+import { identifiedOrders } from './file/identities.ts';
 import {
   BYTES_MAX,
+  type Declaration,
   doubtTexts,
   faultText,
   isContradiction,
@@ -42,13 +53,15 @@ import { fits } from './wire.ts';
 import { words } from './words.ts';
 
 const RUN_BYTES_MAX = 35;
-const REQUIRED: readonly Role[] = ['id', 'payee', 'amount'];
+const MAIN: readonly Role[] = ['id', 'payee', 'amount'];
 
-interface Draft {
+interface Draft extends Declared {
   file: PaymentFile;
   /** What the file says before the user has chosen anything. */
   inferred: Reading;
   options: ReadOptions;
+  /** What this browser knew of the source when the file was chosen. */
+  saved: Declaration | undefined;
   run: string;
   /** For the rows without a date. */
   date: string;
@@ -97,22 +110,37 @@ function FilePicker({ onFile }: { onFile: (file: File) => void }): JSX.Element {
         <input id={id} type="file" aria-describedby={`${id}-hint`} onChange={(event) => choose(event.currentTarget)} />
       </div>
       <div id={`${id}-hint`} class="muted small">
-        {t.formats} {t.undeclared}
+        {t.formats}
       </div>
     </div>
   );
 }
 
-function TableSettings({ draft, onDraft }: DraftProps): JSX.Element {
-  const { balances } = useTreasury();
-  const { file, inferred, options } = draft;
-  const set = (change: Partial<ReadOptions>): void => onDraft({ ...draft, options: { ...options, ...change } });
+const headingsOf = ({ headings }: Reading): string[] => [...new Set(headings.slice(0, 1024))].filter(Boolean);
+
+function Settings({ draft, onDraft }: DraftProps): JSX.Element {
+  const { file, inferred, options, pays, period, saved } = draft;
   // One column can change what is inferred for the others. The last reading stays until the next is there.
   const reread = async () => options.columns && readFile(file, { ...options, asset: undefined });
-  const reading = useRef(inferred);
-  reading.current = useLoad(reread, [options.columns]).data ?? reading.current;
-  const columns = { ...reading.current.columns, ...options.columns };
-  const headings = [...new Set(reading.current.headings.slice(0, 1024))].filter(Boolean);
+  const reading = useLatest(useLoad(reread, [options.columns]).data) ?? inferred;
+  return (
+    <>
+      <Declaring
+        {...{ pays, period, saved, reading }}
+        headings={headingsOf(reading)}
+        onChange={(change) => onDraft({ ...draft, ...change })}
+      />
+      {inferred.headings.length > 0 && <TableSettings draft={draft} onDraft={onDraft} reading={reading} />}
+    </>
+  );
+}
+
+function TableSettings({ draft, onDraft, reading }: DraftProps & { reading: Reading }): JSX.Element {
+  const { balances } = useTreasury();
+  const { options } = draft;
+  const set = (change: Partial<ReadOptions>): void => onDraft({ ...draft, options: { ...options, ...change } });
+  const columns = { ...reading.columns, ...options.columns };
+  const headings = headingsOf(reading);
   const choice = (role: Role) => (
     <Select
       key={role}
@@ -124,7 +152,7 @@ function TableSettings({ draft, onDraft }: DraftProps): JSX.Element {
   );
   return (
     <>
-      {!columns.asset && !reading.current.asset && (
+      {!columns.asset && !reading.asset && (
         <Select
           label={words.currency}
           value={options.asset ?? ''}
@@ -141,12 +169,12 @@ function TableSettings({ draft, onDraft }: DraftProps): JSX.Element {
       />
       <section class="card stack">
         <h3>{t.columnsTitle}</h3>
-        <p class="muted small">{t.columnsHint}</p>
-        <div class="grid">{REQUIRED.map(choice)}</div>
+        <p class="muted small">{hasIdentities(draft.pays) ? t.declaredColumnsHint : t.columnsHint}</p>
+        <div class="grid">{MAIN.map(choice)}</div>
         <details>
           <summary>{t.allColumns}</summary>
           <div class="grid">
-            {(Object.keys(t.columns) as Role[]).filter((role) => !REQUIRED.includes(role)).map(choice)}
+            {(Object.keys(t.columns) as Role[]).filter((role) => !MAIN.includes(role)).map(choice)}
             <Select
               label={t.dateOrder}
               value={options.dateOrder ?? ''}
@@ -160,13 +188,21 @@ function TableSettings({ draft, onDraft }: DraftProps): JSX.Element {
   );
 }
 
-async function understand({ client, account: payer, balances }: Session, { file, options, date }: Draft) {
-  const { reading, directory } = await readWithAccounts(client, file, options);
+async function understand({ client, account: payer, balances }: Session, draft: Draft) {
+  const { file, options, date, pays } = draft;
+  const period = needsPeriod(pays) ? draft.period.trim() : undefined;
+  const { reading, directory } = await readWithAccounts(client, file, { ...options, pays, period });
+  if (reading.refusal && /^(declaration|period_)/.test(reading.refusal.code)) {
+    throw new UserError(faultText(reading.refusal));
+  }
+  await saveDeclaration(payer, draft.inferred, pays);
   const columns = { ...reading.columns, ...options.columns };
-  if (reading.columns.amount && REQUIRED.some((role) => !columns[role])) throw new UserError(t.needsColumns);
+  const required = MAIN.filter((role) => role !== 'id' || !hasIdentities(pays));
+  if (reading.columns.amount && required.some((role) => !columns[role])) throw new UserError(t.needsColumns);
   const entries = reading.entries.map((entry) => ({ ...entry, date: entry.date || date }));
   const decimals = new Map(balances.map((each) => [each.asset, each.decimals]));
-  return { reading, ...ordersOf({ ...reading, entries }, { payer, decimals, directory, now: ledgerNow() }) };
+  const known = { payer, decimals, directory, now: ledgerNow(), pays };
+  return { reading, ...(await identifiedOrders(client, { ...reading, entries }, known)) };
 }
 
 /** A box for each column or title that contradicts the rows, or that the user has chosen to ignore. */
@@ -197,13 +233,14 @@ function Contradictions({ draft, onDraft, reading }: DraftProps & { reading: Rea
 function Understood({ draft, onDraft }: DraftProps): JSX.Element {
   const treasury = useTreasury();
   const loaded = useLoad(() => understand(treasury, draft), [draft, language()]);
-  const content = ({ reading, orders, faults: bad }: Awaited<ReturnType<typeof understand>>) => {
+  const content = ({ reading, orders, faults: bad, isSupported, isEnforced }: Awaited<ReturnType<typeof understand>>) => {
     const { unusedColumns, warnings, refusal, messageId } = reading;
     const run = draft.run.trim();
+    const isUnique = draft.uniqueReferences && !hasIdentities(draft.pays);
     const options = {
       run_is_generated: run === messageId,
-      unique_references: draft.uniqueReferences,
-      ids_may_be_generated: messageId !== null && !draft.uniqueReferences,
+      unique_references: isUnique,
+      ...(isSupported && { ids_may_be_generated: reading.idsMayBeGenerated && !isUnique }),
     };
     const others = warnings.filter((warning) => !warning.includes('(BtchBookg)'));
     return (
@@ -218,6 +255,7 @@ function Understood({ draft, onDraft }: DraftProps): JSX.Element {
             <Text>{warning}</Text>
           </Notice>
         ))}
+        {hasIdentities(draft.pays) && !isEnforced && <Notice tone="warning">{declarationWords.onlyChecked}</Notice>}
         {bad.length > 0 && (
           <>
             <Notice tone="danger">{refusal ? t.badFile : t.badRows(bad.length)}</Notice>
@@ -233,7 +271,7 @@ function Understood({ draft, onDraft }: DraftProps): JSX.Element {
         )}
         <Contradictions draft={draft} onDraft={onDraft} reading={reading} />
         {bad.length === 0 && (
-          <Preview run={run} orders={orders} options={options} asksBatchBooking={others.length < warnings.length} />
+          <Preview {...{ run, orders, options, isEnforced }} asksBatchBooking={others.length < warnings.length} />
         )}
       </>
     );
@@ -266,15 +304,17 @@ export function Upload(): JSX.Element {
     edit(undefined);
     if (chosen.size > BYTES_MAX) throw new UserError(faults.codes.too_large);
     const file = { reader: await loadReader(), bytes: new Uint8Array(await chosen.arrayBuffer()) };
-    if (isDeclaration(file.bytes)) throw new UserError(faults.declaration);
-    const options = { payer: account, today: today() };
+    if (isDeclaration(file.bytes)) throw new UserError(faults.layout);
+    const options = { payer: account, today: today(), source: SOURCE_DEFAULT };
     const inferred = await readFile(file, options);
     if (inferred.refusal && inferred.headings.length === 0) throw new UserError(faultText(inferred.refusal));
     // A corrected table keeps its run. A message has its own.
     const kept = inferred.messageId === null && draft?.inferred.messageId === null ? draft : undefined;
     const { run = inferred.messageId ?? '', date = '', uniqueReferences = false } = kept ?? {};
     const asset = kept?.options.asset ?? balances[0]?.asset;
-    edit({ file, inferred, options: { ...options, asset }, run, date, uniqueReferences });
+    const saved = await savedDeclaration(account, inferred);
+    const declared = { saved, pays: saved ?? likelyDeclaration(inferred), period: '' };
+    edit({ file, inferred, options: { ...options, asset }, run, date, uniqueReferences, ...declared });
   });
   return (
     <>
@@ -285,12 +325,14 @@ export function Upload(): JSX.Element {
       {draft && (
         <Form onSubmit={() => check.run(draft)}>
           <Field label={words.run} hint={t.runHint} value={draft.run} onValue={(run) => edit({ ...draft, run })} />
-          {draft.inferred.headings.length > 0 && <TableSettings draft={draft} onDraft={edit} />}
-          <Checkbox
-            label={t.uniqueReferences}
-            checked={draft.uniqueReferences}
-            onValue={(uniqueReferences) => edit({ ...draft, uniqueReferences })}
-          />
+          <Settings draft={draft} onDraft={edit} />
+          {!hasIdentities(draft.pays) && (
+            <Checkbox
+              label={t.uniqueReferences}
+              checked={draft.uniqueReferences}
+              onValue={(uniqueReferences) => edit({ ...draft, uniqueReferences })}
+            />
+          )}
           <ErrorNotice error={check.error} />
           <Button type="submit" kind={isChecked ? 'secondary' : 'primary'} block>
             {t.check}

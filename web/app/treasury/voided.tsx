@@ -4,9 +4,10 @@ import type { JSX } from 'preact';
 import { dateTime } from '../shared/format.ts';
 import { Notice, Text } from '../shared/ui/index.ts';
 import { KeyGrants, loadGrants } from '../shared/ui/key-grants.tsx';
-import { describe, labelsFor, titleOf } from './describe.ts';
+import { debitWords } from './debit-words.ts';
+import { describe, labelsFor, titleOf, withFiles } from './describe.ts';
 import { totalsOf } from './file/orders.ts';
-import { openReleases } from './file/storing.ts';
+import { listFiles, openReleases } from './file/storing.ts';
 import type { Labels } from './labels.ts';
 import { requestWords as t } from './request-words.ts';
 import { collect, type Session } from './session.ts';
@@ -15,14 +16,13 @@ import { words } from './words.ts';
 type Payment = Api['OutstandingPayment'];
 type Group = [Payment, ...Payment[]];
 
-function titleOfGroup(group: Group, labels: Labels): string {
+function titleOfGroup(group: Group, collects: boolean, labels: Labels): string {
   const [{ run, reference, payee, due }] = group;
   const totals = totalsOf(group.flatMap(({ asset, amount }) => (amount ? { asset, amount: BigInt(amount) } : [])));
-  const title = t.fileTitle(
-    `\u2068${run ?? reference ?? payee ?? ''}\u2069`,
-    words.payments(group.length),
-    labels.totals(totals),
-  );
+  const [name, sum] = [`\u2068${run ?? reference ?? payee ?? ''}\u2069`, labels.totals(totals)];
+  const title = collects
+    ? debitWords.title(name, debitWords.debits(group.length), sum)
+    : t.fileTitle(name, words.payments(group.length), sum);
   return Number(due) ? `${title} · ${dateTime(due ?? 0)}` : title;
 }
 
@@ -38,13 +38,16 @@ export async function voidedNotice(session: Session, own?: string): Promise<JSX.
     const key = JSON.stringify([each.source, each.id, each.reference]);
     if (groups.get(key)?.push(each) === undefined) groups.set(key, [each]);
   }
-  const steps = requests.filter(({ terms }) => terms.reference !== own).map((request) => describe(request).steps);
+  const files = await listFiles(session);
+  const collects = ([{ id }]: Group): boolean => files.some((file) => file.collects && file.payout === id);
+  const others = requests.filter(({ terms }) => terms.reference !== own);
+  const steps = others.map((request) => withFiles(describe(request), files).steps);
   const labels = await labelsFor(
     steps.flat(),
     payments.map(({ asset }) => asset),
   );
   const titles = [
-    ...[...groups.values()].map((group) => titleOfGroup(group, labels)),
+    ...[...groups.values()].map((group) => titleOfGroup(group, collects(group), labels)),
     ...steps.map((some) => some.map((step) => titleOf(step, labels)).join('; ')),
   ];
   const grants = await loadGrants(client, account);

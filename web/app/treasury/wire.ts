@@ -5,7 +5,10 @@ import { text } from '../../../sdk/typescript/src/codec.ts';
 
 export { CHUNK_LINES, payoutTree, slices } from '../../../sdk/typescript/src/tasks/payout-tree.ts';
 
-export const headerOf = (json: Api['PayoutHeader']): PayoutHeader => ({
+/** `collects` says that its lines are direct debits, and that the header's `payer` is their creditor. */
+export type StoredFile = Api['StoredFile'] & { collects: boolean };
+
+export const headerOf = ({ header: json, collects }: StoredFile): PayoutHeader => ({
   payer: json.payer,
   run: json.run,
   root: json.root,
@@ -14,7 +17,7 @@ export const headerOf = (json: Api['PayoutHeader']): PayoutHeader => ({
   totals: json.totals.map(({ asset, amount }) => [asset, BigInt(amount)] as const),
   from: BigInt(json.from),
   until: BigInt(json.until),
-  mode: json.all_or_nothing ? 'AllOrNothing' : 'LineByLine',
+  mode: collects ? 'Collect' : json.all_or_nothing ? 'AllOrNothing' : 'LineByLine',
 });
 
 export const lineOf = (json: Api['PayoutLine']): PayoutLine => ({

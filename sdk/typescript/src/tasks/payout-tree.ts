@@ -25,8 +25,12 @@ function subtree(leaves: readonly string[], paths: readonly string[][]): string 
 const rootOf = (leaves: readonly string[], paths: readonly string[][] = []): string =>
   digestOf('syndic 2026 receipts root v1', tuple(u32, digest), [leaves.length, subtree(leaves, paths)]);
 
-/** The header's root, and the path of each chunk. */
-export function payoutTree(salt: Uint8Array, lines: readonly PayoutLine[]): { root: string; paths: ReceiptPath[] } {
+/** The header's root, and the path of each chunk. `leafOf` binds the root of a chunk's lines to what else it has. */
+export function payoutTree(
+  salt: Uint8Array,
+  lines: readonly PayoutLine[],
+  leafOf: (root: string, index: number) => string = (root) => root,
+): { root: string; paths: ReceiptPath[] } {
   const [saltCodec, leafCodec] = [tuple(text(11), fixed(16), u32, u8), tuple(text(11), digest, codecs.PayoutLine)];
   const roots = slices(lines, CHUNK_LINES).map((chunk, index) =>
     rootOf(
@@ -39,7 +43,7 @@ export function payoutTree(salt: Uint8Array, lines: readonly PayoutLine[]): { ro
   const paths = roots.map((_, position) => ({ position, count: roots.length, siblings: [] as string[] }));
   return {
     root: rootOf(
-      roots,
+      roots.map(leafOf),
       paths.map(({ siblings }) => siblings),
     ),
     paths,

@@ -23,6 +23,12 @@ export function partiesAndReference(argument: string, count: number): [parties: 
   return [parts.slice(0, count).map((party) => party.toUpperCase()), parts.slice(count).join('/')];
 }
 
+/** `collects` says that its lines are direct debits, and that the header's `payer` is their creditor. */
+export type StoredFile = Api['StoredFile'] & { collects: boolean };
+
+export const filesOf = ({ files, debit_files: debits }: Api['StoredFilePage']): StoredFile[] =>
+  files.map((file) => ({ ...file, collects: debits?.includes(file.payout) ?? false }));
+
 export interface LedgerObject {
   place: 'hold' | 'mandate' | 'agreement' | 'contract' | 'payout' | 'run' | 'approval' | 'distribution' | 'bundle';
   route: string;
@@ -36,7 +42,7 @@ export function objectOf(json: Described, transaction?: string): LedgerObject | 
   const family = json.kind.split('-')[0];
   const [payer, reference] = [field('payer'), field('reference') || field('terms.reference')];
   if (family === 'hold') return { place: 'hold', route: holdRoute(payer, field('payee'), reference), name: reference };
-  if (family === 'mandate' && reference !== '') {
+  if ((family === 'mandate' || json.kind === 'payout-debit') && reference !== '') {
     return { place: 'mandate', route: mandateRoute(payer, field('creditor'), reference), name: reference };
   }
   if (family === 'approvals') {
@@ -55,7 +61,8 @@ export function objectOf(json: Described, transaction?: string): LedgerObject | 
     if (field(place) !== '') return { place, route: `${place}/${field(place)}`, name: shortId(field(place)) };
   }
   if (field('payout') !== '') {
-    return { place: 'payout', route: `payout/${payer}/${field('payout')}`, name: shortId(field('payout')) };
+    const owner = payer || field('creditor');
+    return { place: 'payout', route: `payout/${owner}/${field('payout')}`, name: shortId(field('payout')) };
   }
   const run = field('run');
   if (run === '' || (family !== 'transfer' && family !== 'payout')) return undefined;

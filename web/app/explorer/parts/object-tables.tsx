@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { count, dateTime } from '../../shared/format.ts';
 import { isLimit, shortId } from '../../shared/sentences/parts.ts';
 import { Text } from '../../shared/ui/index.ts';
-import { approvalRoute, bundleRoute, holdRoute, mandateRoute } from '../data/objects.ts';
+import { approvalRoute, bundleRoute, holdRoute, mandateRoute, type StoredFile } from '../data/objects.ts';
 import { o } from '../object-words.ts';
 import { Accounts, Deadline, Legs, ObjectLink, StatusBadge } from './objects.tsx';
 import { Table } from './table.tsx';
@@ -100,7 +100,7 @@ export function PayoutTable({ payer, items }: { payer: string; items: Api['Payou
   );
 }
 
-export function FileTable({ items }: { items: Api['StoredFile'][] }): VNode {
+export function FileTable({ items }: { items: StoredFile[] }): VNode {
   return (
     <Table
       label={o.files}
@@ -109,7 +109,12 @@ export function FileTable({ items }: { items: Api['StoredFile'][] }): VNode {
       columns={[
         {
           head: o.run,
-          cell: ({ payout, header }) => <ObjectLink route={`payout/${header.payer}/${payout}`} name={header.run} />,
+          cell: ({ payout, header, collects }) => (
+            <>
+              <ObjectLink route={`payout/${header.payer}/${payout}`} name={header.run} />
+              {collects && <div class="muted small">{o.debitFile}</div>}
+            </>
+          ),
         },
         { head: w.status, cell: ({ status }) => <StatusBadge status={status} /> },
         { head: o.lines, cell: ({ paid, header }) => o.paidLines(count(paid), count(header.count)) },

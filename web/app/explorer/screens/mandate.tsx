@@ -1,6 +1,7 @@
 // A direct debit mandate: `#mandate/PAYER/CREDITOR/REFERENCE`.
 import type { Api } from '@syndic/sdk';
 import type { ComponentChildren, VNode } from 'preact';
+import { isTransient } from '../../shared/errors.ts';
 import { count, dateTime } from '../../shared/format.ts';
 import { defineMessages } from '../../shared/i18n.ts';
 import { durationText, isLimit } from '../../shared/sentences/parts.ts';
@@ -29,6 +30,8 @@ const t = defineMessages(
     notice: 'Notice before a collection',
     interval: 'Least time between collections',
     last: 'Last collection',
+    late: 'Periods for which a missed amount stays collectable',
+    arrears: 'Arrears that can be collected now',
     limits: 'Limits per period',
     used: 'Collected in this period',
     limit: 'Limit',
@@ -50,6 +53,8 @@ const t = defineMessages(
     notice: '提前通知时间',
     interval: '最短扣款间隔',
     last: '最近一次扣款',
+    late: '可补扣的期数',
+    arrears: '往期可补扣金额',
     limits: '周期限额',
     used: '本期已扣',
     limit: '限额',
@@ -62,7 +67,8 @@ const t = defineMessages(
   },
 );
 
-function Terms({ mandate }: { mandate: Api['Mandate'] }): VNode {
+function Terms({ mandate, allowance }: { mandate: Api['Mandate']; allowance: Api['Allowance'] | undefined }): VNode {
+  const { arrears = '0', arrears_periods: periods = 0 } = allowance ?? {};
   const { terms, last_collected: last } = mandate;
   const duration = (value = '0'): string | false => value !== '0' && durationText(value);
   return (
@@ -81,6 +87,8 @@ function Terms({ mandate }: { mandate: Api['Mandate'] }): VNode {
           [t.notice, duration(terms.notice)],
           [t.interval, duration(terms.interval)],
           [t.last, last !== undefined && <Moment time={last} />],
+          [t.late, periods > 0 && count(periods)],
+          [t.arrears, periods > 0 && <Amount units={arrears} asset={terms.asset} />],
         ]}
       />
     </Panel>
@@ -153,20 +161,28 @@ function Collections({ mandate: { payer, creditor, reference, terms } }: { manda
 export function Mandate({ argument }: { argument: string }): VNode {
   const { client, status } = useSession();
   const [[payer = '', creditor = ''], reference] = partiesAndReference(argument, 2);
-  const found = useLive(
-    () => client.get('/v1/mandates', { query: { payer, creditor, reference } }),
-    [client, argument],
-    status.height,
-  );
+  const load = async () => {
+    const query = { payer, creditor, reference };
+    const [mandate] = (await client.get('/v1/mandates', { query })).mandates;
+    // Only an anchored limit has arrears. A node that is behind refuses to compute them, but still has the terms.
+    const mayHaveArrears = mandate?.usage.some(({ limit }) => limit.is_anchored);
+    const asking = mayHaveArrears ? client.find('/v1/mandates/allowance', { query }) : undefined;
+    const allowance = await asking?.catch((error: unknown) => {
+      if (!isTransient(error)) throw error;
+      return undefined;
+    });
+    return { mandate, allowance };
+  };
+  const found = useLive(load, [client, argument], status.height);
   return (
     <Screen title={o.mandate} subtitle={<Text>{reference}</Text>}>
       <Answer of={found} missing={o.missing}>
-        {({ mandates: [mandate] }) =>
+        {({ mandate, allowance }) =>
           mandate === undefined ? (
             <Missing />
           ) : (
             <>
-              <Terms mandate={mandate} />
+              <Terms mandate={mandate} allowance={allowance} />
               <Usage mandate={mandate} />
               <Collections key={mandate.last_collected} mandate={mandate} />
             </>

@@ -3,6 +3,7 @@ import type { Api, Client } from '@syndic/sdk';
 import type { VNode } from 'preact';
 import { defineMessages } from '../../shared/i18n.ts';
 import { Empty } from '../../shared/ui/index.ts';
+import { filesOf, type StoredFile } from '../data/objects.ts';
 import { o } from '../object-words.ts';
 import { BadAddress, Panel, Screen } from '../parts/layout.tsx';
 import {
@@ -151,11 +152,11 @@ function Payouts({ client, payer }: AccountProps): VNode {
       >
         {(items) => <PayoutTable payer={payer} items={items} />}
       </PagedList>
-      <PagedList<Api['StoredFile']>
+      <PagedList<StoredFile>
         title={o.files}
         load={async (after) => {
           const page = await client.get('/v1/stored-files', { query: { payer, after } });
-          return [page.files, page.next];
+          return [filesOf(page), page.next];
         }}
       >
         {(items) => <FileTable items={items} />}

@@ -8,7 +8,7 @@ import { refusalText } from '../../shared/refusals.ts';
 import { isLimit } from '../../shared/sentences/parts.ts';
 import { Text } from '../../shared/ui/index.ts';
 import { useLive } from '../data/live.ts';
-import { partiesAndReference, runRoute } from '../data/objects.ts';
+import { filesOf, mandateRoute, partiesAndReference, runRoute, type StoredFile } from '../data/objects.ts';
 import { withOutboundStatus } from '../data/outbound.ts';
 import { firstItems } from '../data/pages.ts';
 import { o } from '../object-words.ts';
@@ -25,6 +25,7 @@ const t = defineMessages(
   {
     allOrNothing: 'All or nothing',
     from: 'Paid from',
+    collectedFrom: 'Collected from',
     refusedLines: 'Refused lines',
     opened: 'Opened in',
     blocked: 'Why it cannot continue',
@@ -36,6 +37,7 @@ const t = defineMessages(
   {
     allOrNothing: '全部成功才付款',
     from: '最早支付时间',
+    collectedFrom: '最早扣款时间',
     refusedLines: '被拒笔数',
     opened: '发起交易',
     blocked: '受阻原因',
@@ -120,7 +122,7 @@ function RunOrders({ payer, run }: RunProps): VNode {
   );
 }
 
-type Line = Api['StoredLine'] & { outbound: string | undefined };
+type Line = Api['StoredLine'] & { outbound: string | undefined; mandate: string | undefined };
 
 function lineStatus({ status, outbound, failure, payment }: Line): VNode {
   return (
@@ -131,18 +133,28 @@ function lineStatus({ status, outbound, failure, payment }: Line): VNode {
   );
 }
 
-function StoredLines({ payer, payout }: { payer: string; payout: string }): VNode {
+function StoredLines({ payer, file: { payout, collects } }: { payer: string; file: StoredFile }): VNode {
   const { client } = useSession();
+  const debtors = [
+    { head: o.payer, cell: ({ line }: Line) => <AccountLink account={line.payer} isBare /> },
+    {
+      head: o.mandate,
+      cell: ({ line, mandate = '' }: Line) => (
+        <ObjectLink route={mandateRoute(line.payer, payer, mandate)} name={mandate} />
+      ),
+    },
+  ];
   return (
     <PagedList<Line>
       title={t.lines}
       load={async (after) => {
-        const { lines, next } = await client.get('/v1/stored-files/lines', { query: { payer, payout, after } });
+        const query = { payer, payout, after };
+        const { lines, mandates, next } = await client.get('/v1/stored-files/lines', { query });
         const tracked = await withOutboundStatus(client, payer, lines, ({ status, payment, line }) => [
           status === 'paid' ? payment : undefined,
           line.payee,
         ]);
-        return [tracked.map(([line, outbound]) => ({ ...line, outbound })), next];
+        return [tracked.map(([line, outbound], place) => ({ ...line, outbound, mandate: mandates?.[place] })), next];
       }}
     >
       {(items) => (
@@ -151,6 +163,7 @@ function StoredLines({ payer, payout }: { payer: string; payout: string }): VNod
           items={items}
           empty={o.none}
           columns={[
+            ...(collects ? debtors : []),
             { head: o.payee, cell: ({ line }) => <AccountLink account={line.payee} isBare /> },
             { head: w.reference, cell: ({ line }) => referencesOf({ ...line, run: undefined }) },
             { head: w.status, cell: lineStatus },
@@ -163,12 +176,12 @@ function StoredLines({ payer, payout }: { payer: string; payout: string }): VNod
 }
 
 interface Found {
-  file: Api['StoredFile'] | undefined;
+  file: StoredFile | undefined;
   payout: Api['Payout'] | undefined;
 }
 
 async function loadPayout(client: Client, payer: string, id: string): Promise<Found> {
-  const file = (await client.find('/v1/stored-files', { query: { payer, payout: id } }))?.files[0];
+  const [file] = filesOf((await client.find('/v1/stored-files', { query: { payer, payout: id } })) ?? { files: [] });
   if (file !== undefined) return { file, payout: undefined };
   const { items } = await firstItems<Api['Payout']>(
     async (after) => {
@@ -183,6 +196,7 @@ async function loadPayout(client: Client, payer: string, id: string): Promise<Fo
 function PayoutDetails({ payer, found: { file, payout } }: { payer: string; found: Found }): VNode {
   const [terms, state] = [file?.header ?? payout, file ?? payout];
   if (terms === undefined || state === undefined) return <Missing />;
+  const from = file?.header.from ?? '0';
   const progress = `${state.status} ${state.paid} ${file?.refused ?? 0} ${file?.chunks_stored ?? 0}`;
   return (
     <>
@@ -191,13 +205,13 @@ function PayoutDetails({ payer, found: { file, payout } }: { payer: string; foun
           items={[
             [w.status, <StatusBadge status={state.status} />],
             [t.blocked, file?.blocked !== undefined && refusalText(file.blocked)],
-            [o.payer, <AccountLink account={payer} />],
+            [file?.collects ? o.creditor : o.payer, <AccountLink account={payer} />],
             [o.run, <ObjectLink route={runRoute(payer, terms.run)} name={terms.run} />],
             [o.total, <Legs items={terms.totals} />],
             [o.lines, o.paidLines(count(state.paid), count(terms.count))],
             [t.refusedLines, file !== undefined && file.refused > 0 && count(file.refused)],
             [t.allOrNothing, terms.all_or_nothing ? w.yes : w.no],
-            [t.from, file !== undefined && isLimit(file.header.from) && dateTime(file.header.from)],
+            [file?.collects ? t.collectedFrom : t.from, isLimit(from) && dateTime(from)],
             [o.expires, <Deadline time={terms.until} />],
             [t.opened, <TransactionLink id={state.payout} />],
           ]}
@@ -206,7 +220,7 @@ function PayoutDetails({ payer, found: { file, payout } }: { payer: string; foun
       {file === undefined ? (
         <RunOrders key={progress} payer={payer} run={terms.run} />
       ) : (
-        <StoredLines key={progress} payer={payer} payout={file.payout} />
+        <StoredLines key={progress} payer={payer} file={file} />
       )}
     </>
   );
@@ -217,7 +231,7 @@ export function Payout({ argument }: { argument: string }): VNode {
   const [[payer = ''], id] = partiesAndReference(argument, 1);
   const found = useLive(() => loadPayout(client, payer, id.toLowerCase()), [client, argument], status.height);
   return (
-    <Screen title={o.payout}>
+    <Screen title={found.data?.file?.collects ? o.debitFile : o.payout}>
       <Answer of={found} missing={o.missing}>
         {(data) => <PayoutDetails payer={payer} found={data} />}
       </Answer>
@@ -231,7 +245,7 @@ export function Run({ argument }: { argument: string }): VNode {
   const query = { payer, run };
   const found = useLoad(async () => {
     const { payouts } = await client.get('/v1/payouts', { query });
-    const { files } = await client.get('/v1/stored-files', { query });
+    const files = filesOf(await client.get('/v1/stored-files', { query }));
     // A stored file is also a payout.
     return { files, payouts: payouts.filter(({ payout }) => !files.some((file) => file.payout === payout)) };
   }, [client, argument]);

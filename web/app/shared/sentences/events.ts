@@ -26,10 +26,10 @@ export const EVENTS: Templates = {
     'Hold {text reference} of {@payer} was released before it was reserved, and can no longer be reserved',
     '{@payer} 的预授权{text reference}在发起前已被撤销，不能再发起',
   ],
-  payout: ['Payout {id payout} from {@payer}: {state status}', '{@payer} 的批量代付 {id payout}：{state status}'],
+  payout: ['Payout {id payout} of {@payer}: {state status}', '{@payer} 的批次 {id payout}：{state status}'],
   'payout-line-refused': [
-    'A line of payout {id payout} from {@payer} was not paid. {failure failure}',
-    '{@payer} 的批量代付 {id payout} 中有一笔未支付。{failure failure}',
+    'A line of payout {id payout} of {@payer} was not paid. {failure failure}',
+    '{@payer} 的批次 {id payout} 中有一笔未支付。{failure failure}',
   ],
   'payout-chunk-discarded': [
     'A group of lines of payout {id payout} from {@payer} was discarded without payment',

@@ -223,8 +223,8 @@ export const PAYMENTS: Templates = {
       '前有效[{if all_or_nothing}，全部成功才付款]',
   ],
   'payout-chunk step=pay': [
-    'Pay a group of lines of payout {id payout} from {@payer}',
-    '支付 {@payer} 的批量代付 {id payout} 中的一组明细',
+    'Run a group of lines of payout {id payout} of {@payer}',
+    '执行 {@payer} 的批次 {id payout} 中的一组明细',
   ],
   'payout-chunk step=stage': [
     'Check a group of lines of payout {id payout} from {@payer}, without paying yet',
@@ -235,8 +235,8 @@ export const PAYMENTS: Templates = {
     '支付 {@payer} 的批量代付 {id payout} 中已校验的一组明细；代付已取消或过期则作废',
   ],
   'payout-identified-chunk step=pay': [
-    'Pay a group of lines of payout {id payout} from {@payer}, each for a named invoice or period',
-    '支付 {@payer} 的批量代付 {id payout} 中的一组明细，每笔均注明发票或期间',
+    'Run a group of lines of payout {id payout} of {@payer}, each for a named invoice or period',
+    '执行 {@payer} 的批次 {id payout} 中的一组明细，每笔均注明发票或期间',
   ],
   'payout-identified-chunk step=stage': [
     'Check a group of lines of payout {id payout} from {@payer}, each for a named invoice or period, without paying yet',
@@ -252,8 +252,8 @@ export const PAYMENTS: Templates = {
     '{@payer} 向 {@payee} 支付 {money amount}，订单号{text order}，批次{text run}[，附言{text remittance}]',
   ],
   'payout-cancel': [
-    'Cancel the unpaid lines of payout {id payout} from {@payer}',
-    '取消 {@payer} 的批量代付 {id payout} 中尚未支付的明细',
+    'Cancel the unpaid lines of payout {id payout} of {@payer}',
+    '取消 {@payer} 的批次 {id payout} 中尚未支付的明细',
   ],
   'payout-prepare': [
     'Prepare payment file {text header.run} of {@header.payer} for approval, with a total of ' +
@@ -273,6 +273,31 @@ export const PAYMENTS: Templates = {
       '{count header.count})[, to be paid from {time header.from}]',
     '{@payer} 批准付款文件{text header.run}：共 {count header.count} 笔，合计 {legs header.totals}[，自 ' +
       '{time header.from} 起支付]',
+  ],
+  'payout-open-debits': [
+    '{@header.payer} authorises run {text header.run} to collect a total of {legs header.totals} (direct debits: ' +
+      '{count header.count}) until {time header.until}',
+    '{@header.payer} 授权代扣批次{text header.run}：共 {count header.count} 笔，应收 {legs header.totals}，' +
+      '{time header.until} 前有效',
+  ],
+  'payout-prepare-debits': [
+    'Prepare direct debit file {text header.run} of {@header.payer} for approval, to collect a total of ' +
+      '{legs header.totals} (lines: {count header.count})',
+    '提交 {@header.payer} 的代扣文件{text header.run}待审批：共 {count header.count} 笔，应收 {legs header.totals}',
+  ],
+  'payout-store-debits': [
+    'Store lines of direct debit file {id payout} of {@creditor} (lines: {length lines})',
+    '保存 {@creditor} 的代扣文件 {id payout} 中的 {length lines} 笔明细',
+  ],
+  'payout-release-debits': [
+    '{@creditor} authorises direct debit file {text header.run} with a total of {legs header.totals} (lines: ' +
+      '{count header.count})[, to be collected from {time header.from}]',
+    '{@creditor} 批准代扣文件{text header.run}：共 {count header.count} 笔，应收 {legs header.totals}[，自 ' +
+      '{time header.from} 起扣款]',
+  ],
+  'payout-debit': [
+    '{@creditor} collects {money amount} from {@payer} into {@payee} under mandate {text reference}',
+    '{@creditor} 按代扣协议{text reference}向 {@payer} 扣款 {money amount}，转入 {@payee}',
   ],
   'approvals-submit': [
     'Ask the signers of {@terms.owner} to approve request {text terms.reference} by {time terms.expires}[: ' +

@@ -1,8 +1,7 @@
 // The lines that a file did not pay, and that were paid later under their keys or by a recorded decision.
-import type { Api } from '@syndic/sdk';
 import { type Check, checkPayments, wasPaid } from '../../shared/similar.ts';
 import type { Session } from '../session.ts';
-import { headerOf } from '../wire.ts';
+import { headerOf, type StoredFile } from '../wire.ts';
 import { intendedOf, paymentOfLine } from './orders.ts';
 import { checkedLines } from './storing.ts';
 
@@ -23,11 +22,11 @@ const isPaid = (check: Check): boolean =>
   check.status === 'paid' || (check.status === 'key-conflict' && wasPaid(check));
 
 /** A change of `version` discards the kept answer. */
-export async function correctionsOf(session: Session, file: Api['StoredFile'], version = ''): Promise<Corrections> {
+export async function correctionsOf(session: Session, file: StoredFile, version = ''): Promise<Corrections> {
   const { payout, header } = file;
   const known = kept.get(payout);
   if (known?.version === version && Date.now() < known.until) return known.corrections;
-  const lines = await checkedLines(session, payout, headerOf(header));
+  const lines = await checkedLines(session, payout, headerOf(file));
   const unpaid = lines.filter(({ status }) => status !== 'paid');
   const payments = unpaid.map((line) => intendedOf(session.account, paymentOfLine(line, header.from)));
   const checks = await checkPayments(session.client, payments, { ignore: [payout] });
@@ -39,5 +38,5 @@ export async function correctionsOf(session: Session, file: Api['StoredFile'], v
 }
 
 /** Changes whenever a file of the same run pays a line. */
-export const versionOfRun = (files: readonly Api['StoredFile'][], run: string): string =>
+export const versionOfRun = (files: readonly StoredFile[], run: string): string =>
   String(files.filter(({ header }) => header.run === run).reduce((sum, { paid }) => sum + paid, 0));

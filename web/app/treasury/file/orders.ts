@@ -1,11 +1,16 @@
-// From entries to orders. Every entry is either one order or a fault, and no two orders have the same id.
+// From entries to orders. Every entry is either one order or a fault, and no two orders keep the same id.
 import type { Api, PayoutLine } from '@syndic/sdk';
 import { parseAmount } from '../../shared/format.ts';
 import { UserError } from '../../shared/user-error.ts';
 import { fits, lineOf } from '../wire.ts';
 import { accountOf, type Directory } from './accounts.ts';
-import { type Entry, faultText, type Reading } from './reader.ts';
+import { type Declaration, type Entry, faultText, type Reading } from './reader.ts';
 import { faults } from './words.ts';
+
+export interface Debit {
+  debtor: string;
+  mandate: string;
+}
 
 export interface Payment {
   payee: string;
@@ -15,8 +20,12 @@ export interface Payment {
   id?: string | undefined;
   endToEndId?: string | undefined;
   remittance?: string | undefined;
-  /** The invoice or period that it claims. Only payments that were stored or submitted elsewhere have one. */
+  /** The key text of the invoice or period that it claims. */
   identity?: string | undefined;
+  /** The number of that invoice, by which the duplicate check finds payments without an identity. */
+  invoice?: string | undefined;
+  /** Only for a direct debit, which the account collects. */
+  debit?: Debit | undefined;
   /** The time that its file asks for, in milliseconds, even if that has passed. */
   requested?: number;
 }
@@ -28,9 +37,16 @@ export interface Order extends Payment, Pick<Entry, 'carried'> {
   payeeName: string;
   /** When it is to be paid, in milliseconds; 0 for as soon as it is approved. */
   due: number;
+  /** The invoice number or the period that its row names, and whose it is. */
+  declared?: { subject: string; party: string | undefined; part: number };
 }
 
-export type StoredLine = Api['StoredLine'] & Pick<Payment, 'identity'>;
+export interface Orders {
+  orders: Order[];
+  faults: { line: number; reason: string }[];
+}
+
+export type StoredLine = Api['StoredLine'] & Pick<Payment, 'identity' | 'debit'>;
 
 export interface Known {
   payer: string;
@@ -38,6 +54,9 @@ export interface Known {
   decimals: ReadonlyMap<string, number>;
   directory: Directory;
   now: number;
+  pays?: Declaration | undefined;
+  /** Whether the node will replace the ids that are missing or repeated. */
+  derivesIds?: boolean;
 }
 
 /** A date without a time is the start of that day, and one without an offset is in this device's time zone. */
@@ -52,13 +71,14 @@ function checked(text: string, bytes: number): string {
   return text;
 }
 
-function orderOf(entry: Entry, { payer, decimals, directory, now }: Known): Order {
-  const { line, asset } = entry;
+function orderOf(entry: Entry, { payer, decimals, directory, now, pays, derivesIds }: Known): Order {
+  const { line, asset, subject, party, part } = entry;
   const places = decimals.get(asset);
   if (places === undefined) throw new UserError(faults.asset(asset.slice(0, 20)));
+  if (pays?.kind === 'invoices' && entry.amount.startsWith('-')) throw new UserError(faults.creditNote);
   const amount = parseAmount(entry.amount, places);
   if (!amount) throw new UserError(faults.amount(entry.amount.slice(0, 40)));
-  if (entry.id === '') throw new UserError(faults.noId);
+  if (entry.id === '' && !derivesIds) throw new UserError(faults.noId);
   const from = entry.payer ? accountOf(directory, entry.payerBank, entry.payer) : payer;
   if (from !== payer) throw new UserError(faults.otherPayer(from));
   const payee = accountOf(directory, entry.payeeBank, entry.payee);
@@ -70,6 +90,7 @@ function orderOf(entry: Entry, { payer, decimals, directory, now }: Known): Orde
     payee,
     payeeName: entry.payeeName,
     ...(entry.carried && { carried: entry.carried }),
+    ...(subject !== undefined && { declared: { subject, party, part: Number(part) } }),
     asset,
     amount,
     endToEndId: checked(entry.endToEndId, 36) || undefined,
@@ -79,21 +100,25 @@ function orderOf(entry: Entry, { payer, decimals, directory, now }: Known): Orde
   };
 }
 
-export function ordersOf(file: Reading, known: Known): { orders: Order[]; faults: { line: number; reason: string }[] } {
-  const orders = new Map<string, Order>();
-  const found = file.faults.concat(file.refusal ?? []).map((fault) => ({ line: fault.line, reason: faultText(fault) }));
+export function ordersOf(file: Reading, known: Known): Orders {
+  const orders: Order[] = [];
+  const firstLines = new Map<string, number>();
+  const found = file.faults
+    .concat(file.refusal ?? [])
+    .map((fault) => ({ line: fault.line, reason: faultText(fault, known.pays) }));
   for (const entry of file.entries) {
     try {
       const order = orderOf(entry, known);
-      const first = orders.get(order.id);
-      if (first) throw new UserError(faults.repeatedId(first.line));
-      orders.set(order.id, order);
+      const first = firstLines.get(order.id);
+      if (first !== undefined && !known.derivesIds) throw new UserError(faults.repeatedId(first));
+      firstLines.set(order.id, order.line);
+      orders.push(order);
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
       found.push({ line: entry.line, reason: error.message });
     }
   }
-  return { orders: [...orders.values()], faults: found.sort((left, right) => left.line - right.line) };
+  return { orders, faults: found.sort((left, right) => left.line - right.line) };
 }
 
 export function payoutLine(payer: string, run: string, order: Order): PayoutLine {
@@ -101,16 +126,17 @@ export function payoutLine(payer: string, run: string, order: Order): PayoutLine
   return { payer, payee, asset, amount, order: { run, id }, endToEndId, remittance };
 }
 
-export function paymentOfLine({ line, identity }: StoredLine, from: bigint | string): Payment {
+export function paymentOfLine({ line, identity, debit }: StoredLine, from: bigint | string): Payment {
   const { order, ...details } = lineOf(line);
-  return { ...details, ...order, identity, requested: Number(from) };
+  return { ...details, ...order, identity, debit, requested: Number(from) };
 }
 
-export function intendedOf(payer: string, payment: Payment): Api['IntendedPayment'] {
-  const { payee, asset, amount, run, id, endToEndId, remittance, identity, requested } = payment;
+export function intendedOf(account: string, payment: Payment): Api['IntendedPayment'] {
+  const { payee, asset, amount, run, id, endToEndId, remittance, identity, invoice, debit, requested } = payment;
   const due = requested ? String(new Date(requested).setHours(0, 0, 0, 0)) : undefined;
-  const names = { run, order: id, end_to_end_id: endToEndId, identity };
-  return { payer, payee, asset, amount: String(amount), ...names, remittance, due };
+  const names = { run, order: id, end_to_end_id: endToEndId, identity, invoice };
+  const parties = debit ? { payer: debit.debtor, creditor: account } : { payer: account };
+  return { ...parties, payee, asset, amount: String(amount), ...names, remittance, due };
 }
 
 export function plannedOf(payer: string, { payee, asset, run, id }: Payment): Api['PlannedPayment'] {

@@ -2,6 +2,7 @@
 import type { Api } from '@syndic/sdk';
 import { proxiesAmong } from '../../shared/other-banks.ts';
 import type { Session } from '../session.ts';
+import type { StoredFile } from '../wire.ts';
 
 /** How many requests about deliveries one round makes, to stay within the public listener's rate limit. */
 const REQUESTS_AT_ONCE = 100;
@@ -60,7 +61,10 @@ async function deliveryOf(session: Session, run: string, each: Api['StoredLine']
   return { isReturned: found.state === 'returned', reason: found.reason_code };
 }
 
-async function returnsOf({ client, account }: Session, run: string) {
+async function returnsOf({ client, account }: Session, { header: { run }, collects }: StoredFile) {
+  // Another account's run can have the same name.
+  const isOwn = ({ kind, originator, creditor, beneficiary }: Api['TrackedPayment']): boolean =>
+    kind === 'direct-debit' ? collects && (creditor ?? beneficiary) === account : !collects && originator === account;
   const returns = new Map<string | undefined, Api['TrackedPayment']>();
   let isComplete = true;
   let after: string | undefined;
@@ -69,7 +73,7 @@ async function returnsOf({ client, account }: Session, run: string) {
       query: { account, run, after },
     });
     for (const each of page.payments) {
-      if (each.originator === account && ['returned', 'in-suspense'].includes(each.status)) {
+      if (isOwn(each) && ['returned', 'in-suspense'].includes(each.status)) {
         returns.set(each.order, each);
       }
     }
@@ -81,7 +85,7 @@ async function returnsOf({ client, account }: Session, run: string) {
 
 export async function follow(
   session: Session,
-  file: Api['StoredFile'],
+  file: StoredFile,
   lines: readonly Api['StoredLine'][],
   deliveries: Deliveries,
 ): Promise<{ outcomes: Outcome[]; isComplete: boolean }> {
@@ -95,7 +99,7 @@ export async function follow(
     const delivery = await deliveryOf(session, file.header.run, each);
     if (delivery) deliveries.set(each.line.order, delivery);
   }
-  const tracked = debited.length > 0 ? await returnsOf(session, file.header.run) : undefined;
+  const tracked = debited.length > 0 ? await returnsOf(session, file) : undefined;
   const outcomes = lines.map((each): Outcome => {
     const { line, status, failure } = each;
     if (status !== 'paid' && !isRepeat(each)) return { line, state: status, failure: failure?.code };

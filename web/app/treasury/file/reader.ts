@@ -8,6 +8,15 @@ const ROWS_MAX = 10_000;
 type Text = 'id' | 'payer' | 'payerBank' | 'payee' | 'payeeBank' | 'payeeName' | 'asset' | 'remittance' | 'endToEndId';
 export type Role = Text | 'amount' | 'creditorReference' | 'date' | 'time';
 
+export type DeclaredField = 'invoice' | 'supplier' | 'period' | 'employee' | 'part';
+
+/** What a source pays: the `[pays]` section of a layout. */
+export interface Declaration extends Partial<Record<DeclaredField, { column: string; pattern?: string | null } | null>> {
+  kind: 'invoices' | 'periods' | 'ids';
+  source?: string | null;
+  split_by_account?: boolean;
+}
+
 /** The texts of one payment. Absent ones are empty. */
 export interface Entry extends Record<Text, string> {
   /** For a pain.001 file, the transaction's position. */
@@ -16,6 +25,10 @@ export interface Entry extends Record<Text, string> {
   amount: string;
   /** In ISO 8601. */
   date: string;
+  /** In a declared source: the invoice number or the period, the supplier's or employee's number, and the part. */
+  subject?: string;
+  party?: string;
+  part?: string;
   /** What else a pain.001 file sends to another ledger, with line versions 1 and 2. */
   carried?: { details?: object; isPartial?: boolean; fault?: string }[] | undefined;
 }
@@ -45,6 +58,11 @@ export interface ReadOptions {
   dateOrder?: string;
   /** The ids of accounts that the file names in another way. */
   accounts?: Record<string, string>;
+  pays?: Declaration;
+  /** The period, if the declaration names no column for it. */
+  period?: string;
+  /** The name that a proposal for periods gets. */
+  source?: string;
 }
 
 export interface Reading {
@@ -55,6 +73,11 @@ export interface Reading {
   unusedColumns: string[];
   /** The currency of all rows, unless a column has it. */
   asset: string | null;
+  idsMayBeGenerated: boolean;
+  /** Without `pays`: a declaration of each kind that the content allows, the likeliest first. */
+  proposals: Declaration[];
+  /** Whether the content suggests the first of them. */
+  hasLikelyProposal: boolean;
   warnings: string[];
   entries: Entry[];
   faults: ReaderFault[];
@@ -96,7 +119,8 @@ export async function readFile({ reader, bytes }: PaymentFile, options: ReadOpti
 }
 
 /** Whether an unused column, or else a title, contradicts what would be paid. The user can choose to ignore it. */
-export const isContradiction = ({ code }: ReaderFault): boolean => code.startsWith('other_');
+export const isContradiction = ({ code }: ReaderFault): boolean =>
+  code.startsWith('other_') || code === 'control_totals_differ';
 
 /** One warning for each column and kind of doubt. */
 export function doubtTexts(doubts: readonly Doubt[]): string[] {
@@ -112,10 +136,12 @@ export function doubtTexts(doubts: readonly Doubt[]): string[] {
   });
 }
 
-export function faultText(fault: ReaderFault): string {
+export function faultText(fault: ReaderFault, pays?: Declaration): string {
   const { code, column, value, reason } = fault;
   const codes: Partial<Record<string, string>> = faults.codes;
-  const cause = codes[code] ?? faults.unreadable(reason);
+  const fields = [pays?.invoice, pays?.supplier, pays?.period, pays?.employee, pays?.part];
+  const isDeclared = fields.some((field) => field?.column === column);
+  const cause = codes[code] ?? (isDeclared ? faults.notAsDeclared : faults.unreadable(reason));
   if (column) return faults.inColumn(column, value, cause);
   return isContradiction(fault) ? faults.inTitle(value, cause) : cause;
 }

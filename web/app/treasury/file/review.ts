@@ -1,5 +1,4 @@
 // Has the node check the orders of a file, and finds the stored files that it repeats or corrects.
-import type { Api } from '@syndic/sdk';
 import {
   asStop,
   type Check,
@@ -9,15 +8,16 @@ import {
   SimilarPaymentError,
 } from '../../shared/similar.ts';
 import type { Session } from '../session.ts';
+import type { StoredFile as File } from '../wire.ts';
 import { type Row, stateOf } from './answers.ts';
 import { intendedOf, type Order } from './orders.ts';
-import { canRecord, dueOf, listFiles, openReleases } from './storing.ts';
-
-type File = Api['StoredFile'];
+import { canRecord, dueOf, isInterrupted, listFiles, openReleases } from './storing.ts';
 
 export interface Subject {
   run: string;
   orders: Order[];
+  /** Whether the ledger enforces the orders' identities. */
+  isEnforced: boolean;
   options: CheckOptions;
   /** The ids of the waiting files that the user chose to replace. */
   replace: string[];
@@ -63,8 +63,7 @@ export async function review(session: Session, { run, orders, options, replace, 
   const requests = replace.length > 0 ? await openReleases(session) : [];
   const together = requests.flatMap(({ payouts }) => (payouts.some((id) => replace.includes(id)) ? payouts : []));
   const replaced = waiting.filter(({ payout }) => replace.includes(payout) || together.includes(payout));
-  // Storing resumes an interrupted upload of the run.
-  const interrupted = waiting.filter(({ status, header }) => status === 'preparing' && header.run === run);
+  const interrupted = waiting.filter((file) => isInterrupted(file, run));
   const payments = orders.map((order) => intendedOf(session.account, { ...order, run }));
   const isNumbered = orders.length > 1 && orders.every(({ endToEndId }, place) => Number(endToEndId) === place + 1);
   const flags = { ...options, file: true, ids_are_row_numbers: isNumbered && !options.unique_references };
@@ -87,6 +86,6 @@ export async function review(session: Session, { run, orders, options, replace, 
 /** What the user's answers were about. They hold only while this stays the same. */
 export const basisOf = ({ rows, replaced }: Review): string =>
   JSON.stringify([
-    rows.map(({ check }) => check && [check.status, check.free_order, otherOf(check)]),
+    rows.map(({ check }) => check && [check.status, check.free_order, check.identity, otherOf(check)]),
     replaced.map(({ payout, status }) => [payout, status]),
   ]);

@@ -10,7 +10,12 @@ export const faults = defineMessages(
       no_header:
         'No header row with an amount column was found. Name the columns, such as “Order id, Account, Amount”.',
       column: 'A column is missing or occurs twice.',
-      debits: 'This is a file of direct debits. This page only makes transfers.',
+      debits: 'This is a file of direct debits. Submit it with “syndic mandate collect-file”, and sign it here.',
+      declaration:
+        'Complete “What the file pays”. Invoices need the column of their numbers, periods need a source name, and ' +
+        'a pattern needs exactly one {}.',
+      period_missing: 'Enter the period of this file, or choose the column that has it.',
+      period_invalid: 'This is not a clear period. Write it with its year, such as 2026-11, 2026-Q4 or 2026-W48.',
       unit: 'The file states its amounts in another unit, such as cents or thousands. Export it with plain amounts.',
       total: 'The total is not the sum of the amounts.',
       total_or_payment: 'This may be a total or a payment. Delete it if it is a total, or write the payee’s full name.',
@@ -18,6 +23,7 @@ export const faults = defineMessages(
       split: 'A comma seems to split the amount in two. Put the amount in quotation marks.',
       empty: 'The file has no payments.',
       control: 'A count or control sum in the file does not match its payments.',
+      control_totals_differ: 'This count or total does not match the payments below it.',
       payment_method: 'The payment method is not a transfer.',
       currency_conversion: 'The file asks for a currency conversion, which this page does not make.',
       shape: 'The row has more or fewer cells than the header.',
@@ -46,13 +52,30 @@ export const faults = defineMessages(
     inTitle: (title: string, cause: string) => `A title says “${title}”. ${cause}`,
     unreadable: (reason: string) => `This cannot be read: ${reason}`,
     noReader: 'The file reader could not be loaded. Check your connection and reload the page, or use a newer browser.',
-    declaration:
-      'This is a layout that declares what a source pays. This page cannot apply it, and would not recognise an ' +
-      'invoice or period that is already paid. Submit the file with “syndic pay-file FILE --layout LAYOUT ' +
-      '--for-approval”, and sign it here.',
+    layout: 'This is a layout for the command line. Choose the payment file itself, and say here what it pays.',
     replacesDeclared:
-      'The waiting file names the invoices or periods that it pays, and an upload here would not. Replace it with ' +
-      '“syndic pay-file” and its layout.',
+      'The waiting file names the invoices or periods that it pays, and this one does not. Say what it pays under ' +
+      '“What the file pays”, and check it again.',
+    notAsDeclared:
+      'This does not fit “What the file pays”. Check the column and its pattern. A period needs its year, and a ' +
+      'part is a number from 1.',
+    invoice: (cell: string) =>
+      cell
+        ? `“${cell}” is not one invoice number. It needs a digit, and must not be a list, a placeholder or ` +
+          'changed by a spreadsheet.'
+        : 'The row has no invoice number.',
+    party: (cell: string) =>
+      cell
+        ? `“${cell}” is not the number of a supplier, employee or contract. A spreadsheet may have changed it.`
+        : 'The row has no number of its supplier, employee or contract.',
+    repeatedIdentity: (line: number) =>
+      `Line ${line} pays the same invoice or period. Delete one of the rows, or number them in a column of parts.`,
+    creditNote:
+      'This is a credit note, which is not set off. Deduct it from an invoice of the same supplier, and delete its row.',
+    needsSecret: (account: string) =>
+      `${account} is not on the shared ledger, so its invoice or period must be hidden with a secret, which this ` +
+      'page cannot do. Pay the row with “syndic pay-file” and a layout that has a secret.',
+    tooManyRows: 'This service does not take so many rows at once. Split the file.',
     amount: (cell: string) => `“${cell}” is not a positive amount with the decimals of its currency.`,
     asset: (asset: string) => `Your account has never held “${asset}”.`,
     noId: 'The row has no order id.',
@@ -78,7 +101,10 @@ export const faults = defineMessages(
       workbook: '这是工作簿文件。请将工作表另存为“CSV UTF-8”后上传。',
       no_header: '未找到含金额列的表头。请为各列命名，例如“订单号、收款账号、金额”。',
       column: '缺少所需的列，或同名的列出现了两次。',
-      debits: '这是代扣文件，本页面只能办理转账。',
+      debits: '这是代扣文件。请使用“syndic mandate collect-file”提交，再在此签署。',
+      declaration: '请补全“付款对象”：发票须选择发票号所在的列，期间须填写来源名称，匹配格式须恰好含有一个 {}。',
+      period_missing: '请填写本文件所属期间，或选择期间所在的列。',
+      period_invalid: '无法确定期间。请写明年份，例如 2026-11、2026-Q4 或 2026-W48。',
       unit: '文件中的金额使用了“分”“万元”等单位。请按普通金额重新导出。',
       total: '合计与各笔金额之和不符。',
       total_or_payment: '无法确定该行是合计还是付款。如为合计请删除，否则请填写收款人全称。',
@@ -86,6 +112,7 @@ export const faults = defineMessages(
       split: '金额疑似被逗号拆成了两列，请为金额加上英文双引号。',
       empty: '文件中没有付款记录。',
       control: '文件中的总笔数或总金额与明细不符。',
+      control_totals_differ: '该笔数或合计金额与下方明细不符。',
       payment_method: '付款方式不是转账。',
       currency_conversion: '文件要求换汇，本页面不支持。',
       shape: '该行的列数与表头不一致。',
@@ -113,9 +140,18 @@ export const faults = defineMessages(
     inTitle: (title, cause) => `标题中写有“${title}”：${cause}`,
     unreadable: (reason) => `无法读取，请检查文件格式和编码（${reason}）。`,
     noReader: '无法加载文件读取组件。请检查网络并刷新页面，或使用较新的浏览器。',
-    declaration:
-      '这是声明了付款对象的格式定义文件。本页面无法应用它，也就无法识别已付过的发票或期间。请使用“syndic pay-file FILE --layout LAYOUT --for-approval”提交，再在此签署。',
-    replacesDeclared: '原批次注明了所付的发票或期间，而在此上传的文件不会注明。请使用“syndic pay-file”及其格式定义文件替换。',
+    layout: '这是供命令行使用的格式定义文件。请选择付款文件本身，并在此声明付款对象。',
+    replacesDeclared: '原批次注明了所付的发票或期间，而本文件没有。请在“付款对象”中声明后重新校验。',
+    notAsDeclared: '该内容与“付款对象”的设置不符。请核对所选的列和匹配格式。期间须写明年份，序号须为从 1 开始的数字。',
+    invoice: (cell) =>
+      cell ? `“${cell}”不是单个有效的发票号：须含有数字，且不能是多个号码、占位符或被电子表格改写的内容。` : '该行缺少发票号。',
+    party: (cell) =>
+      cell ? `“${cell}”不是有效的供应商、员工或合同编号，可能已被电子表格改写。` : '该行缺少供应商、员工或合同编号。',
+    repeatedIdentity: (line) => `与第 ${line} 行支付的是同一发票或期间。请删除其中一行，或增加一列分笔序号。`,
+    creditNote: '这是红字（贷项）发票，不会自动抵扣。请从同一供应商的发票金额中扣除，并删除该行。',
+    needsSecret: (account) =>
+      `${account} 不在共享账本上，其发票或期间须用密钥隐藏，本页面无法办理。请使用“syndic pay-file”及含有 secret 的格式定义文件支付该行。`,
+    tooManyRows: '该服务无法一次处理这么多行，请拆分文件。',
     amount: (cell) => `“${cell}”不是有效金额：须大于零，且小数位数不超过该币种的规定。`,
     asset: (asset) => `本账户从未持有“${asset}”。`,
     noId: '该行缺少订单号。',

@@ -1,0 +1,68 @@
+// The words for a stored file of direct debits, where they differ from those for a file of payments.
+import { defineMessages } from '../shared/i18n.ts';
+
+export const debitWords = defineMessages(
+  {
+    debits: (count: number) => (count === 1 ? '1 direct debit' : `${count.toLocaleString('en')} direct debits`),
+    title: (run: string, debits: string, sum: string) => `${run}: ${debits}, ${sum} to collect`,
+    debtor: 'Debtor',
+    mandate: 'Mandate',
+    collectOn: 'Collect on',
+    collects: (sum: string, debits: string, when: string) => `collects ${sum} in ${debits}${when}`,
+    signAndCollect: 'Sign and collect',
+    rejectRule: 'The request ends for all signers, and nothing is collected.',
+    cancelTitle: 'Cancel a file of direct debits',
+    cancels: 'cancels the direct debits of the file that are not collected yet',
+    openFile: 'Follow the direct debits',
+    collectedOnce: 'Collected only once',
+    running: 'Being collected',
+    counts: (collected: number, refused: number, of: number) => `${collected} of ${of} collected, ${refused} refused`,
+    interrupted: 'Nothing was collected. To continue, repeat the command that stored the file. You can also cancel it.',
+    cancelRule: 'None of its direct debits will be collected.',
+    cancelReleasedRule:
+      'The file is approved, so cancelling it needs signatures too. Until it has them, the debits are still collected.',
+    exceptionsHint:
+      'Fix the cause, and run “syndic mandate collect-file” again with the same file and run: it collects only what ' +
+      'is still open.',
+    all: 'All direct debits',
+    outcomes: {
+      paid: 'Collected',
+      'paid-before': 'Collected before',
+      'paid-later': 'Collected later',
+      returned: 'Refunded',
+      'partly-returned': 'Partly refunded',
+      'not-run': 'Not collected',
+    },
+    short: 'The debtor has insufficient funds.',
+  },
+  {
+    debits: (count) => `${count.toLocaleString('zh-CN')} 笔代扣`,
+    title: (run, debits, sum) => `${run}：${debits}，应收 ${sum}`,
+    debtor: '被扣款方',
+    mandate: '代扣协议',
+    collectOn: '扣款日期',
+    collects: (sum, debits, when) => `${when}发起 ${debits}，共收取 ${sum}`,
+    signAndCollect: '签署并收款',
+    rejectRule: '申请将对所有签署人终止，不会扣款。',
+    cancelTitle: '撤销批量代扣',
+    cancels: '撤销该批次中尚未扣收的款项',
+    openFile: '查看扣款进度',
+    collectedOnce: '只扣收一次',
+    running: '扣款中',
+    counts: (collected, refused, of) => `共 ${of} 笔，已收款 ${collected} 笔，失败 ${refused} 笔`,
+    interrupted: '未发生扣款。重新执行原来的命令即可继续，也可以撤销。',
+    cancelRule: '本批次的款项都不会扣收。',
+    cancelReleasedRule: '本批次已通过审批，撤销同样需要签署。签齐之前，扣款仍会照常执行。',
+    exceptionsHint: '排除原因后，用同一文件和批次号再次执行“syndic mandate collect-file”，只会扣收尚未收到的款项。',
+    all: '全部代扣明细',
+    outcomes: {
+      paid: '已收款',
+      'paid-before': '此前已收',
+      'paid-later': '此后已另行扣收',
+      returned: '已退款',
+      'partly-returned': '部分退款',
+      'not-run': '未扣款',
+    },
+    short: '被扣款方余额不足。',
+  },
+);

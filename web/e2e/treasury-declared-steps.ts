@@ -1,0 +1,141 @@
+// Files that declare what they pay, between two browsers and the command line. The firm's one key signs alone.
+import assert from 'node:assert/strict';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { shows } from './explorer-steps.ts';
+import { api, balanceOf, checkScreen, cli, eventually, type Holder, network } from './harness/index.ts';
+import { newAccount, type Open } from './harness/index.ts';
+import * as steps from './treasury-steps.ts';
+import { button, confirm, fill, follow, press, see, visit } from './wallet-steps.ts';
+
+/** An English and a Chinese browser. */
+type Pages = [Page, Page];
+
+const asset = network.currency;
+const inThreeDays = (): string => new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10);
+
+/** Saves a file, and the layout that `file inspect` proposes for it. Returns the arguments that name both. */
+async function declare(name: string, content: string, ...options: string[]): Promise<string[]> {
+  const [file, layout] = [join(network.directory, `${name}.csv`), join(network.directory, `${name}.toml`)];
+  await writeFile(file, content);
+  await cli('file', 'inspect', file, '--asset', asset, '--save-layout', layout, ...options);
+  return [file, '--layout', layout];
+}
+
+/** The command line has paid the supplier 1.00 for each of INV-1002 to INV-1004, in the firm's only stored file. */
+export async function uploadInvoices(page: Page, firm: Holder, supplier: Holder): Promise<void> {
+  const query = { payer: firm.account };
+  const [{ payout } = assert.fail()] = (await api.get('/v1/stored-files', { query })).files;
+  const { lines } = await api.get('/v1/stored-files/lines', { query: { ...query, payout } });
+  await cli('return', lines[3]?.payment ?? '', '--code', 'FOCR', '--key', supplier.keyFile);
+  const before = await balanceOf(supplier.account);
+  const fileOf = (...rows: string[]) =>
+    ['Purpose,Amount,Account', ...rows.map((row) => `Invoice ${row},${supplier.account}`)].join('\n');
+
+  await steps.checkFile(page, fileOf('INV-7,1.00', 'inv007,1.00', 'CN-1,-1.00', '2.1E+11,1.00'), 'bills');
+  for (const text of ['Line 2 pays the same invoice', 'credit note', 'not one invoice number']) await see(page, text);
+
+  await steps.checkFile(page, fileOf('inv1002,1.00', 'INV-1003,1.50', 'INV-1004,1.00', 'INV-2000,1.00'), 'bills');
+  await see(page, 'Purpose, as “Invoice {}”');
+  await steps.hasStates(page, 'In question', 'Changed', 'New', 'Paid before');
+  await see(page, /Amount: €1\.00 → €1\.50\. Paid on/);
+  const answers = (label: string) => page.getByLabel(label).locator('option').allInnerTexts();
+  assert.deepEqual(await answers('Answer for line 3'), ['Choose…', 'Leave its payment as it is']);
+  assert.deepEqual(await answers('Apply to all'), ['Choose…', 'Leave out for now']);
+  await page.getByLabel('Answer for line 3').selectOption('leave-out');
+  assert.equal(await button(page, 'Submit for approval').count(), 0);
+  await page.getByLabel('Answer for line 4').selectOption('additional');
+  await checkScreen(page, 'treasury-invoices');
+  await steps.submitFile(page);
+  await see(page, '2 new');
+  await see(page, 'Paid AGAIN');
+  await steps.sign(page);
+  await eventually(async () => assert.equal(await balanceOf(supplier.account), before + 200n));
+}
+
+/** One clerk schedules a payroll, and another corrects it under another run. */
+export async function correctPayroll([page, other]: Pages, firm: Holder, [ann, ben]: [Holder, Holder]): Promise<void> {
+  const payroll = (...rows: [number, Holder, string][]) =>
+    ['Staff no,Account,Amount', ...rows.map(([number, { account }, sum]) => `${number},${account},${sum}`)].join('\n');
+  await steps.uploadFile(page, payroll([101, ann, '30.00'], [102, ben, '20.00'], [103, ben, '7.00']), 'january');
+  await press(page, 'Check the file');
+  await see(page, 'Enter the period of this file');
+  await fill(page, 'Period of this file', 'January 2027');
+  await fill(page, 'Pay on', inThreeDays());
+  await steps.checkUpload(page);
+  await checkScreen(page, 'treasury-declaring');
+  await steps.submitFile(page);
+  await steps.sign(page);
+  await see(page, 'Scheduled');
+
+  const corrected = payroll([104, ann, '1.00'], [102, ben, '20.00'], [101, ann, '32.00']);
+  await steps.uploadFile(other, corrected, 'corrected');
+  await fill(other, '本文件所属期间', '2027年1月');
+  await fill(other, '付款日期', inThreeDays());
+  await steps.checkUpload(other);
+  await steps.hasStates(other, '有变更', '新款项', '已在等待付款');
+  await checkScreen(other, 'treasury-declaring-phone');
+  await other.getByLabel('待付批次').selectOption('replace');
+  await steps.submitFile(other);
+  await see(other, '有变更 1 笔，已删除 1 笔，新款项 1 笔，无变更 1 笔');
+  await checkScreen(other, 'treasury-review-phone');
+
+  await page.route('**/v1/stored-files/review?*', (route) => route.fulfill({ body: 'no answer' }));
+  await visit(page, new URL(other.url()).hash);
+  await see(page, 'could not be compared');
+  await page.unroute('**/v1/stored-files/review?*');
+  await press(page, 'Try again');
+  await see(page, 'Amount: €30.00 → €32.00.');
+  await steps.hasStates(page, 'Changed', 'Removed', 'New');
+  await checkScreen(page, 'treasury-review');
+  await steps.sign(page);
+  await see(page, 'Scheduled');
+
+  const file = await declare(`${firm.account}-wages`, corrected, '--payer', firm.account, '--pays', 'periods');
+  const again = await cli('pay-file', ...file, '--period', '2027-01', '--dry-run', '--json');
+  assert.equal((JSON.parse(again) as { pending: number }).pending, 3);
+}
+
+/** The firm collects more than its balance, one mandate refuses, and the debtor takes the other debit back. */
+export async function collectDebits([page, other]: Pages, firm: Holder, open: Open): Promise<void> {
+  const debtor = await newAccount({ funds: 100_000n });
+  const terms = ['--payer', debtor.account, '--creditor', firm.account, '--asset', asset, '--max-each', '500.00'];
+  await cli('mandate', 'grant', 'M-1', ...terms, '--key', debtor.keyFile);
+  await cli('mandate', 'grant', 'M-2', ...terms, '--key', debtor.keyFile);
+  const rows = ['Payer account,Invoice no,Mandate,Amount', `${debtor.account},F-1,M-1,400`, `${debtor.account},F-2,M-2,5`];
+  const file = await declare(debtor.account, rows.join('\n'), '--payee', firm.account, '--pays', 'invoices');
+  await cli('mandate', 'collect-file', ...file, '--run', 'fees', '--key', firm.keyFile, '--for-approval');
+  await cli('mandate', 'revoke', 'M-2', ...terms.slice(0, 4), '--key', debtor.keyFile);
+
+  await steps.openTab(other, /待办/);
+  await follow(other, /2 笔代扣，应收 €405\.00/);
+  await see(other, 'M-2');
+  await checkScreen(other, 'treasury-debits-phone');
+  await visit(page, new URL(other.url()).hash);
+  const question = await steps.askToSign(page);
+  assert.match(question, /it collects €405\.00 in 2 direct debits now.*Sign and collect/s);
+  assert.doesNotMatch(question, /balance|pays/);
+  await checkScreen(page, 'treasury-debits-sign');
+  await steps.confirmSignature(page);
+  await follow(page, 'Follow the direct debits');
+  await see(page, 'The mandate was revoked');
+  await steps.hasStates(page, 'Refused', 'Collected', 'Refused');
+  await checkScreen(page, 'treasury-debits');
+
+  const { page: wallet } = await open('wallet', { identity: debtor });
+  await press(wallet, 'Activity');
+  await wallet.getByRole('button', { name: /Direct debit/ }).click();
+  await press(wallet, 'Get this debit refunded');
+  await confirm(wallet, 'Confirm', 'Refunded');
+  assert.equal(await balanceOf(debtor.account), 100_000n);
+
+  const { page: explorer } = await open('', { listener: 'loopback', desktop: true });
+  await visit(explorer, `payout/${firm.account}/${page.url().replace(/.*\//, '')}`);
+  await shows(explorer, 'Direct debit file', 'M-1', 'The mandate was revoked');
+  await checkScreen(explorer, 'explorer-debit-file');
+  await explorer.getByRole('row').filter({ hasText: 'M-1' }).locator('a[href^="#transaction"]').click();
+  await shows(explorer, /collects €400\.00 from .* under mandate/);
+  await checkScreen(explorer, 'explorer-debit');
+  await steps.hasStates(page, 'Refunded', 'Refused', 'Refunded', 'Refused');
+}
