@@ -192,6 +192,7 @@ routed! {
     get routes::ORDERS => orders::get_order (Read, OfQuery(&["payer"]), Signed) Orders;
     post routes::ORDERS_QUERY => orders::query_orders (Read, Scoped, Private) Orders;
     post syndic_api_schema::duplicates::PAYMENT_CHECKS => duplicates::check_payments (Read, Scoped, Signed) History;
+    post syndic_api_schema::duplicates::declared_rows::PAYMENT_IDENTITIES => duplicates::identify_payments (Read, Open, Signed) State;
     post payment_check::KEY_CHECKS => payment_checks::check_keys (Read, Scoped, Private) Current;
     get payment_check::ORDER_CHECK => payment_checks::check_order (Read, OfQuery(&["payer"]), Signed) Current;
     post payment_check::RUN_ORDERS => payment_checks::query_run_orders (Read, Scoped, Private) Current;
@@ -273,6 +274,7 @@ routed! {
     get payout::PROOF_LINE => payouts::prove_line (Read, Scoped, Private) History;
     get payout::stored::STORED_FILES => stored_files::list_stored_files (Read, OfQuery(&["payer"]), Signed) State;
     get payout::stored::STORED_LINES => stored_files::list_stored_lines (Read, OfQuery(&["payer"]), Signed) State;
+    get syndic_api_schema::file_review::STORED_REVIEW => stored_files::review_stored_file (Read, OfQuery(&["payer"]), Signed) History;
     get approvals::APPROVALS => approval_requests::list_approvals (Read, Scoped, Signed) State;
     get approvals::APPROVAL => approval_requests::get_approval (Read, OfQuery(&["owner"]), Signed) State;
     get mandate::MANDATES => mandates::list_mandates (Read, OfQuery(&["payer", "creditor"]), Signed) State;

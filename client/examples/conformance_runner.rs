@@ -106,6 +106,7 @@ fn described(result: &TaskResult) -> Value {
         "outcome": result.outcome.to_string(),
         "transaction": result.transaction.map(|id| id.to_string()),
         "code": result.code,
+        "message": result.message,
         "details_known": result.details_known,
         "differs": result.differs,
         "findings": codes(&result.findings),
@@ -140,7 +141,10 @@ async fn observe(step: Fields<'_>) -> Fallible<Value> {
     let args = step.object("args")?;
     let keys = step.texts("key_files").into_iter().map(read_key).collect::<Fallible<Vec<SecretKey>>>()?;
     let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
-    let mut call = Call::new(args.optional("idempotency_key").unwrap_or_default(), &signers);
+    let mut call = match args.optional("idempotency_key") {
+        Some(key) => Call::new(key, &signers),
+        None => Call::for_order(&signers),
+    };
     call.timeout = args.duration("timeout").unwrap_or(call.timeout);
     match step.text("task")? {
         "statement" => {
@@ -166,7 +170,14 @@ async fn observe(step: Fields<'_>) -> Fallible<Value> {
             let Some(found) = client.get_mandate(args.mandate()?).await? else { return Ok(json!({"status": null})) };
             let payees: Vec<String> = found.payees.iter().map(ToString::to_string).collect();
             Ok(json!({"status": found.status, "asset": found.asset.to_string(), "max_amount": found.max_amount,
-                "max_per_month": found.max_per_month, "payees": payees}))
+                "max_per_month": found.max_per_month, "payees": payees,
+                "period": found.period.map(|period| period.to_string()), "left": found.left, "arrears": found.arrears}))
+        }
+        "get_order" => {
+            let found = client.get_order(args.parsed("payee")?, args.text("order")?).await?;
+            Ok(json!({"status": found.status, "request": found.request.map(|id| id.to_string()), "link": found.link,
+                "amount": found.amount, "payer": found.payer.map(|payer| payer.to_string()), "payment": found.payment,
+                "held": found.held, "paid": found.paid, "refunded": found.refunded, "refundable": found.refundable}))
         }
         "request_outcome" => {
             let found = client.request_outcome(args.parsed("request")?).await?;
@@ -217,6 +228,8 @@ async fn ask(client: &Client, task: &str, args: Fields<'_>, call: Call<'_>) -> F
         Request::new(args.parsed("payee")?, args.text("reference")?, args.parsed("asset")?, args.text("amount")?);
     (request.note, request.return_url) = (args.optional("note"), args.optional("return_url"));
     request.valid_for = args.duration("valid_for");
+    (request.order, request.time_zone) = (args.optional("order"), args.optional("time_zone"));
+    request.arrears = args.number("arrears").map(u8::try_from).transpose()?;
     let asked = match task {
         "request_hold" => client.request_hold(request, args.duration("hold_for"), call).await?,
         "request_mandate" => client.request_mandate(request, args.maybe("period")?, call).await?,
@@ -226,6 +239,7 @@ async fn ask(client: &Client, task: &str, args: Fields<'_>, call: Call<'_>) -> F
     if let Some(fields) = result.as_object_mut() {
         fields.insert("request".to_owned(), json!(asked.request.map(|id| id.to_string())));
         fields.insert("link".to_owned(), json!(asked.link));
+        fields.insert("status".to_owned(), json!(asked.status));
     }
     Ok(result)
 }
@@ -279,6 +293,9 @@ async fn change(client: &Client, task: &str, args: Fields<'_>, call: Call<'_>) -
             request.payee_name = args.optional("payee_name");
             request.payer_name = args.optional("payer_name");
             request.to_bank = args.flag("to_bank");
+            (request.invoice, request.supplier) = (args.optional("invoice"), args.optional("supplier"));
+            request.part = args.number("part").map(u16::try_from).transpose()?;
+            request.allow_similar = args.flag("allow_similar");
             client.pay(request, call).await
         }
         "hold" => {

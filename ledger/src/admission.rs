@@ -24,7 +24,8 @@ pub fn is_acceptable_chunk(
 ) -> Result<bool, Unreadable> {
     let Some(Instruction::Payout(first)) = content.instructions.first() else { return Ok(false) };
     let Some(chunk @ Chunk { step: Step::Pay, .. }) = first.chunk() else { return Ok(false) };
-    if first.since() > moment.protocol {
+    // Direct debits touch the agreements of other accounts.
+    if first.since() > moment.protocol || content.instructions.get(1).and_then(Instruction::collection).is_some() {
         return Ok(false);
     }
     let (mut overlay, payer) = (Overlay::new(state), chunk.payout.payer);

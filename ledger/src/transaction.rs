@@ -101,9 +101,12 @@ pub(crate) fn run_transaction(
         Some(refusal) => Err(refusal),
         None => run_instructions(overlay, moment, id, instructions, &restricted, &mut work)?,
     };
+    // No party signs a chunk of direct debits, and its first posting is a debtor's.
+    let creditor =
+        || Some(instructions.get(1).filter(|line| matches!(line, Instruction::Payout(_)))?.collection()?.0.creditor);
     if let Ok(applied) = &result
         && ProtocolConfig::for_version(moment.protocol).state_quotas
-        && let Some(payer) = signer.or_else(|| applied.first_account().map(Actor::Account))
+        && let Some(payer) = signer.or_else(|| creditor().or_else(|| applied.first_account()).map(Actor::Account))
         && !quota::charge(overlay, growth, moment, payer, delegate, instructions)?
     {
         let last = u8::try_from(instructions.len().saturating_sub(1)).unwrap_or(u8::MAX);

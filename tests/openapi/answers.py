@@ -291,6 +291,7 @@ def read_everything(node: Node, instructions: dict[str, list[tuple[str, Any]]]) 
     for path in [
         *QUERIES,
         *(f"/v1/stored-files/lines?payer={FIRM}&payout={each}" for each in stored),
+        *(f"/v1/stored-files/review?payer={FIRM}&payout={each}" for each in stored),
         f"/v1/key-recoveries?account={FROZEN}&key={key('carol').public_key}",
         f"/v1/contracts/records?contract={contracts[0]}&account={SHOP}",
     ]:
@@ -308,6 +309,7 @@ def read_everything(node: Node, instructions: dict[str, list[tuple[str, Any]]]) 
     node.post("/v1/payment-details", payments=payments)
     node.post("/v1/payment-statuses", payments=payments)
     node.post("/v1/payment-checks/payers", payers=[{"account": each, "assets": ["DEM"]} for each in ACCOUNTS])
+    node.post("/v1/payment-identities", rows=[{"account": FIRM, "subject": each} for each in ("7", "007", "rent")])
     node.post("/v1/payment-checks/recent/query", accounts=ACCOUNTS)
     node.post("/v1/payment-checks/run", accounts=ACCOUNTS, run="day")
 

@@ -113,8 +113,20 @@ impl Intended {
         Self { order: Some(line.order.clone()), ..bare.described(text(&line.end_to_end_id), text(&line.remittance)) }
     }
 
-    /// The totals of a payout whose lines are not known.
+    /// A line of an account's stored file. It is a direct debit if another account pays it.
+    pub fn of_file_line(owner: AccountId, line: &payout::Line) -> Self {
+        let payment = Self::of_line(line);
+        if line.payer == owner {
+            return payment;
+        }
+        Self { kind: PaymentKind::DirectDebit, creditor: Some(owner), ..payment }
+    }
+
+    /// The totals of a payout whose lines are not known. The payers of direct debits are not known either, so they give none.
     pub fn of_totals(header: &payout::Header, totals: &payout::Totals) -> Vec<Self> {
+        if header.mode == payout::Mode::Collect {
+            return Vec::new();
+        }
         let total = |asset, amount| Self::new(PaymentKind::Payout, header.payer, None, asset, Some(amount));
         totals.iter().map(|(asset, amount)| total(*asset, *amount).due_at(header.from)).collect()
     }
@@ -322,12 +334,16 @@ impl Intends for &hold::Instruction {
 impl Intends for &payout::Instruction {
     fn intends(self, _: Reader<'_>) -> Vec<Intended> {
         use payout::Instruction::{
-            Cancel, Chunk, IdentifiedChunk, IdentifiedStore, Line, Open, Prepare, Release, Store,
+            Cancel, Chunk, Debit, IdentifiedChunk, IdentifiedStore, Line, Open, Prepare, Release, Store, StoreDebits,
         };
         match self {
             Open(header) => Intended::of_totals(header, &header.totals),
             Line(line) => vec![Intended::of_line(line)],
             Store(chunk) | IdentifiedStore { chunk, .. } => chunk.lines.iter().map(Intended::of_line).collect(),
+            Debit(debit) => vec![Intended::of_file_line(debit.creditor, &debit.line)],
+            StoreDebits { chunk, .. } => {
+                chunk.lines.iter().map(|line| Intended::of_file_line(chunk.payout.payer, line)).collect()
+            }
             Chunk(_) | IdentifiedChunk { .. } | Cancel(_) | Prepare { .. } | Release { .. } => Vec::new(),
         }
     }

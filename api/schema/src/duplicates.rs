@@ -5,6 +5,7 @@
 
 #[doc(hidden)]
 pub mod decisions;
+pub mod declared_rows;
 #[doc(hidden)]
 pub mod identities;
 #[doc(hidden)]
@@ -26,7 +27,7 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::payment_order::{OrderKind, remittance_digest};
 use syndic_types::identity::Identity;
-use syndic_types::instruction::Order;
+use syndic_types::instruction::{Order, PaymentId};
 use syndic_types::intended::Intended;
 
 /// `POST`: checks intended payments ([`PaymentChecksRequest`], [`PaymentChecksAnswer`]).
@@ -343,7 +344,9 @@ impl ExistingPayment {
 
     /// The id of its stored file, if it is an unpaid line of one.
     pub fn file(&self) -> Option<&str> {
-        self.source.as_deref().filter(|_| self.kind == Some(PaymentRecordKind::Payout))
+        // The source of any other direct debit is the reference of an approval request.
+        let is_debit = |source: &str| self.creditor.is_some() && source.parse::<PaymentId>().is_ok();
+        self.source.as_deref().filter(|source| self.kind == Some(PaymentRecordKind::Payout) || is_debit(source))
     }
 }
 

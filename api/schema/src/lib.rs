@@ -32,6 +32,7 @@ mod extended;
 pub mod families;
 #[doc(hidden)]
 pub mod fees;
+pub mod file_review;
 pub mod gateway;
 pub mod gift;
 pub mod governance;

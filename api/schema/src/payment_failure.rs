@@ -9,7 +9,7 @@ use syndic_types::families::payment::Failure;
 #[json]
 pub struct PaymentFailure {
     /// `no_account`, `account_closed`, `account_frozen`, `short`, `order_repeated`, `order_pending`, `identity_paid` or
-    /// `payment_not_allowed`.
+    /// `payment_not_allowed`. A direct debit can also have the code with which its mandate refuses a collection.
     pub code: String,
     /// The account that is missing, closed or frozen.
     pub cause: Option<String>,
@@ -30,7 +30,7 @@ impl From<Failure> for PaymentFailure {
             Failure::OrderRepeated(first) | Failure::OrderPending(first) | Failure::IdentityPaid(first) => {
                 (None, Some(DigestText(first.0)))
             }
-            Failure::InsufficientFunds | Failure::NotAllowed => (None, None),
+            Failure::InsufficientFunds | Failure::NotAllowed | Failure::Mandate(_) => (None, None),
         };
         Self {
             code: failure.code().to_owned(),
@@ -59,6 +59,10 @@ impl PaymentFailure {
                 "the ledger's rules do not allow the payment, for example because of a pause, an ineligible account, expired \
                  units, a suspended consent, a claw-back or a voucher's transfer limit"
                     .to_owned()
+            }
+            "no_mandate" => "no mandate has this payer, creditor and reference".to_owned(),
+            code if code.starts_with("mandate_") || code.starts_with("collection_") => {
+                format!("the mandate does not allow the collection ({code})")
             }
             code => code.to_owned(),
         }

@@ -97,7 +97,7 @@ pub struct TrackedPayment {
     pub remittance: Option<String>,
     /// The reference of the mandate.
     pub mandate: Option<String>,
-    /// The sum of its returns and refunds, in minor units.
+    /// The sum of its returns and refunds, less what was returned of those, in minor units.
     pub returned: Option<Whole>,
     /// The time of the last return, refund or recall.
     pub changed: Option<Whole>,

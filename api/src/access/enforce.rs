@@ -25,6 +25,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use syndic_api_schema::access::{FullSignedRead, MIN_HEIGHT_HEADER, SIGNED_READ_SCHEME, StaffRead};
 use syndic_api_schema::duplicates::PAYMENT_CHECKS;
+use syndic_api_schema::duplicates::declared_rows::PAYMENT_IDENTITIES;
 use syndic_api_schema::instruction::{actor_text, parse_actor};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
@@ -235,9 +236,9 @@ impl Gate {
     }
 
     fn visitor(&self, request: &Request, identified: &mut Identified) -> Result<(Presented, Caller), Failure> {
-        // The duplicate check only reads, but its question is too long for a URL.
+        // The duplicate check and its identities only read, but their questions are too long for a URL.
         let is_read = request.method() == Method::GET
-            || request.uri().path() == PAYMENT_CHECKS
+            || [PAYMENT_CHECKS, PAYMENT_IDENTITIES].contains(&request.uri().path())
             || takes_signed_body(request.uri().path());
         let signed = authorization(request.headers(), SIGNED_READ_SCHEME).filter(|_| is_read);
         let (Some(signed), Some(public)) = (signed, &self.access.config.public) else {

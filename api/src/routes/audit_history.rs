@@ -22,7 +22,6 @@ use syndic_service::history::outcome::postings_of;
 use syndic_storage::StateSnapshot;
 use syndic_types::account::AccountId;
 use syndic_types::block::Block;
-use syndic_types::families::mandate;
 use syndic_types::families::payment_order::OrderKind;
 use syndic_types::genesis::Genesis;
 use syndic_types::hash::Digest;
@@ -156,12 +155,9 @@ impl<'a> HistoryReading<'a> {
         }
         let payments = Payment::all_of(id, postings_of(receipt), instructions, &mut |_| None);
         let owned = |payment: Payment| {
-            let key = match instructions.get(usize::from(payment.id.instruction.instruction))? {
-                Instruction::Mandate(own) => match &**own {
-                    mandate::Instruction::Mandate(mandate, _) => (OrderKind::Collection, mandate.creditor),
-                    _ => return None,
-                },
-                _ => (OrderKind::Payment, payment.originator?),
+            let key = match instructions.get(usize::from(payment.id.instruction.instruction))?.collection() {
+                Some((mandate, _)) => (OrderKind::Collection, mandate.creditor),
+                None => (OrderKind::Payment, payment.originator?),
             };
             Some((key, payment))
         };

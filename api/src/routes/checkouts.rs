@@ -37,7 +37,7 @@ pub(crate) async fn get_checkout(
     path = CHECKOUTS,
     tag = "requests",
     params(CheckoutsQuery),
-    responses((status = 200, description = "Up to 1000 requests.", body = CheckoutList), Problems)
+    responses((status = 200, description = "A page of up to 1000 requests.", body = CheckoutList), Problems)
 ))]
 pub(crate) async fn list_checkouts(
     State(api): State<Arc<Api>>,

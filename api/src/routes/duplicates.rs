@@ -1,4 +1,4 @@
-//! The duplicate check.
+//! The duplicate check, and the identities that it takes.
 
 use super::openapi::Problems;
 use crate::context::Api;
@@ -6,6 +6,9 @@ use crate::server::extract::{BATCH_BODY_BYTES_MAX, MediaType, read_body, read_js
 use axum::Json;
 use axum::extract::{Request, State};
 use std::sync::Arc;
+use syndic_api_schema::duplicates::declared_rows::{
+    IDENTITY_ROWS_MAX, IdentitiesAnswer, IdentitiesRequest, PAYMENT_IDENTITIES,
+};
 use syndic_api_schema::duplicates::{PAYMENT_CHECKS, PAYMENT_CHECKS_MAX, PaymentChecksAnswer, PaymentChecksRequest};
 use syndic_service::access::caller::Caller;
 use syndic_service::duplicates::checks::check_count;
@@ -60,4 +63,30 @@ pub(crate) async fn check_payments(
         api.check_payments(&caller.scope, &request, stale)
     };
     api.long_read(check).await.map(Json)
+}
+
+/// Derives the identities of all rows of a declared source, for the duplicate check and for a stored file. It reads no ledger data.
+#[cfg_attr(feature = "openapi", utoipa::path(
+    post,
+    path = PAYMENT_IDENTITIES,
+    tag = "orders",
+    request_body = IdentitiesRequest,
+    responses((status = 200, description = "The result for each row, in request order.", body = IdentitiesAnswer), Problems)
+))]
+pub(crate) async fn identify_payments(
+    State(api): State<Arc<Api>>,
+    request: Request,
+) -> Result<Json<IdentitiesAnswer>, Failure> {
+    let (parts, body) = request.into_parts();
+    MediaType::of(&parts.headers)?;
+    let body = read_body(&parts, body, BATCH_BODY_BYTES_MAX).await?;
+    let identify = move |_: &Api| {
+        let request: IdentitiesRequest = read_json(&body.bytes)?;
+        check_count("rows", request.rows.len(), IDENTITY_ROWS_MAX)?;
+        if request.source.as_ref().is_some_and(|name| name.len() > REFERENCE_BYTES_MAX) {
+            return Err(Failure::malformed("source: it is longer than 256 bytes").with_field("source"));
+        }
+        Ok(request.answer())
+    };
+    api.long_read(identify).await.map(Json)
 }

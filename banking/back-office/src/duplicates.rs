@@ -5,21 +5,26 @@
 
 mod download;
 pub mod rows;
+pub mod secret;
 
 use crate::assets::AssetBook;
 use crate::failure::{Exit, Failure};
 use crate::feedback;
 use std::time::{Duration, Instant};
 use syndic_client::api::coverage::{MISSING_HISTORY_HINT, NO_INDEXES_STATUS};
+use syndic_client::api::duplicates::decisions::KeyText;
 use syndic_client::api::duplicates::{
-    ExistingPayment, ExistingState, LACKS_HISTORY_STATUS, PaymentCheck, PaymentCheckReason as Reason,
-    PaymentCheckStatus as Status, PaymentChecksRequest,
+    ExistingPayment, ExistingState, IntendedPayment, LACKS_HISTORY_STATUS, PAYMENT_CHECKS_MAX, PaymentCheck,
+    PaymentCheckReason as Reason, PaymentCheckStatus as Status, PaymentChecksRequest,
 };
+use syndic_client::api::families::idempotency::IdempotencyKeyText;
 use syndic_client::api::payment_record::PaymentRecordKind;
 use syndic_client::api::problem::{ProblemKind, SEARCH_INDEX};
 use syndic_client::client::{Client, ClientError};
 use syndic_client::tasks::keys::is_unavailable;
 use syndic_client::time_text::utc;
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
 use syndic_types::numbers::Timestamp;
 use syndic_types::protocol::ProtocolConfig;
 
@@ -109,6 +114,29 @@ pub async fn knows_identities(client: &Client) -> Result<bool, Failure> {
     Ok(ProtocolConfig::for_version(client.status().await?.protocol.known).payments_have_identities)
 }
 
+/// Whether an account has used each of some idempotency keys. `asset` is any that exists.
+pub async fn used_keys(
+    client: &Client,
+    owner: AccountId,
+    asset: AssetCode,
+    keys: impl Iterator<Item = KeyText>,
+) -> Result<Vec<bool>, Failure> {
+    let row = |key| {
+        let mut row = IntendedPayment::new(owner, Some(owner), asset, Some(1));
+        row.idempotency_key = Some(IdempotencyKeyText(key));
+        row
+    };
+    let mut used = Vec::new();
+    for rows in keys.map(row).collect::<Vec<_>>().chunks(PAYMENT_CHECKS_MAX) {
+        let mut request = PaymentChecksRequest::default();
+        (request.recorded_only, request.payments) = (true, rows.to_vec());
+        used.extend(
+            client.check_payments(&request).await?.checks.iter().map(|check| check.reason == Some(Reason::Key)),
+        );
+    }
+    Ok(used)
+}
+
 /// Whether the ledger itself would refuse to pay the order again, because it has paid its key.
 pub fn is_protected(check: &PaymentCheck) -> bool {
     let times = check.payment.as_ref().and_then(|payment| payment.time.zip(payment.key_until));
@@ -156,7 +184,7 @@ pub fn payment_text(payment: &ExistingPayment, assets: &AssetBook) -> String {
 }
 
 /// Rewords a text about an earlier payment that matched a deposit. Its payee is sealed, or was the bank itself.
-pub fn through_bank(text: String, settlement: Option<syndic_types::account::AccountId>) -> String {
+pub fn through_bank(text: String, settlement: Option<AccountId>) -> String {
     let Some(account) = settlement else { return text };
     text.replace(&format!(" {account},"), &format!(" bank {} or one of its customers,", account.institution))
 }

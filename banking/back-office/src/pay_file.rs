@@ -29,6 +29,7 @@ pub mod payouts;
 pub mod pulls;
 pub mod questions;
 pub mod report;
+pub mod review;
 pub mod routes;
 pub mod run;
 pub mod sending;

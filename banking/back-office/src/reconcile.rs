@@ -1,8 +1,8 @@
 //! Reconciliation: an institution's own records against the ledger's bookings.
 //!
 //! [`books`] reads the records and [`ledger`] the bookings. [`parties`] finds the accounts that the books name, [`matching`]
-//! pairs records with bookings, [`claims`] checks the matches against unused columns, [`balances`] compares the balances,
-//! and [`report`] presents the result.
+//! pairs records with bookings, [`claims`] checks the matches against unused columns and [`states`] against statuses,
+//! [`signs`] recognises inverted books, [`balances`] compares the balances, and [`report`] presents the result.
 
 pub mod balances;
 pub mod books;
@@ -12,6 +12,8 @@ pub mod matching;
 pub mod parties;
 pub mod references;
 pub mod report;
+pub mod signs;
+pub mod states;
 
 use jiff::civil::Date;
 use parties::Party;

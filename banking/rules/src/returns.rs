@@ -36,7 +36,7 @@ pub(crate) async fn first_payment_of(source: &dyn Source, sent: &PaymentRecord) 
     Ok(name)
 }
 
-async fn record_named(source: &dyn Source, name: Option<&str>) -> Result<Option<PaymentRecord>> {
+pub(crate) async fn record_named(source: &dyn Source, name: Option<&str>) -> Result<Option<PaymentRecord>> {
     let Some(id) = name.and_then(|name| name.parse::<PaymentId>().ok()) else { return Ok(None) };
     let query = BookingsQuery { transaction: Some(DigestText(id.transaction.0)), ..BookingsQuery::default() };
     let records = all_pages!(source.payments(query).payments)?;

@@ -2,6 +2,7 @@
 
 pub mod bookings;
 pub mod campaigns;
+pub mod file_review;
 pub mod history_range;
 pub mod notices;
 pub mod open_items;

@@ -335,6 +335,7 @@ impl Source for NodeSource {
     }
 
     async fn stored_files(&self, query: StoredFilesQuery) -> Result<StoredFilePage> {
-        Ok(stored_files::list_stored_files(self.service_for(Some(&query.payer))?, self.caller(), query).await?)
+        let page = stored_files::list_stored_files(self.service_for(Some(&query.payer))?, self.caller(), query).await?;
+        Ok(StoredFilePage { files: page.files, next: page.next })
     }
 }

@@ -155,6 +155,12 @@ fn date(time: &str) -> &str {
     time.get(..10).unwrap_or(time)
 }
 
+/// A time without its fraction of a second, which some importers cannot read in the date of a balance.
+fn whole_seconds(time: &str) -> String {
+    let Some((seconds, rest)) = time.split_once('.') else { return time.to_owned() };
+    [seconds, rest.trim_start_matches(|digit: char| digit.is_ascii_digit())].concat()
+}
+
 /// A message that is being written.
 pub struct Report<'a, W> {
     writer: Writer<W>,
@@ -223,7 +229,11 @@ impl<'a, W: Write> Report<'a, W> {
             writer.value("Tp/CdOrPrtry/Cd", code)?;
             writer.amount(amount, period.currency)?;
             writer.value("CdtDbtInd", "CRDT")?;
-            if code.starts_with("IT") { writer.value("Dt/DtTm", time) } else { writer.value("Dt/Dt", date(time)) }?;
+            if code.starts_with("IT") {
+                writer.value("Dt/DtTm", whole_seconds(time))
+            } else {
+                writer.value("Dt/Dt", date(time))
+            }?;
             writer.close()?;
         }
         writer.open("TxsSummry")?;

@@ -19,11 +19,13 @@ use syndic_back_office::coverage;
 use syndic_back_office::duplicates::Checker;
 use syndic_back_office::failure::{Exit, Failure};
 use syndic_back_office::outbound::{Listed, Outbound};
+use syndic_back_office::pay_file::review::Style;
 use syndic_back_office::pay_file::stored_files::{self, FileSummary};
 use syndic_back_office::signing_key::SigningKey;
 use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::approvals::{ApprovalStatus, ApprovalsQuery};
-use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus, StoredLine};
+use syndic_client::api::families::payout::stored::{DirectedFile, StoredFileStatus, StoredLine};
+use syndic_client::api::file_review::FileReview;
 use syndic_client::api::text::PublicKeyText;
 use syndic_client::api::transaction::TransactionState;
 use syndic_client::client::Client;
@@ -37,6 +39,9 @@ use syndic_types::transaction::TransactionId;
 
 /// How long the last approver waits to see the request executed.
 const EXECUTION_WAIT: Duration = Duration::from_secs(10);
+
+/// The most rows of each state that a review lists as text.
+const REVIEWED_ROWS_MAX: usize = 500;
 
 /// The commands.
 #[derive(Debug, Subcommand)]
@@ -111,6 +116,9 @@ struct Answer<'a> {
     files: Vec<FileSummary>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     lines: Vec<StoredLine>,
+    /// The review of each file that awaits approval.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    reviews: Vec<FileReview>,
     /// Its payments to other banks, and those of the lines.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     outbound: Vec<Listed>,
@@ -157,12 +165,30 @@ impl Session<'_> {
     }
 
     /// The payment files of a request that the ledger still has.
-    async fn files(&self, shown: &Shown) -> Result<Vec<StoredFile>, Failure> {
+    async fn files(&self, shown: &Shown) -> Result<Vec<DirectedFile>, Failure> {
         let mut files = Vec::new();
         for (id, _) in releases(&shown.instructions) {
-            files.extend(self.client.stored_file(id).await?);
+            files.extend(self.client.directed_file(id).await?);
         }
         Ok(files)
+    }
+
+    /// The reviews of the files that await approval. One that cannot be made gets a warning, and decides nothing.
+    async fn reviews(&self, name: &Name, files: &[DirectedFile]) -> Vec<FileReview> {
+        let mut reviews = Vec::new();
+        for file in files.iter().filter(|file| file.status == StoredFileStatus::AwaitingApproval) {
+            match self.client.file_review(file.id(), Some(&name.request)).await {
+                Ok(review) => reviews.extend(review),
+                Err(error) => {
+                    self.global.warn(format!("the file's rows were not compared with earlier payments: {error}"))
+                }
+            }
+        }
+        reviews
+    }
+
+    fn review_text(&self, review: &FileReview) -> String {
+        Style { assets: &self.book, zone: &paying_zone(), rows_max: REVIEWED_ROWS_MAX, explains: true }.text(review)
     }
 
     async fn list(&self, owner: Option<Actor>, key: Option<&Path>, all: bool) -> Result<(), Failure> {
@@ -197,18 +223,21 @@ impl Session<'_> {
             lines.extend(stored_files::checked_lines(&self.client, id, header).await?);
         }
         let zone = paying_zone();
-        let files: Vec<FileSummary> =
-            self.files(&shown).await?.iter().map(|file| FileSummary::of(file, &self.book, &zone)).collect();
+        let found = self.files(&shown).await?;
+        let reviews = self.reviews(name, &found).await;
+        let files: Vec<FileSummary> = found.iter().map(|file| FileSummary::of(file, &self.book, &zone)).collect();
         stored_files::note_paid(&self.client, &files).await?;
         let (own, deliveries) =
             (self.outbound(&shown, Duration::ZERO).await?, stored_files::deliveries(&self.client, &lines).await?);
         let outbound = own.iter().flat_map(Outbound::listed).chain(deliveries.iter().map(Listed::of)).collect();
-        let answer = Answer { request: &shown, files, lines, outbound };
+        let answer = Answer { request: &shown, files, lines, reviews, outbound };
         self.global.answer(&answer, || {
             let mut parts = vec![shown.text()];
             parts.extend(answer.files.iter().map(FileSummary::description));
+            parts.extend(answer.reviews.iter().map(|review| self.review_text(review)));
             parts.extend(
-                (!answer.lines.is_empty()).then(|| stored_files::lines_text(&answer.lines, &deliveries, &self.book)),
+                (!answer.lines.is_empty())
+                    .then(|| stored_files::lines_text(name.owner, &answer.lines, &deliveries, &self.book)),
             );
             parts.push(shown.next_step() + own.as_ref().map(Outbound::text).unwrap_or_default().as_str());
             parts.join("\n\n")
@@ -235,13 +264,17 @@ impl Session<'_> {
             let error = format!("the request takes no more approvals: {}", shown.next_step());
             return Err(Failure::new(Exit::Refused, error).code("approval_not_pending"));
         }
-        if let Some(file) = self.files(&shown).await?.iter().find(|file| !file.status.is_live()) {
+        let files = self.files(&shown).await?;
+        if let Some(file) = files.iter().find(|file| !file.status.is_live()) {
             let status = FileSummary::of(file, &self.book, &TimeZone::UTC).status();
             return Err(Failure::usage(format!("stored file {} is {status}; nothing was approved", file.payout.0))
                 .hint(format!(
                     "end the request with `{} --key FILE`",
                     syndic_back_office::approvals::command("reject", &shown.terms)
                 )));
+        }
+        for review in self.reviews(&approve.name, &files).await {
+            self.review_text(&review).lines().for_each(output::note);
         }
         if !signing.allow_similar {
             self.check_similar(&shown, signing).await?;
@@ -275,14 +308,17 @@ impl Session<'_> {
         let Actor::Account(payer) = shown.terms.owner else { return Ok(()) };
         let (client, mut payments) =
             (&self.client, Vec::from_iter(shown.instructions.iter().flat_map(AnyInstruction::intended)));
-        for (file, header) in releases(&shown.instructions) {
-            let lines = client.stored_lines(file).await?;
-            payments.extend(lines.iter().map(|each| Intended::of_line(&(&each.line).into()).due_at(header.from)));
-        }
         for instruction in &shown.instructions {
             if let AnyInstruction::RequestPay { request, by, amount } = instruction {
                 payments.extend(super::request::payment_of(&client.request(request).await?, *by, *amount)?);
             }
+        }
+        let mut payments: Vec<_> = payments.into_iter().map(|payment| (payment, None)).collect();
+        for (file, header) in releases(&shown.instructions) {
+            let page = client.identified_lines(file).await?;
+            let lines =
+                page.lines.iter().map(|each| Intended::of_file_line(payer, &(&each.line).into()).due_at(header.from));
+            payments.extend(lines.zip(page.identities.into_iter().map(Some).chain(std::iter::repeat(None))));
         }
         let checker = Checker {
             client,
@@ -318,10 +354,10 @@ impl Session<'_> {
         let by = keys.first().map(SigningKey::public).ok_or_else(|| Failure::usage("no signing key was given"))?;
         let mut instructions: Vec<AnyInstruction> =
             vec![Instruction::Reject { owner: name.owner, reference: name.request.clone(), by }.into()];
-        let is_unreleased = |file: &&StoredFile| {
+        let is_unreleased = |file: &&DirectedFile| {
             matches!(file.status, StoredFileStatus::Preparing | StoredFileStatus::AwaitingApproval)
         };
-        let cancel = |file: &StoredFile| AnyInstruction::from(payout::Instruction::Cancel(file.id()));
+        let cancel = |file: &DirectedFile| AnyInstruction::from(payout::Instruction::Cancel(file.id()));
         instructions.extend(files.iter().filter(is_unreleased).map(cancel));
         self.send(signing, keys, instructions).await?;
         self.answer("rejected", &self.fetch(name).await?);
@@ -358,7 +394,7 @@ impl Session<'_> {
     }
 
     /// The files of an executed request, once those that are due have run, are blocked, or the time is up.
-    async fn files_after_running(&self, shown: &Shown, timeout: Duration) -> Result<Vec<StoredFile>, Failure> {
+    async fn files_after_running(&self, shown: &Shown, timeout: Duration) -> Result<Vec<DirectedFile>, Failure> {
         if shown.request.status != ApprovalStatus::Executed {
             return Ok(Vec::new());
         }
@@ -383,6 +419,7 @@ impl Session<'_> {
             request: shown,
             files: files.iter().map(|file| FileSummary::of(file, &self.book, &zone)).collect(),
             lines: Vec::new(),
+            reviews: Vec::new(),
             outbound: outbound.iter().flat_map(Outbound::listed).collect(),
         };
         self.global.answer_done(&answer, || {

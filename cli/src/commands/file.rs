@@ -1,6 +1,6 @@
 //! `syndic file inspect`: what a payment file says, without a network.
 
-mod declaring;
+pub(super) mod declaring;
 
 use crate::context::GlobalArguments;
 use crate::options::{FileOptions, Parsed};
@@ -15,7 +15,7 @@ use syndic_back_office::clock::now;
 use syndic_back_office::failure::{Failure, Report};
 use syndic_back_office::feedback::Progress;
 use syndic_back_office::naming::{check_spelling, is_rounded};
-use syndic_back_office::pay_file::columns::{Columns, Doubts, Fault};
+use syndic_back_office::pay_file::columns::{CONTROL_TOTALS_DIFFER, Columns, Doubts, Fault};
 use syndic_back_office::pay_file::declared::Declared;
 use syndic_back_office::pay_file::input::{self, Declaration};
 use syndic_back_office::pay_file::layout::Layout;
@@ -172,7 +172,11 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
         tally.add(&columns, row, amount, message.is_some());
     });
     progress.finish();
-    let mut has_control = total_row.map_err(|error| arguments.fault(error))?.is_some();
+    let total_row = total_row.map_err(|fault| {
+        let failure = arguments.fault(&fault);
+        if fault.code == CONTROL_TOTALS_DIFFER { failure.code(fault.code) } else { failure }
+    });
+    let mut has_control = total_row?.is_some();
     let mut found = Inspection {
         format: input.format(&reading).to_owned(),
         warnings: input.warnings.iter().cloned().chain(doubts.warnings()).collect(),

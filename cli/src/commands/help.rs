@@ -37,7 +37,7 @@ const RARE_OPTIONS: &[(&str, &str)] = &[
     ("syndic pay-file", FILE_OPTIONS),
     ("syndic pay-file", "payee skip-bad"),
     ("syndic mandate collect-file", FILE_OPTIONS),
-    ("syndic mandate collect-file", "all-or-nothing schedule replace"),
+    ("syndic mandate collect-file", "all-or-nothing replace skip-bad"),
     ("syndic asset create", "kyc-level trust expire-after expiry-period redeemable-at redeemable-from"),
     ("syndic auction create", "extension deposit reveal second-price"),
     ("syndic mandate grant", "anchored timezone notice min-interval dormant-after kyc-level"),

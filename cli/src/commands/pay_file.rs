@@ -13,8 +13,9 @@ use std::sync::OnceLock;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::calendar;
 use syndic_back_office::failure::{Failure, Report};
+use syndic_back_office::pay_file::input::Reading;
 use syndic_back_office::pay_file::orders::Execution;
-use syndic_back_office::pay_file::questions::{Question, answer_of};
+use syndic_back_office::pay_file::questions::Question;
 use syndic_back_office::pay_file::report::Summary;
 pub(crate) use syndic_back_office::pay_file::run::Purpose;
 use syndic_back_office::pay_file::run::rejection::Rejection;
@@ -60,7 +61,7 @@ pub(crate) struct PayFileOptions {
     /// Continue even if rows were edited after they were sent; completed payments are not changed
     #[arg(long)]
     accept_changes: bool,
-    /// File with `same` or `pay` for each row that resembles another payment. A stopped command writes it for you to fill in
+    /// File with your answer for each row in question, such as `same` or `pay`. A stopped command writes it for you to fill in
     #[arg(long, value_name = "FILE")]
     decisions: Option<PathBuf>,
     /// Pay or store the rows of a cancelled or rejected file again, although they are unchanged
@@ -131,10 +132,10 @@ impl Options for PayFileOptions {
 #[derive(Debug, Args)]
 struct StoredOptions {
     /// Pay nothing, but store the file for `syndic approval approve`. One key of the payer, or a restricted key that may
-    /// transfer, is enough. Needs protocol 4
+    /// transfer, is enough. For a declared source, it implies --schedule. Needs protocol 4, and 6 for direct debits
     #[arg(long)]
     for_approval: bool,
-    /// Store rows with a later execution date, which the nodes then pay on that date. Needs protocol 4
+    /// Store rows with a later execution date, which the nodes then pay on that date. Needs protocol 4, and 6 for direct debits
     #[arg(long, conflicts_with = "early")]
     schedule: bool,
     /// Cancel this waiting stored file, and use the given file instead. `syndic scheduled list` shows the ids
@@ -174,16 +175,31 @@ impl Clerk for Terminal {
         key_file::load_all(paths)
     }
 
+    fn declare(&self, reading: &mut Reading<'_>) -> Result<(), String> {
+        super::file::declaring::ask(reading).map(drop)
+    }
+
     /// Asks the open questions, if a person is at a terminal, until the person stops.
     fn ask(&self, questions: &mut [Question<'_>], assets: &AssetBook) {
         if !std::io::stdin().is_terminal() || !std::io::stdout().is_terminal() || !std::io::stderr().is_terminal() {
             return;
         }
-        for Question { order, text, answer, .. } in questions.iter_mut().filter(|question| question.answer.is_none()) {
-            let (mut word, amount) = (String::new(), assets.text(order.amount.get(), order.asset.as_str()));
+        let mut for_all = None;
+        for Question { order, text, topic, answer, .. } in questions.iter_mut().filter(|each| each.answer.is_none()) {
+            if for_all.is_some() {
+                *answer = for_all;
+                continue;
+            }
+            let (mut line, amount) = (String::new(), assets.text(order.amount.get(), order.asset.as_str()));
             output::note(format_args!("line {}, {amount}, {}: {text}", order.line, order.payee));
-            output::note("Type `same` if it is that payment, `pay` if it is an additional one, or nothing to stop:");
-            *answer = std::io::stdin().read_line(&mut word).ok().and_then(|_| answer_of(&word));
+            output::note(format_args!(
+                "Type {}, or nothing to stop. Add `all` for the remaining rows too:",
+                topic.choices()
+            ));
+            let is_read = std::io::stdin().read_line(&mut line).is_ok();
+            let word = line.trim().strip_suffix(" all");
+            *answer = topic.answer_of(word.unwrap_or(&line)).filter(|_| is_read);
+            for_all = word.and(*answer);
             if answer.is_none() {
                 return;
             }

@@ -22,6 +22,8 @@ use syndic_back_office::reconcile::ledger::{Ledger, Request, Side};
 use syndic_back_office::reconcile::matching::{self, Rules};
 use syndic_back_office::reconcile::parties::{self, Party};
 use syndic_back_office::reconcile::report::{Report, Style};
+use syndic_back_office::reconcile::signs;
+use syndic_back_office::reconcile::states::{self, Reversal};
 use syndic_client::api::instruction::parse_actor;
 use syndic_client::client::Client;
 use syndic_iso20022::Decimal;
@@ -129,7 +131,13 @@ impl Reconcile {
         Ok(())
     }
 
-    fn compare(&self, mut books: Books, ledger: Ledger, assets: &AssetBook) -> Result<Report, Failure> {
+    /// Gives the report, and the matches of which only the node can tell whether they were returned.
+    fn compare(
+        &self,
+        mut books: Books,
+        ledger: Ledger,
+        assets: &AssetBook,
+    ) -> Result<(Report, Vec<Reversal>), Failure> {
         let (period, mut report) = (self.period_of(&books), Report::default());
         books.records.sort_unstable_by_key(|record| (record.asset, record.line()));
         (report.from, report.to) = (period.from.map(|day| day.to_string()), period.to.map(|day| day.to_string()));
@@ -146,6 +154,7 @@ impl Reconcile {
         let stated = books.records.iter().map(|record| record.asset);
         let stated: BTreeSet<AssetCode> = stated.chain(books.balances.iter().map(|balance| balance.asset)).collect();
         let all: BTreeSet<AssetCode> = stated.iter().chain(ledger.records.keys()).copied().collect();
+        let (mut reversals, mut opposites) = (Vec::new(), 0);
         for asset in all {
             let theirs = ledger.records.get(&asset).map_or(&[][..], Vec::as_slice);
             // Books without some currency are about other currencies, unless they are empty.
@@ -168,6 +177,8 @@ impl Reconcile {
                     claim.refusal(&books.parties)
                 )));
             }
+            reversals.extend(states::reversals(&books.undone, [own, theirs], &found, &ledger.returns));
+            opposites += if books.has_signs { signs::opposites([own, theirs], &found) } else { 0 };
             comparison.note(theirs, &found);
             report.add([own, theirs], &found, &style(assets.known_decimals(asset.as_str())), is_within);
         }
@@ -176,10 +187,11 @@ impl Reconcile {
         }
         books.wrong_totals.iter().for_each(|total| report.add_total(*total, &style(None)));
         report.sort();
+        report.hint = signs::hint(opposites, books.records.len(), self.books.invert);
         report.left_out = books.left_out;
         (report.balances_compared, report.skipped) = (books.balances.len(), books.skipped);
         (report.timezone, report.unused_columns) = (self.period.timezone.name.clone(), books.unused_columns);
-        Ok(report)
+        Ok((report, reversals))
     }
 }
 
@@ -255,7 +267,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Reconcile) -> Result
             "note:  the statement was made before its last day ended, so later bookings of that day are breaks",
         );
     }
-    let report = command.compare(books, ledger, &assets)?;
+    let (mut report, reversals) = command.compare(books, ledger, &assets)?;
+    report.not_returned = states::not_returned(&client, &reversals).await?;
     if let Some(path) = &command.workbook {
         let mut export = Export::begin(Some(path), true)?;
         let written =
@@ -263,6 +276,10 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Reconcile) -> Result
         export.end(written)?;
     }
     global.answer(&report, || report.text());
-    let has_failed = report.breaks() > 0 || (command.strict && report.guessed() > 0);
+    if let Some(hint) = &report.hint {
+        output::note(format_args!("hint:  {hint}"));
+    }
+    let is_doubtful = report.guessed() > 0 || !report.not_returned.is_empty();
+    let has_failed = report.breaks() > 0 || (command.strict && is_doubtful);
     if has_failed { Err(Failure::reported(Exit::Refused)) } else { Ok(()) }
 }

@@ -228,11 +228,12 @@ async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, creat
     };
     let offer = create.checkout.offer(request.to)?;
     let page = if offer.is_some() { "checkout" } else { "wallet" };
+    let page = format!("{}/{page}", pages_url(client, create.pages.as_deref()).await);
+    let signing = SigningArguments { request_page: Some(page.clone()), ..signing };
     let instructions: Vec<_> = [Instruction::RequestCreate(Box::new(request))].into_iter().chain(offer).collect();
     let id = act_for_id(global, client, &signing, book, instructions).await?;
     if !global.json {
-        let pages = pages_url(client, create.pages.as_deref()).await;
-        let link = format!("{pages}/{page}#pay={id}:{}", place_in(client, &signing, &id).await?);
+        let link = format!("{page}#pay={id}:{}", place_in(client, &signing, &id).await?);
         if let Ok(code) = QrCode::new(link.as_bytes()) {
             output::note(format_args!("{}", code.render::<Dense1x2>().build()));
         }

@@ -9,18 +9,18 @@ use syndic_back_office::calendar::paying_zone;
 use syndic_back_office::failure::{Exit, Failure};
 use syndic_back_office::outbound::Listed;
 use syndic_back_office::pay_file::stored_files::{self, FileSummary};
-use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus, StoredLine};
+use syndic_client::api::families::payout::stored::{DirectedFile, StoredFileStatus, StoredLine};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::families::payout::{self, PayoutId};
-use syndic_types::instruction::{Instruction, PaymentId};
+use syndic_types::instruction::{Actor, Instruction, PaymentId};
 
 /// The commands.
 #[derive(Debug, Subcommand)]
 pub(crate) enum ScheduledCommand {
     /// List an account's stored payment files
     List {
-        /// Payer's account
+        /// Payer's account; for direct debits, the creditor's
         account: AccountId,
     },
     /// Show a stored payment file
@@ -39,7 +39,7 @@ pub(crate) enum ScheduledCommand {
 pub(crate) struct Name {
     /// The stored file's id, as `syndic pay-file` and `syndic scheduled list` print it
     file: PaymentId,
-    /// Payer's account
+    /// Payer's account; for direct debits, the creditor's
     #[arg(long, value_name = "ACCOUNT")]
     payer: AccountId,
 }
@@ -70,7 +70,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &ScheduledCommand) ->
     let (book, zone) = (AssetBook::load(&client).await?, paying_zone());
     match command {
         ScheduledCommand::List { account } => {
-            let found = client.stored_files(*account, None).await?;
+            let found = client.directed_files(*account, None).await?;
             let files: Vec<FileSummary> = found.iter().map(|file| FileSummary::of(file, &book, &zone)).collect();
             stored_files::note_paid(&client, &files).await?;
             global.answer(&serde_json::json!({ "files": files }), || match files.is_empty() {
@@ -81,7 +81,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &ScheduledCommand) ->
         ScheduledCommand::Show { name, lines: with_lines } => {
             let (file, mut lines) = (name.fetch(&client).await?, Vec::new());
             if *with_lines {
-                let header = file.header.read().map_err(Failure::usage)?;
+                let header = file.read_header().map_err(Failure::usage)?;
                 lines = stored_files::checked_lines(&client, file.id(), &header).await?;
             }
             let deliveries = stored_files::deliveries(&client, &lines).await?;
@@ -91,7 +91,11 @@ pub(crate) async fn run(global: &GlobalArguments, command: &ScheduledCommand) ->
             global.answer(&answer, || match answer.lines.is_empty() {
                 true => answer.file.text(),
                 false => {
-                    format!("{}\n\n{}", answer.file.text(), stored_files::lines_text(&answer.lines, &deliveries, &book))
+                    format!(
+                        "{}\n\n{}",
+                        answer.file.text(),
+                        stored_files::lines_text(Actor::Account(name.payer), &answer.lines, &deliveries, &book)
+                    )
                 }
             });
         }
@@ -105,8 +109,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &ScheduledCommand) ->
 }
 
 impl Name {
-    async fn fetch(&self, client: &Client) -> Result<StoredFile, Failure> {
-        let found = client.stored_file(PayoutId { payer: self.payer, opened: self.file }).await?;
+    async fn fetch(&self, client: &Client) -> Result<DirectedFile, Failure> {
+        let found = client.directed_file(PayoutId { payer: self.payer, opened: self.file }).await?;
         found.ok_or_else(|| {
             Failure::usage(format!("{} has no stored file {}", self.payer, self.file))
                 .hint(format!("`syndic scheduled list {}` lists its files", self.payer))

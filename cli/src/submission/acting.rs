@@ -85,6 +85,10 @@ pub(crate) struct SigningArguments {
     #[arg(skip)]
     pub(crate) sealed_payee: Option<syndic_types::account::AccountId>,
 
+    /// The URL of the page for paying the request that the command creates.
+    #[arg(skip)]
+    pub(crate) request_page: Option<String>,
+
     /// The override of the review that an option of the command has confirmed.
     #[arg(skip)]
     pub(crate) confirmed: Option<&'static str>,

@@ -6,9 +6,10 @@ use crate::context::GlobalArguments;
 use clap::Args;
 use std::time::Duration;
 use syndic_back_office::assets::AssetBook;
-use syndic_back_office::duplicates::{Checker, finding, refusal};
+use syndic_back_office::duplicates::{Checker, finding, refusal, secret};
 use syndic_back_office::failure::{Exit, Failure};
 use syndic_back_office::pay_file::input::SECRET_BYTES_MIN;
+use syndic_back_office::sending::send_all;
 use syndic_client::api::duplicates::identities::{Namespace, Party};
 use syndic_client::api::duplicates::{
     IntendedPayment, PaymentCheckReason as Reason, PaymentCheckStatus as Status, PaymentChecksRequest,
@@ -77,6 +78,14 @@ pub(super) async fn check(
         global.warn(format!(
             "protocol {protocol} does not record invoices, so this one is only compared with references and texts"
         ));
+    }
+    if let Some(own) =
+        signing.invoice.identity_secret.as_deref().filter(|_| is_enforced && signing.sealed_payee.is_some())
+    {
+        let claims = secret::check(client, payment.payer, payment.asset, own).await?;
+        if !claims.is_empty() && signing.unsigned.is_none() {
+            send_all(client, &signing.keys()?, claims, Duration::from_secs(signing.timeout)).await?;
+        }
     }
     let checker = Checker { client, patience: Duration::from_secs(signing.timeout), accepts_gaps: false };
     let findings = checker

@@ -49,6 +49,15 @@ struct Report<'a> {
     made: Option<Made>,
     #[serde(flatten)]
     secret: Option<Secret<'a>>,
+    #[serde(flatten)]
+    requested: Option<Requested>,
+}
+
+/// The payment request that a command has created.
+#[derive(Serialize)]
+struct Requested {
+    request: String,
+    link: String,
 }
 
 /// The transaction that applied a command's instructions.
@@ -149,6 +158,10 @@ pub(crate) async fn submit(
         proxies.follow(client, transaction, (instructions, postings), Duration::from_secs(signing.timeout)).await;
     let milliseconds = u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX);
     let meanings = meanings(instructions, &status, assets);
+    let requested = signing.request_page.as_ref().map(|page| {
+        let request = format!("{}:{}", status.id, keys::place_of_request(instructions).unwrap_or_default());
+        Requested { link: format!("{page}#pay={request}"), request }
+    });
     let report = Report {
         state: outbound.unsettled().map_or_else(|| word(&status.state), str::to_owned),
         transaction: &status.id,
@@ -167,6 +180,7 @@ pub(crate) async fn submit(
         made: Made::of(instructions),
         // A repeat with an idempotency key has the same instructions, and so the same secret.
         secret: secret.filter(|_| repeat != Some(ORDER_REPEATED)),
+        requested,
     };
     let block = status.height.map(|height| format!(" in block {height}")).unwrap_or_default();
     let headline = || match (outbound.unsettled(), repeat) {

@@ -21,11 +21,13 @@ use syndic_back_office::statuses::Unreceived;
 use syndic_client::api::duplicates::decisions::single_refusal_key;
 use syndic_client::api::duplicates::spelling::invoice_reference;
 use syndic_client::api::duplicates::{
-    ExistingPayment, IntendedPayment, PaymentCheckReason as Reason, PaymentCheckStatus as Status, PaymentChecksRequest,
+    ExistingPayment, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status,
+    PaymentChecksRequest,
 };
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_check::RECENT_PERIOD;
 use syndic_client::api::payment_record::PaymentRecordKind;
+use syndic_client::api::text::IdentityText;
 use syndic_client::client::Client;
 use syndic_client::tasks::keys::is_unavailable;
 use syndic_rules::exceptions::approval_command;
@@ -34,6 +36,9 @@ use syndic_types::families::idempotency;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::intended::Intended;
 use syndic_types::payment_record::PaymentKind;
+
+/// How long a payment waits for a check that can only warn.
+const WARNING_PATIENCE: Duration = Duration::from_secs(2);
 
 fn is_recognisable(payment: &Intended) -> bool {
     let is_named = payment.order.is_some() || invoice_reference(payment.end_to_end_id.as_deref(), "").is_some();
@@ -61,6 +66,9 @@ pub(crate) async fn check(
     signing: &SigningArguments,
     instructions: &[Instruction],
 ) -> Result<(), Failure> {
+    if !signing.allow_similar && signing.sealed_payee.is_none() {
+        warn_of_waiting_lines(global, client, assets, instructions).await;
+    }
     let all = instructions.iter().flat_map(Instruction::intended).chain(signing.pays.clone());
     let payments: Vec<Intended> = all.filter(|payment| !signing.allow_similar && is_recognisable(payment)).collect();
     let Some(first) = payments.first() else { return Ok(()) };
@@ -116,6 +124,30 @@ pub(crate) async fn check(
         return Err(if is_escrow { failure.code("duplicate_terms") } else { failure });
     }
     Ok(())
+}
+
+/// Warns of the transfers that have only a text, if a stored file will pay the same. They need no check, so a node that cannot
+/// make one stops nothing.
+async fn warn_of_waiting_lines(
+    global: &GlobalArguments,
+    client: &Client,
+    assets: &AssetBook,
+    instructions: &[Instruction],
+) {
+    let has_only_text =
+        |each: &Intended| each.kind == PaymentKind::Transfer && each.remittance.is_some() && !is_recognisable(each);
+    let transfers = instructions.iter().flat_map(Instruction::intended).filter(has_only_text);
+    let mut request = PaymentChecksRequest::default();
+    request.payments.extend(transfers.map(|each| IntendedPayment::from(&each)));
+    if request.payments.is_empty() {
+        return;
+    }
+    let Ok(Ok(answer)) = tokio::time::timeout(WARNING_PATIENCE, client.check_payments(&request)).await else { return };
+    for check in &answer.checks {
+        if check.status == Status::New && check.payment.as_ref().is_some_and(|other| other.file().is_some()) {
+            global.warn(format!("this payment has {}, which stays payable", finding("", check, "", assets)));
+        }
+    }
 }
 
 /// Whether the command's idempotency key, approval reference or order key is used, so that it cannot pay again.
@@ -198,20 +230,29 @@ pub(crate) async fn check_request(
     checker: Checker<'_>,
     assets: &AssetBook,
     (owner, request, submitted): (AccountId, &str, Whole),
-    mut payments: Vec<Intended>,
+    mut payments: Vec<(Intended, Option<IdentityText>)>,
 ) -> Result<(), Failure> {
-    payments.retain(|each| each.sender() == owner && (is_recognisable(each) || each.kind == PaymentKind::Split));
+    payments.retain(|(each, _)| each.sender() == owner && (is_recognisable(each) || each.kind == PaymentKind::Split));
+    let (payments, identities): (Vec<_>, Vec<_>) = payments.into_iter().unzip();
+    let row = |place: usize| {
+        let mut row = IntendedPayment::from(payments.get(place)?);
+        row.identity.clone_from(identities.get(place)?);
+        Some(row)
+    };
     let mut options = PaymentChecksRequest::default();
     (options.file, options.paid_since) = (true, Some(submitted));
-    let findings = checker.check(&options, &|place| payments.get(place).map(IntendedPayment::from)).await?;
+    let findings = checker.check(&options, &row).await?;
     for (place, check) in &findings.checks {
         let is_paid_meanwhile = check.payment.as_ref().is_some_and(|other| other.time >= Some(submitted));
         if let Some(payment) = payments.get(*place).filter(|_| check.status == Status::New && is_paid_meanwhile) {
             global.warn(format!("{} has {}", name_of(payment), finding("", check, "", assets)));
         }
     }
-    let mut found =
-        findings.checks.iter().filter(|(_, check)| check.status == Status::Resembles && check.payment.is_some());
+    // The ledger does not enforce a decision that a payment is another one.
+    let is_doubtful = |check: &PaymentCheck| {
+        check.status == Status::Resembles || (check.status == Status::Paid && check.reason == Some(Reason::Decision))
+    };
+    let mut found = findings.checks.iter().filter(|(_, check)| is_doubtful(check) && check.payment.is_some());
     let Some((payment, check)) = found.find_map(|(place, check)| Some((payments.get(*place)?, check))) else {
         return Ok(());
     };

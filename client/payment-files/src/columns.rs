@@ -1,7 +1,9 @@
 //! The cells of a row by their headings, and the faults of a row that need no ledger to be seen.
 
 mod contradictions;
+mod control_totals;
 
+use self::control_totals::ControlTotals;
 use super::inferring::is_header;
 use super::input::Reading;
 use super::layout::{ColumnLayout, Layout, Party};
@@ -21,6 +23,7 @@ use syndic_iso20022::initiation::electronic_reference;
 
 pub use crate::fault::Fault;
 pub use contradictions::{Doubt, Doubts};
+pub use control_totals::CONTROL_TOTALS_DIFFER;
 
 /// The longest cell that can be part of an order, in bytes.
 const CELL_BYTES_MAX: usize = 1_024;
@@ -58,6 +61,15 @@ impl<'a> Columns<'a> {
         for (_, name) in layout.columns() {
             let place = place_of(name, &headed.headings.cells);
             places.push((name, place.map_err(|reason| Fault::on_line(0, name, reason).coded("column"))?));
+        }
+        let amounts = Vec::from_iter(place_of(&layout.amount.column, &headed.headings.cells).ok());
+        if reading.is_proposed && headed.is_data_row(&amounts)? {
+            let reason = format!(
+                "no header row with an amount column was recognised (line {} has values, not headings): add a header \
+                 row, or describe the columns with --layout",
+                headed.headings.line
+            );
+            return Err(Fault::of_file("no_header", reason));
         }
         let unused = Unused::of(headed, |place| {
             places.iter().any(|(_, used)| *used == place) || layout.ignores(&headed.name(place))
@@ -165,7 +177,7 @@ impl<'a> Columns<'a> {
     }
 
     /// Gives each row that is meant as an order, accepted or with what is wrong with its shape or its cells. Total rows
-    /// are checked as control sums; gives the line of the last one.
+    /// and the totals in titles are checked as control totals; gives the line of one that was confirmed.
     pub fn each_order(
         &self,
         is_same: IsSameAccount<'_>,
@@ -183,6 +195,8 @@ impl<'a> Columns<'a> {
         self.check_titles(&amounts, &accounts)?;
         let uniform = self.uniform_columns(is_same, |row| Totals::is_total(row, &amounts, &accounts))?;
         let mut shortest = None;
+        let titles = if self.layout.ignore_titles { Vec::new() } else { self.headed.title_rows()? };
+        let mut control = ControlTotals::of(&titles, self.stated.power);
         let (mut totals, hidden) = (Totals::default(), self.headed.table.hidden_lines()?);
         self.headed.try_each_row(|row| -> Result<(), Fault> {
             let plain = self.amount(&row);
@@ -206,10 +220,12 @@ impl<'a> Columns<'a> {
             if hidden.binary_search(&row.line).is_ok() {
                 // A total may or may not include it.
                 totals.add(None);
+                control.add("", None);
                 each(&row, Err(Fault::at(&row, "", HIDDEN_ROW).coded("hidden")));
                 return Ok(());
             }
             totals.add(value);
+            control.add(self.asset(&row).unwrap_or_default(), value);
             let mut most = self.headed.headings.cells.len();
             if row.cells.len() > most && !self.was_skipped_as_longer(&row) {
                 if shortest.is_none() {
@@ -223,7 +239,33 @@ impl<'a> Columns<'a> {
             Ok(())
         })?;
         // Only now, so that the caller has seen every alias that may resolve the contradiction.
-        self.refusal.get().cloned().map_or(Ok(totals.confirmed), Err)
+        if let Some(refusal) = self.refusal.get() {
+            return Err(refusal.clone());
+        }
+        let in_title = control.check(|| self.other_sums(&amounts, &accounts))?;
+        Ok(totals.confirmed.or(in_title))
+    }
+
+    /// The sum of each column that has numbers, except the amounts and the ids.
+    fn other_sums(&self, amounts: &[usize], accounts: &[usize]) -> Result<Vec<Decimal>, String> {
+        let (mut sums, ids) = (vec![None::<Decimal>; self.headed.width()], self.id_place());
+        self.headed.each_row(|row| {
+            if Totals::is_total(&row, amounts, accounts) {
+                return Ok(());
+            }
+            for (place, sum) in sums.iter_mut().enumerate() {
+                if amounts.contains(&place) || ids == Some(place) {
+                    continue;
+                }
+                let format = if row.is_number(place) { NumberFormat::PLAIN } else { self.numbers };
+                let plain = format.plain(row.cell(place), None).ok();
+                if let Some(number) = plain.and_then(|plain| plain.parse::<Decimal>().ok()) {
+                    *sum = Some(sum.unwrap_or_default() + number);
+                }
+            }
+            Ok(())
+        })?;
+        Ok(sums.into_iter().flatten().collect())
     }
 
     fn id_place(&self) -> Option<usize> {

@@ -2,8 +2,10 @@
 
 mod periods;
 pub mod proposing;
+mod reading;
 
 pub use periods::period_of;
+pub use reading::{Checks, Paid};
 
 use serde::{Deserialize, Serialize};
 
@@ -29,7 +31,7 @@ pub struct Declaration {
     pub kind: Pays,
     /// For periods: the name of the source, such as `wages`.
     pub source: Option<String>,
-    /// For periods: whether an employee's rows for different accounts are the parts of a split salary.
+    /// For periods: whether an employee's rows for different accounts are the shares of a split salary.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub split_by_account: bool,
     /// Keeps the identities of payments to sealed payees from being guessed.
@@ -128,7 +130,7 @@ impl Declaration {
         };
         let part = match (&self.part, self.split_by_account) {
             (Some(field), _) => format!("; part: {}", field.description()),
-            (None, true) => "; one part for each account".to_owned(),
+            (None, true) => "; one share for each account".to_owned(),
             (None, false) => String::new(),
         };
         match self.kind {

@@ -257,6 +257,11 @@ impl<'a> Reading<'a> {
             && place_among(&self.headed.headings, INVOICE).is_none()
     }
 
+    /// Whether the file has invoice numbers that nothing reads, so that its references may be the same for different invoices.
+    pub fn has_unread_invoices(&self, unused_columns: &[String]) -> bool {
+        self.layout.pays.is_none() && unused_columns.iter().any(|heading| is_among(heading, INVOICE))
+    }
+
     /// Whether the order ids are references that payees choose, so that two payees may have the same one.
     pub fn may_share_ids(&self) -> bool {
         let is_message = self.headed.headings.line == 0;

@@ -5,9 +5,10 @@
 mod details;
 
 use crate::columns::{Columns, Doubt, Fault, shared_id};
+use crate::declaration::{Checks, Declaration, Paid, Pays, period_of};
 use crate::inferring::add_reference;
 use crate::input::{Input, Options, Reading};
-use crate::layout::{ColumnLayout, Layout};
+use crate::layout::{ColumnLayout, DECLARED_VERSION, Layout};
 use crate::tables::excerpt;
 use crate::tables::execution::Execution;
 use crate::tables::rows::Row;
@@ -34,6 +35,12 @@ struct Request {
     /// The account ids of aliases, as far as they are known.
     accounts: BTreeMap<String, String>,
     rows_max: Option<usize>,
+    /// What the source pays, as it was saved or confirmed.
+    pays: Option<Declaration>,
+    /// The period, if the declaration names no column for it.
+    period: Option<String>,
+    /// The name that a proposal for periods gets.
+    source: String,
 }
 
 /// A row that is an order: its line, and its texts by their roles.
@@ -51,6 +58,11 @@ struct Answer {
     /// The currency of all rows, unless a column has it.
     asset: Option<String>,
     unique_references: bool,
+    ids_may_be_generated: bool,
+    /// The declaration of each kind that the content allows, the likeliest first. Empty once the request has one.
+    proposals: Vec<Declaration>,
+    /// Whether the content suggests the first of them.
+    has_likely_proposal: bool,
     warnings: Vec<String>,
     entries: Vec<Map<String, Value>>,
     faults: Vec<Value>,
@@ -108,7 +120,9 @@ impl Answer {
         if let Some(unit) = &reading.layout.amount.unit {
             return Err(Fault::of_file("unit", format!("the file states amounts in units of {unit}")));
         }
-        let mut entries = self.entries_of(request, &reading)?;
+        let period = self.declare(request, &mut reading)?;
+        self.ids_may_be_generated = reading.may_have_generated_ids();
+        let mut entries = self.entries_of(request, &reading, period.as_deref())?;
         if let Some(message) = input.message() {
             let found = message.found.borrow();
             (self.message_id, self.warnings) = (Some(found.initiation.id.clone()), found.warnings(false));
@@ -133,7 +147,31 @@ impl Answer {
         })
     }
 
-    fn entries_of(&mut self, request: &Request, reading: &Reading<'_>) -> Result<Vec<Entry>, Fault> {
+    /// Applies the request's declaration, or proposes some. Gives the period that the request names, in its one form.
+    fn declare(&mut self, request: &Request, reading: &mut Reading<'_>) -> Result<Option<String>, Fault> {
+        let Some(declaration) = &request.pays else {
+            let propose = |kind| reading.proposed_declaration(kind, &request.source).ok().flatten();
+            let likeliest = propose(None).map(|own| own.kind);
+            let others = [Pays::Invoices, Pays::Periods, Pays::Ids].into_iter().filter(|kind| Some(*kind) != likeliest);
+            self.proposals = likeliest.into_iter().chain(others).filter_map(|kind| propose(Some(kind))).collect();
+            self.has_likely_proposal = likeliest.is_some();
+            return Ok(None);
+        };
+        declaration.check().map_err(|reason| Fault::of_file("declaration", reason))?;
+        (reading.layout.pays, reading.layout.version) = (Some(declaration.clone()), Some(DECLARED_VERSION));
+        let named = request.period.as_deref().filter(|text| declaration.kind == Pays::Periods && !text.is_empty());
+        if declaration.kind == Pays::Periods && declaration.period.is_none() && named.is_none() {
+            return Err(Fault::of_file("period_missing", "the source pays periods, but no period is named"));
+        }
+        named.map(period_of).transpose().map_err(|reason| Fault::of_file("period_invalid", reason))
+    }
+
+    fn entries_of(
+        &mut self,
+        request: &Request,
+        reading: &Reading<'_>,
+        period: Option<&str>,
+    ) -> Result<Vec<Entry>, Fault> {
         let (columns, most) = (Columns::find(reading)?, request.rows_max.unwrap_or(usize::MAX));
         self.unused_columns = columns.unused();
         let (mut entries, mut count) = (Vec::new(), 0_usize);
@@ -142,7 +180,8 @@ impl Answer {
         };
         columns.each_order(&is_same, |row, accepted| {
             count += 1;
-            match accepted.and_then(|accepted| Ok((entry_of(&columns, row, accepted.amount)?, accepted.doubts))) {
+            match accepted.and_then(|accepted| Ok((entry_of(&columns, row, accepted.amount, period)?, accepted.doubts)))
+            {
                 _ if count > most => {}
                 Ok((entry, doubts)) => {
                     entries.push(entry);
@@ -165,7 +204,7 @@ impl Answer {
     }
 }
 
-fn entry_of(columns: &Columns<'_>, row: &Row, amount: String) -> Result<Entry, Fault> {
+fn entry_of(columns: &Columns<'_>, row: &Row, amount: String, period: Option<&str>) -> Result<Entry, Fault> {
     let layout = columns.layout;
     let ([payer_bank, payer], [payee_bank, payee]) =
         (columns.party(row, &layout.payer), columns.party(row, &layout.payee));
@@ -187,7 +226,15 @@ fn entry_of(columns: &Columns<'_>, row: &Row, amount: String) -> Result<Entry, F
         ("endToEndId", columns.text(row, layout.end_to_end_id.as_ref())),
         ("date", date.unwrap_or_default()),
     ];
-    Ok((row.line, BTreeMap::from(texts)))
+    let mut texts = BTreeMap::from(texts);
+    if let Some(declaration) = layout.identities() {
+        // The node checks the numbers when it derives the identities.
+        let checks = Checks { invoice: |_| Ok(()), party: |_| Ok(()) };
+        let Paid { subject, party, part } = declaration.read(columns, row, period, checks)?;
+        texts.extend([("subject", subject.into()), ("part", part.to_string())]);
+        texts.extend(party.map(|number| ("party", number.into())));
+    }
+    Ok((row.line, texts))
 }
 
 impl Request {

@@ -6,9 +6,10 @@ use syndic_api_schema::families::approvals::{
     APPROVAL, APPROVALS, ApprovalQuery, ApprovalReferenceText, ApprovalsQuery,
 };
 use syndic_api_schema::families::payout::stored::{
-    IdentifiedLinePage, STORED_FILES, STORED_LINES, StoredFile, StoredFilePage, StoredFilesQuery, StoredLine,
-    StoredLinesQuery,
+    DirectedFile, DirectedFilePage, IdentifiedLinePage, STORED_FILES, STORED_LINES, StoredFile, StoredFilesQuery,
+    StoredLine, StoredLinesQuery,
 };
+use syndic_api_schema::file_review::{FileReview, FileReviewQuery, STORED_REVIEW};
 use syndic_api_schema::outstanding::{OUTSTANDING_PAYMENTS, OutstandingPage, OutstandingPayment, OutstandingQuery};
 use syndic_api_schema::text::{AccountText, PaymentText, RunText};
 use syndic_types::account::AccountId;
@@ -55,8 +56,20 @@ impl Client {
     /// # Errors
     /// No answer.
     pub async fn stored_files(&self, payer: AccountId, run: Option<RunText>) -> Result<Vec<StoredFile>, ClientError> {
-        let query = StoredFilesQuery { payer: AccountText(payer), run, payout: None, after: None };
-        let mut all = self.pages::<StoredFilePage>(STORED_FILES, &query).all().await?.files;
+        Ok(self.directed_files(payer, run).await?.into_iter().map(|own| own.file).collect())
+    }
+
+    /// The same, each with whether it pays or collects.
+    ///
+    /// # Errors
+    /// No answer.
+    pub async fn directed_files(
+        &self,
+        owner: AccountId,
+        run: Option<RunText>,
+    ) -> Result<Vec<DirectedFile>, ClientError> {
+        let query = StoredFilesQuery { payer: AccountText(owner), run, payout: None, after: None };
+        let mut all = self.pages::<DirectedFilePage>(STORED_FILES, &query).all().await?.into_files();
         all.sort_by_key(|file| (file.header.from.0, file.prepared.0));
         Ok(all)
     }
@@ -66,9 +79,33 @@ impl Client {
     /// # Errors
     /// No answer.
     pub async fn stored_file(&self, id: PayoutId) -> Result<Option<StoredFile>, ClientError> {
+        Ok(self.directed_file(id).await?.map(|own| own.file))
+    }
+
+    /// The same, with whether it pays or collects.
+    ///
+    /// # Errors
+    /// No answer.
+    pub async fn directed_file(&self, id: PayoutId) -> Result<Option<DirectedFile>, ClientError> {
         let payout = Some(PaymentText(id.opened));
         let query = StoredFilesQuery { payer: AccountText(id.payer), run: None, payout, after: None };
-        Ok(self.fetch::<StoredFilePage>(STORED_FILES, &query).await?.files.pop())
+        Ok(self.fetch::<DirectedFilePage>(STORED_FILES, &query).await?.into_files().pop())
+    }
+
+    /// The review of a stored file's lines that have not run, for the approvers of a request; none if the node is of release 0.4.0 or older.
+    ///
+    /// # Errors
+    /// No answer, or the node cannot make the duplicate check.
+    pub async fn file_review(
+        &self,
+        id: PayoutId,
+        request: Option<&Reference>,
+    ) -> Result<Option<FileReview>, ClientError> {
+        let query = FileReviewQuery::new(id, request.cloned().map(ApprovalReferenceText));
+        match self.pages(STORED_REVIEW, &query).all().await {
+            Err(error) if error.problem().is_some_and(|problem| problem.status == 404) => Ok(None),
+            review => review.map(Some),
+        }
     }
 
     /// All stored lines of a file, in their order.

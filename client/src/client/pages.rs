@@ -85,7 +85,34 @@ impl Page for payout::stored::IdentifiedLinePage {
     fn append(&mut self, following: Self) {
         self.lines.extend(following.lines);
         self.identities.extend(following.identities);
+        self.mandates.extend(following.mandates);
         self.next = following.next;
+    }
+}
+
+impl Page for payout::stored::DirectedFilePage {
+    const CURSOR: &'static str = "after";
+
+    fn cursor(&self) -> Option<String> {
+        self.next.as_ref().map(|id| id.0.to_string())
+    }
+
+    fn append(&mut self, following: Self) {
+        self.files.extend(following.files);
+        self.debit_files.extend(following.debit_files);
+        self.next = following.next;
+    }
+}
+
+impl Page for syndic_api_schema::file_review::FileReview {
+    const CURSOR: &'static str = "after";
+
+    fn cursor(&self) -> Option<String> {
+        self.next.clone()
+    }
+
+    fn append(&mut self, following: Self) {
+        Self::append(self, following);
     }
 }
 

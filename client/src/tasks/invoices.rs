@@ -1,11 +1,13 @@
 //! The `invoice` of the task `pay`: the node says whether it was paid, and which identity the payment claims.
 
 use super::error::TaskError;
+use super::other_banks::UNIDENTIFIED;
 use super::requests::Pay;
 use super::result::TaskResult;
 use super::run::Call;
 use super::values::required;
 use crate::client::Client;
+use crate::outbound::Delivery;
 use crate::routing::Route;
 use std::ops::ControlFlow;
 use syndic_api_schema::duplicates::{
@@ -13,6 +15,9 @@ use syndic_api_schema::duplicates::{
 };
 use syndic_api_schema::families::idempotency::IdempotencyKeyText;
 use syndic_types::instruction::{Instruction, Transfer};
+
+/// The refusal code of a payment whose identity another payment has claimed.
+pub(super) const IDENTITY_PAID: &str = "identity_paid";
 
 /// What a check means for a payment that must not be sent; none if it may be.
 fn verdict(check: &PaymentCheck, allows_similar: bool) -> Option<TaskResult> {
@@ -26,7 +31,7 @@ fn verdict(check: &PaymentCheck, allows_similar: bool) -> Option<TaskResult> {
     match (check.status, check.reason) {
         (Status::KeyConflict, Some(Reason::Key)) if check.differs == ["invoice"] => Some(conflict(
             "idempotency_key_conflict",
-            "the idempotency key paid another invoice, so nothing was done: use a new key",
+            "the idempotency key paid another invoice, so nothing was done: use a new key only if both invoices are due",
         )),
         // The ledger answers a retry under its own key.
         (Status::New, _) | (Status::Paid | Status::KeyConflict, Some(Reason::Key)) => None,
@@ -41,7 +46,7 @@ fn verdict(check: &PaymentCheck, allows_similar: bool) -> Option<TaskResult> {
         ),
         (Status::Paid, _) => Some(TaskResult::already_done(first, true)),
         (Status::KeyConflict, _) => Some(conflict(
-            "identity_paid",
+            IDENTITY_PAID,
             "the invoice is paid or waiting with another payee or amount, so nothing was done: set `part` for a further instalment",
         )),
         _ => refused("order_pending", "a stored file or an approval request will pay this invoice"),
@@ -79,6 +84,16 @@ impl Client {
         }
         let check = self.check_payments(&checks).await?.checks.pop().unwrap_or_default();
         Ok(match verdict(&check, request.allow_similar == Some(true)) {
+            // A payment to another bank is not done while it is on its way.
+            Some(result) if result.is_done() && *route != Route::Local => {
+                let Some(first) = check.payment.and_then(|other| other.payment) else {
+                    return Ok(ControlFlow::Break(result.pending(UNIDENTIFIED)));
+                };
+                let mut deliveries = [Delivery::new(first.0.into(), route.credited(request.payee))];
+                self.await_deliveries(&mut deliveries, call.left()).await;
+                let [delivery] = deliveries;
+                ControlFlow::Break(result.after(&delivery))
+            }
             Some(result) => ControlFlow::Break(result),
             None => ControlFlow::Continue(check.identity.map(|identity| identity.0.claim(request.payer))),
         })

@@ -46,21 +46,21 @@ pub struct MandateInfo {
     pub max_per_month: Option<String>,
     /// The sub-merchants; none if only the creditor is paid.
     pub payees: Vec<AccountId>,
-    /// What it is for.
+    /// Its purpose.
     pub purpose: Option<String>,
-    /// When it expires.
+    /// Its expiry time.
     pub until: Option<Timestamp>,
     /// The time of the last collection.
     pub last_collected: Option<Timestamp>,
     /// The period of its limit, if it has one. This and the fields below need a node of release 0.5.0.
     pub period: Option<Period>,
-    /// When the present period began.
+    /// The start of the present period.
     pub period_start: Option<Timestamp>,
-    /// When the next one begins.
+    /// The start of the next period.
     pub period_end: Option<Timestamp>,
-    /// What is left for the present period, as a decimal.
+    /// The amount left in the present period, as a decimal.
     pub left: Option<String>,
-    /// What earlier periods have left, as a decimal. A collection uses that first.
+    /// The uncollected amount of earlier periods, as a decimal. A collection uses it first.
     pub arrears: Option<String>,
 }
 

@@ -16,14 +16,14 @@ use syndic_types::families::idempotency;
 use syndic_types::instruction::{Actor, Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
 
-/// How often a call follows a new plan after the order has changed under it.
+/// The most plans that one call follows while other calls change the order.
 const PLANS_MAX: usize = 4;
 
 /// The state of an order. Amounts are decimals.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct OrderState {
-    /// How far it has come.
+    /// Its status.
     pub status: ShopOrderStatus,
     /// Its newest request.
     pub request: Option<PaymentId>,
@@ -35,13 +35,13 @@ pub struct OrderState {
     pub payer: Option<AccountId>,
     /// The id for [`Client::return_payment`].
     pub payment: Option<String>,
-    /// What its hold still reserves.
+    /// The amount still on hold.
     pub held: String,
-    /// What was paid or captured.
+    /// The amount paid or captured.
     pub paid: String,
-    /// What was refunded of that.
+    /// The amount refunded.
     pub refunded: String,
-    /// What is left to refund.
+    /// The amount left to refund.
     pub refundable: String,
 }
 

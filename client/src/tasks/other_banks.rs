@@ -23,7 +23,7 @@ pub(super) const OTHER_SIGNER: &str = "the idempotency key was used for another 
 pub(super) const DEPOSIT_CONFLICT: &str = "this line was paid with other details, or with these details by other signers, so that a \
     new line id would pay it twice. Do not send the list under a new key: repeat the first call with its signers, or remove \
     this line and call again with the same key";
-const UNIDENTIFIED: &str = "pending (the node does not name the transaction that paid)";
+pub(super) const UNIDENTIFIED: &str = "pending (the node does not name the transaction that paid)";
 
 /// Whether a payment was refused because an account, such as a proxy account, is not open.
 pub(super) fn lacks_account(result: &TaskResult) -> bool {

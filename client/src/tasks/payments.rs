@@ -1,6 +1,7 @@
 //! The tasks for accounts, payments, holds and returns.
 
 use super::error::TaskError;
+use super::invoices::IDENTITY_PAID;
 use super::other_banks::{OTHER_SIGNER, lacks_account};
 use super::requests::{Capture, Hold, OpenAccount, Pay, Release, ReturnPayment, Split};
 use super::result::{TaskOutcome, TaskResult};
@@ -73,13 +74,20 @@ impl Client {
                 ControlFlow::Break(result) => return Ok(result),
                 ControlFlow::Continue(identity) => identity,
             };
-            instructions.extend(route.instructions(transfer, &details, secret.as_ref())?.into_iter().chain(identity));
+            instructions
+                .extend(route.instructions(transfer.clone(), &details, secret.as_ref())?.into_iter().chain(identity));
             let to_bank = request.to_bank == Some(true);
             let mut result =
                 self.perform_reviewed(&call, self.moment().await?, instructions.clone(), (false, to_bank)).await?;
             if matches!(route, Route::Proxy { .. }) && lacks_account(&result) {
                 self.confirm_payee(payer, payee, None, call.left()).await?;
                 result = self.perform(&call, self.moment().await?, instructions, false).await?;
+            }
+            // Another payment came between the check and the transaction. If the node cannot compare them, the refusal stands.
+            if result.code.as_deref() == Some(IDENTITY_PAID)
+                && let Ok(ControlFlow::Break(verdict)) = self.check_invoice(request, &transfer, &route, &call).await
+            {
+                return Ok(verdict);
             }
             if route.is_deposit() && result.outcome == TaskOutcome::KeyConflict {
                 OTHER_SIGNER.clone_into(&mut result.message);

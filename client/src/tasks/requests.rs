@@ -262,7 +262,7 @@ requests! {
         return_url: &'a str,
         /// How long the customer has; 30 minutes by default.
         valid_for: Duration,
-        /// The shop's order, which has at most one payable link. The call's idempotency key is then not used.
+        /// The shop's order, which has at most one payable link. It needs no idempotency key: see `Call::for_order`.
         order: &'a str,
         /// For a mandate: the IANA time zone whose days begin its periods. Needs protocol 6.
         time_zone: &'a str,

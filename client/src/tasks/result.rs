@@ -128,8 +128,8 @@ impl TaskResult {
     pub(super) fn conflict(first: Option<TransactionId>, code: &str, differs: Vec<String>) -> Self {
         let other = if differs.is_empty() { "request".to_owned() } else { differs.join(", ") };
         let message = format!(
-            "the idempotency key was used with another {other}, so nothing was done: repeat the first arguments, or use a \
-             new key for a new request"
+            "the idempotency key was used with another {other}, so nothing was done: to retry, repeat the first arguments \
+             in the same order; a new key would be executed in addition, so check the earlier transaction"
         );
         Self { code: Some(code.to_owned()), differs, ..Self::new(TaskOutcome::KeyConflict, first, message) }
     }

@@ -37,6 +37,11 @@ impl<'a> Call<'a> {
         Self { idempotency_key, signers, timeout: TIMEOUT_DEFAULT }
     }
 
+    /// A call without an idempotency key, for a [`Request`](super::Request) that names an `order`. Every other task rejects it.
+    pub const fn for_order(signers: &'a [&'a dyn Signer]) -> Self {
+        Self::new("", signers)
+    }
+
     /// The same with another timeout.
     #[must_use]
     pub const fn timeout(self, timeout: Duration) -> Self {

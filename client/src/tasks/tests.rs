@@ -31,6 +31,7 @@ fn keys_are_derived_as_in_the_other_sdks() {
     assert_eq!(short("123e4567-e89b-12d3-a456-426614174000").unwrap(), "9c2815b3ccba36daaacfcd2c0a1d5e7f");
     assert_eq!(short(&"k".repeat(35)).unwrap(), "k".repeat(35));
     assert!(short("").is_err() && short(&"k".repeat(65)).is_err());
+    assert!(Call::for_order(&[]).claim(Actor::Account(accounts().0)).is_err());
 
     let (payer, payee) = accounts();
     let terms = hold::Terms {

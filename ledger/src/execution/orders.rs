@@ -158,9 +158,13 @@ impl Execution<'_, '_> {
 
     /// Records that a payout line was paid. Gives the digest of a record in the state tree, which the payout has to delete.
     pub(crate) fn put_line(&mut self, key: OrderKey<'_>, line: &Line) -> Result<Option<Digest>, Stop> {
-        self.put_order(key, || line_details(line))?;
+        let details = || match key.owner == line.payer {
+            true => line_details(line),
+            false => Details { counterparty: line.payer, collected_for: Some(line.payee), ..line_details(line) },
+        };
+        self.put_order(key, details)?;
         if let Some(identity) = key.identity {
-            self.put_identity(key.owner, identity, self.paid_record(key.order.clone(), line_details(line)))?;
+            self.put_identity(key.owner, identity, self.paid_record(key.order.clone(), details()))?;
         }
         Ok(key.slot.is_none().then_some(key.digest))
     }

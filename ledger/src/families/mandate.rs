@@ -21,8 +21,8 @@ use syndic_types::asset::AssetCode;
 use syndic_types::calendar::{Period, UTC_OFFSET_MAX};
 use syndic_types::codec::{List, Version};
 use syndic_types::families::mandate::{
-    ANNOUNCEMENT_HORIZON, Action, Announcement, COLLECTION_WINDOW, Change, Event, Instruction, Key, LIMITS_MAX, Limit,
-    Limits, Mandate, MandateId, Meter, Refusal, Scheme, State, Status, Terms,
+    ANNOUNCEMENT_HORIZON, Action, Announcement, COLLECTION_WINDOW, Change, Collect, Event, Instruction, Key,
+    LIMITS_MAX, Limit, Limits, Mandate, MandateId, Meter, Refusal, Scheme, State, Status, Terms,
 };
 use syndic_types::families::restricted_key::Permission;
 use syndic_types::instruction::{Instruction as AnyInstruction, Order};
@@ -77,12 +77,7 @@ impl Family for Rules {
             return Err(refused(Refusal::LimitsWithCollection));
         }
         match instruction {
-            Instruction::Mandate(id, action) => {
-                execution.concerned.extend([id.payer, id.creditor]);
-                let change = execution.mandate_action(id, action)?;
-                execution.emit(EventKind::Mandate(Event { mandate: id.clone(), change }));
-                Ok(())
-            }
+            Instruction::Mandate(id, action) => execution.act_on_mandate(id, action),
             Instruction::Ceiling { account, asset, limit, utc_offset } => {
                 execution.set_ceiling(*account, *asset, *limit, *utc_offset)
             }
@@ -174,6 +169,18 @@ fn meters(limits: &Limits, earlier: &[Meter]) -> Result<List<Meter, LIMITS_MAX>,
 }
 
 impl Execution<'_, '_> {
+    /// Collects a line of a payout, whose header the creditor has signed.
+    pub(crate) fn collect_for_payout(&mut self, id: &MandateId, collect: Collect) -> Result<(), Stop> {
+        self.act_on_mandate(id, &Action::Collect(collect))
+    }
+
+    fn act_on_mandate(&mut self, id: &MandateId, action: &Action) -> Result<(), Stop> {
+        self.concerned.extend([id.payer, id.creditor]);
+        let change = self.mandate_action(id, action)?;
+        self.emit(EventKind::Mandate(Event { mandate: id.clone(), change }));
+        Ok(())
+    }
+
     fn mandate_action(&mut self, id: &MandateId, action: &Action) -> Result<Change, Stop> {
         // A freeze may be the answer to stolen keys, which must not widen a mandate meanwhile.
         if matches!(action, Action::Amend(_) | Action::Resume) {
@@ -367,4 +374,4 @@ impl Execution<'_, '_> {
 }
 
 #[cfg(test)]
-mod tests;
+pub(super) mod tests;

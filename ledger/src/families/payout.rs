@@ -4,6 +4,7 @@
 //! - line by line, a refused line leaves an event and nothing else;
 //! - all or nothing, the payout commits when its last chunk is staged. From then on only a `hold-all` freeze of the payer delays
 //!   a line: the funds are reserved, the order keys claimed, and the payees can't be closed;
+//! - a line that is a direct debit is collected only as its mandate allows, and is otherwise refused like any line;
 //! - nodes finish staged chunks by themselves, whichever way the payout ended.
 
 mod checks;
@@ -57,6 +58,7 @@ impl Family for Rules {
             // The chunk instruction decides for its lines.
             Instruction::Cancel(_)
             | Instruction::Line(_)
+            | Instruction::Debit(_)
             | Instruction::Chunk(Chunk { step: Step::Settle, .. })
             | Instruction::IdentifiedChunk { chunk: Chunk { step: Step::Settle, .. }, .. } => Class::Releases,
             Instruction::Open(_)
@@ -65,6 +67,7 @@ impl Family for Rules {
             | Instruction::Store(_)
             | Instruction::IdentifiedChunk { .. }
             | Instruction::IdentifiedStore { .. }
+            | Instruction::StoreDebits { .. }
             | Instruction::Release { .. } => Class::Ordinary,
         };
         let long_entry = if let Instruction::Release { payout, .. } = instruction {
@@ -97,7 +100,9 @@ impl Family for Rules {
             | Instruction::Line(_)
             | Instruction::Store(_)
             | Instruction::IdentifiedChunk { .. }
-            | Instruction::IdentifiedStore { .. } => Ok(()),
+            | Instruction::IdentifiedStore { .. }
+            | Instruction::StoreDebits { .. }
+            | Instruction::Debit(_) => Ok(()),
         }
     }
 
@@ -109,7 +114,10 @@ impl Family for Rules {
             }
             (Instruction::Prepare { header, by }, _) => execution.prepare_file(header, *by),
             (Instruction::Store(chunk) | Instruction::IdentifiedStore { chunk, .. }, _) => {
-                execution.store_chunk(chunk, instruction.identities())
+                execution.store_chunk(chunk, &[], instruction.identities())
+            }
+            (Instruction::StoreDebits { chunk, mandates, identities }, _) => {
+                execution.store_chunk(chunk, mandates, identities)
             }
             (Instruction::Release { payout, header }, _) => execution.release_file(*payout, header),
             (Instruction::Cancel(id), _) => execution.payout_cancel(*id),
@@ -117,8 +125,12 @@ impl Family for Rules {
                 execution.payout_chunk(chunk, instruction.identities())
             }
             // That chunk has run every instruction after it.
-            (Instruction::Line(_), Some(AnyInstruction::Payout(first))) if first.chunk().is_some() => Ok(()),
-            (Instruction::Line(_), _) => Err(refused(Refusal::ChunkMalformed)),
+            (Instruction::Line(_) | Instruction::Debit(_), Some(AnyInstruction::Payout(first)))
+                if first.chunk().is_some() =>
+            {
+                Ok(())
+            }
+            (Instruction::Line(_) | Instruction::Debit(_), _) => Err(refused(Refusal::ChunkMalformed)),
         }
     }
 }
@@ -144,8 +156,7 @@ impl Expiry for Rules {
                 })
             }
             (StateKey::Payout(Key::File(id)), State::File(own)) => file::file_reservation(*id, own),
-            (_, State::Stored(chunk)) => file::chunk_reservation(chunk),
-            _ => None,
+            (_, other) => other.stored().and_then(|(chunk, mandates)| file::chunk_reservation(chunk, mandates)),
         }
     }
 
@@ -162,7 +173,7 @@ impl Expiry for Rules {
                 Ok(true)
             }
             Some(State::File(own)) => Ok(is_over(file::kept_until(&own.header), now)),
-            Some(State::Stored(chunk)) => Ok(is_over(chunk.until, now)),
+            Some(State::Stored(chunk) | State::StoredDebits(chunk, _)) => Ok(is_over(chunk.until, now)),
             Some(State::Identities(own)) => {
                 let Key::Identities(opened, index) = key else { return Ok(false) };
                 // Settling needs them, and then deletes them.
@@ -234,7 +245,7 @@ impl Execution<'_, '_> {
                 self.reserve_for_payment(*payer, *asset, *amount)?;
                 // A committed payout is paid whatever has expired since.
                 self.check_points_last(*payer, *asset, *amount, header.until)?;
-            } else {
+            } else if header.mode == Mode::LineByLine {
                 self.promised.push((*asset, *amount));
             }
         }
@@ -286,5 +297,7 @@ impl Execution<'_, '_> {
     }
 }
 
+#[cfg(test)]
+mod debit_tests;
 #[cfg(test)]
 mod tests;

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, Encode};
-use syndic_types::families::{direct, fx, policy};
+use syndic_types::families::{direct, fx, mandate, policy};
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
@@ -70,6 +70,11 @@ impl<'a> Applied<'a> {
     /// Its events, of any family.
     pub(crate) fn events(self) -> impl Iterator<Item = &'a EventKind> {
         self.events.iter().map(|event| &event.kind)
+    }
+
+    /// The collection that it made. A direct debit that its payout refused has made none.
+    pub(crate) fn collection(self) -> Option<(mandate::MandateId, mandate::Collect)> {
+        self.instruction.collection().filter(|_| self.events().any(|event| matches!(event, EventKind::Mandate(_))))
     }
 
     /// The entry whose reservation it ends for a claw-back.

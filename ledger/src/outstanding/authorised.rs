@@ -84,7 +84,11 @@ fn of_file(entry: &Entry<'_>, id: PayoutId, file: &File) -> Declared {
     let (is_committed, mut all) = (file.status == FileStatus::Committed, Vec::new());
     let mut due = file.due.first().map(|index| Key::Stored(id.opened, *index));
     for index in 0..header.chunks() {
-        let Some(State::Stored(stored)) = entry.payout(Key::Stored(id.opened, index))? else { continue };
+        let Some(State::Stored(stored) | State::StoredDebits(stored, _)) =
+            entry.payout(Key::Stored(id.opened, index))?
+        else {
+            continue;
+        };
         for (place, line) in (0..u8::MAX).zip(stored.chunk.lines.iter()) {
             let (state, failure) = match &stored.progress {
                 Progress::Ran { refused, .. } => match refused.iter().find(|(at, _)| *at == place) {
@@ -105,7 +109,7 @@ fn of_file(entry: &Entry<'_>, id: PayoutId, file: &File) -> Declared {
                 trial: due.filter(|_| state == Stage::Waiting && header.from <= entry.now).map(StateKey::Payout),
                 is_reserved,
                 is_bound_to_keys: !is_committed,
-                ..entry.waiting(Source::File, Intended::of_line(line).due_at(header.from))
+                ..entry.waiting(Source::File, Intended::of_file_line(id.payer, line).due_at(header.from))
             });
         }
     }

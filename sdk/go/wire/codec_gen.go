@@ -6424,6 +6424,19 @@ func decodeFailureIdentityPaid(d *decoder) (v FailureIdentityPaid) {
 func (FailureIdentityPaid) isFailure() {
 }
 
+func (v FailureMandate) encode(e *encoder) {
+	putUint[uint32](8, e)
+	put(e, "Value", v.Value, putVariant[MandateRefusal])
+}
+
+func decodeFailureMandate(d *decoder) (v FailureMandate) {
+	v.Value = decodeMandateRefusal(d)
+	return v
+}
+
+func (FailureMandate) isFailure() {
+}
+
 func decodeFailure(d *decoder) Failure {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -6443,6 +6456,8 @@ func decodeFailure(d *decoder) Failure {
 		return decodeFailureNotAllowed(d)
 	case 7:
 		return decodeFailureIdentityPaid(d)
+	case 8:
+		return decodeFailureMandate(d)
 	default:
 		d.fail(checkTag("Failure", tag))
 		return nil
@@ -12805,6 +12820,19 @@ func decodePayoutChunkIdentities(d *decoder) (v PayoutChunkIdentities) {
 	return v
 }
 
+func (v PayoutDebit) encode(e *encoder) {
+	put(e, "Creditor", v.Creditor, AccountID.encode)
+	put(e, "Mandate", v.Mandate, putText(36))
+	put(e, "Line", v.Line, PayoutLine.encode)
+}
+
+func decodePayoutDebit(d *decoder) (v PayoutDebit) {
+	v.Creditor = decodeAccountID(d)
+	v.Mandate = getText(36)(d)
+	v.Line = decodePayoutLine(d)
+	return v
+}
+
 func (v PayoutDone) encode(e *encoder) {
 	put(e, "Transaction", v.Transaction, TransactionID.encode)
 	put(e, "Time", v.Time, Timestamp.encode)
@@ -13048,6 +13076,35 @@ func decodePayoutInstructionIdentifiedStore(d *decoder) (v PayoutInstructionIden
 func (PayoutInstructionIdentifiedStore) isPayoutInstruction() {
 }
 
+func (v PayoutInstructionStoreDebits) encode(e *encoder) {
+	putUint[uint32](9, e)
+	put(e, "Chunk", v.Chunk, PayoutFileChunk.encode)
+	put(e, "Mandates", v.Mandates, putList(63, putText(36)))
+	put(e, "Identities", v.Identities, putList(63, Identity.encode))
+}
+
+func decodePayoutInstructionStoreDebits(d *decoder) (v PayoutInstructionStoreDebits) {
+	v.Chunk = decodePayoutFileChunk(d)
+	v.Mandates = getList(63, getText(36))(d)
+	v.Identities = getList(63, decodeIdentity)(d)
+	return v
+}
+
+func (PayoutInstructionStoreDebits) isPayoutInstruction() {
+}
+
+func (v PayoutInstructionDebit) encode(e *encoder) {
+	putUint[uint32](10, e)
+	PayoutDebit.encode(PayoutDebit(v), e)
+}
+
+func decodePayoutInstructionDebit(d *decoder) (v PayoutInstructionDebit) {
+	return PayoutInstructionDebit(decodePayoutDebit(d))
+}
+
+func (PayoutInstructionDebit) isPayoutInstruction() {
+}
+
 func decodePayoutInstruction(d *decoder) PayoutInstruction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -13069,6 +13126,10 @@ func decodePayoutInstruction(d *decoder) PayoutInstruction {
 		return decodePayoutInstructionIdentifiedChunk(d)
 	case 8:
 		return decodePayoutInstructionIdentifiedStore(d)
+	case 9:
+		return decodePayoutInstructionStoreDebits(d)
+	case 10:
+		return decodePayoutInstructionDebit(d)
 	default:
 		d.fail(checkTag("PayoutInstruction", tag))
 		return nil
@@ -13216,13 +13277,13 @@ func decodePayoutLine(d *decoder) (v PayoutLine) {
 }
 
 func (v PayoutMode) encode(e *encoder) {
-	e.fail(checkTag("PayoutMode", v, 0, 1))
+	e.fail(checkTag("PayoutMode", v, 0, 1, 2))
 	putUint(v, e)
 }
 
 func decodePayoutMode(d *decoder) (v PayoutMode) {
 	v = getUint[PayoutMode](d)
-	d.fail(checkTag("PayoutMode", v, 0, 1))
+	d.fail(checkTag("PayoutMode", v, 0, 1, 2))
 	return v
 }
 
@@ -13673,6 +13734,21 @@ func decodePayoutStateIdentities(d *decoder) (v PayoutStateIdentities) {
 func (PayoutStateIdentities) isPayoutState() {
 }
 
+func (v PayoutStateStoredDebits) encode(e *encoder) {
+	putUint[uint32](8, e)
+	put(e, "Stored", v.Stored, PayoutStored.encode)
+	put(e, "Items", v.Items, putList(63, putText(36)))
+}
+
+func decodePayoutStateStoredDebits(d *decoder) (v PayoutStateStoredDebits) {
+	v.Stored = decodePayoutStored(d)
+	v.Items = getList(63, getText(36))(d)
+	return v
+}
+
+func (PayoutStateStoredDebits) isPayoutState() {
+}
+
 func decodePayoutState(d *decoder) PayoutState {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -13692,6 +13768,8 @@ func decodePayoutState(d *decoder) PayoutState {
 		return decodePayoutStateStored(d)
 	case 7:
 		return decodePayoutStateIdentities(d)
+	case 8:
+		return decodePayoutStateStoredDebits(d)
 	default:
 		d.fail(checkTag("PayoutState", tag))
 		return nil
@@ -22401,6 +22479,8 @@ func decodeInto(d *decoder, target any) {
 		*target = decodePayoutChunk(d)
 	case *PayoutChunkIdentities:
 		*target = decodePayoutChunkIdentities(d)
+	case *PayoutDebit:
+		*target = decodePayoutDebit(d)
 	case *PayoutDone:
 		*target = decodePayoutDone(d)
 	case *PayoutEvent:

@@ -2934,7 +2934,7 @@ type EventKindDirect struct {
 
 // Failure: Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a
 // standing order. It is one of [FailureNoAccount], [FailureClosed], [FailureFrozen], [FailureInsufficientFunds],
-// [FailureOrderRepeated], [FailureOrderPending], [FailureNotAllowed], [FailureIdentityPaid].
+// [FailureOrderRepeated], [FailureOrderPending], [FailureNotAllowed], [FailureIdentityPaid], [FailureMandate].
 type Failure interface {
 	Value
 	isFailure()
@@ -2964,6 +2964,11 @@ type FailureNotAllowed struct{}
 
 // FailureIdentityPaid: This transaction paid the line's identity.
 type FailureIdentityPaid TransactionID
+
+// FailureMandate: The mandate of a direct debit does not allow it.
+type FailureMandate struct {
+	Value MandateRefusal
+}
 
 // FirmQuoteEvent: There are none. It has no values.
 type FirmQuoteEvent interface {
@@ -6077,6 +6082,16 @@ type PayoutChunkIdentities struct {
 	Until Timestamp
 }
 
+// PayoutDebit: One direct debit of a payout.
+type PayoutDebit struct {
+	// The account that collects, which is that of the header. The line's order key is its own.
+	Creditor AccountID
+	// The reference of the mandate.
+	Mandate string
+	// The payment, from the debtor to the creditor or its sub-merchant.
+	Line PayoutLine
+}
+
 // PayoutDone: A chunk that was run.
 type PayoutDone struct {
 	// The transaction that ran it.
@@ -6163,7 +6178,7 @@ const (
 
 // PayoutHeader: What the payer signs.
 type PayoutHeader struct {
-	// The account that pays.
+	// The account that pays, or that collects.
 	Payer AccountID
 	// The run of every line's order key.
 	Run string
@@ -6193,7 +6208,8 @@ type PayoutID struct {
 
 // PayoutInstruction: The instructions. It is one of [PayoutInstructionOpen], [PayoutInstructionChunk],
 // [PayoutInstructionLine], [PayoutInstructionCancel], [PayoutInstructionPrepare], [PayoutInstructionStore],
-// [PayoutInstructionRelease], [PayoutInstructionIdentifiedChunk], [PayoutInstructionIdentifiedStore].
+// [PayoutInstructionRelease], [PayoutInstructionIdentifiedChunk], [PayoutInstructionIdentifiedStore],
+// [PayoutInstructionStoreDebits], [PayoutInstructionDebit].
 type PayoutInstruction interface {
 	Value
 	isPayoutInstruction()
@@ -6242,6 +6258,17 @@ type PayoutInstructionIdentifiedStore struct {
 	Identities []Identity
 }
 
+// PayoutInstructionStoreDebits: `Store` for direct debits. Each line has the reference of its mandate, and may
+// claim an identity.
+type PayoutInstructionStoreDebits struct {
+	Chunk      PayoutFileChunk
+	Mandates   []string
+	Identities []Identity
+}
+
+// PayoutInstructionDebit: A direct debit of the chunk with which its transaction begins.
+type PayoutInstructionDebit PayoutDebit
+
 // PayoutKey: The state keys. It is one of [PayoutKeyPayout], [PayoutKeyChunk], [PayoutKeyClaim],
 // [PayoutKeyIncoming], [PayoutKeyFile], [PayoutKeyStored], [PayoutKeyIdentities].
 type PayoutKey interface {
@@ -6284,7 +6311,7 @@ type PayoutKeyIdentities struct {
 
 // PayoutLine: One payment of a payout.
 type PayoutLine struct {
-	// The payer of the header.
+	// The payer of the header; for a direct debit, the debtor.
 	Payer AccountID
 	// The payee.
 	Payee AccountID
@@ -6309,6 +6336,8 @@ const (
 	PayoutModeLineByLine PayoutMode = 0
 	// No line is paid. The totals are reserved at once, and every chunk is staged before any is paid.
 	PayoutModeAllOrNothing PayoutMode = 1
+	// Line by line, and each line is a direct debit that the header's account collects under a mandate.
+	PayoutModeCollect PayoutMode = 2
 )
 
 // PayoutProgress: Whether a stored chunk waits, is due, or has run. It is one of [PayoutProgressWaiting],
@@ -6425,7 +6454,7 @@ type PayoutStaged struct {
 
 // PayoutState: The state values. A later format is a further variant. It is one of [PayoutStatePayout],
 // [PayoutStateStaged], [PayoutStateDone], [PayoutStateClaim], [PayoutStateIncoming], [PayoutStateFile],
-// [PayoutStateStored], [PayoutStateIdentities].
+// [PayoutStateStored], [PayoutStateIdentities], [PayoutStateStoredDebits].
 type PayoutState interface {
 	Value
 	isPayoutState()
@@ -6456,6 +6485,12 @@ type PayoutStateStored PayoutStored
 
 // PayoutStateIdentities: The identities of a stored or staged chunk.
 type PayoutStateIdentities PayoutChunkIdentities
+
+// PayoutStateStoredDebits: A chunk of a stored file of direct debits, with the mandate of each line.
+type PayoutStateStoredDebits struct {
+	Stored PayoutStored
+	Items  []string
+}
 
 // PayoutStatus: Whether a payout is open, or how it ended.
 type PayoutStatus uint32

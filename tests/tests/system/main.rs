@@ -54,6 +54,7 @@ mod dev {
     mod dates;
     mod debits;
     mod declared;
+    mod declared_back_office;
     mod dev_network;
     mod earlier_nodes;
     mod events;
@@ -72,6 +73,8 @@ mod dev {
     pub(crate) mod paying_twice;
     mod payouts;
     mod proofs;
+    mod returned;
+    mod reviewed_files;
     mod rights;
     mod settlement_accounts;
     mod shop_orders;

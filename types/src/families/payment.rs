@@ -160,6 +160,8 @@ pub enum Failure {
     NotAllowed,
     /// This transaction paid the line's identity.
     IdentityPaid(TransactionId),
+    /// The mandate of a direct debit does not allow it.
+    Mandate(super::mandate::Refusal),
 }
 
 impl Failure {
@@ -174,6 +176,7 @@ impl Failure {
             Self::OrderPending(_) => "order_pending",
             Self::NotAllowed => "payment_not_allowed",
             Self::IdentityPaid(_) => "identity_paid",
+            Self::Mandate(refusal) => refusal.code(),
         }
     }
 }

@@ -6,21 +6,25 @@
 //! A *stored file* is a payout whose lines wait in the state: it is prepared, its chunks are stored, and the payer releases it.
 //! Nodes then submit the chunks when they are due.
 
+mod debit;
+mod refusal;
+
+pub use debit::{Debit, MandateReference, Mandates, debits_root};
+pub use refusal::Refusal;
+
 use super::Described;
 use super::declared::{Declared, PaymentKind, Purpose, Visibility, optional};
 use super::payment::{Failure, ORDER_ID_BYTES_MAX, Order, REMITTANCE_BYTES_MAX, RUN_LABEL_BYTES_MAX};
 use crate::account::AccountId;
 use crate::asset::AssetCode;
 use crate::codec::{Decode, Encode, List, Text, Version};
-use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
 use crate::identity::Identity;
-use crate::ids::{PaymentId, TransactionId};
+use crate::ids::{Actor, PaymentId, TransactionId};
 use crate::numbers::{Amount, Timestamp};
 use crate::receipt_tree::ReceiptPath;
 use crate::schema::Schema;
 use crate::signature::PublicKey;
-use crate::time_text::utc;
 
 /// The lines of every chunk but the last.
 pub const CHUNK_LINES: usize = 63;
@@ -57,12 +61,14 @@ pub enum Mode {
     LineByLine,
     /// No line is paid. The totals are reserved at once, and every chunk is staged before any is paid.
     AllOrNothing,
+    /// Line by line, and each line is a direct debit that the header's account collects under a mandate.
+    Collect,
 }
 
 /// What the payer signs.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Header {
-    /// The account that pays.
+    /// The account that pays, or that collects.
     pub payer: AccountId,
     /// The run of every line's order key.
     pub run: Text<RUN_LABEL_BYTES_MAX>,
@@ -92,7 +98,7 @@ impl Header {
 /// One payment of a payout.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Line {
-    /// The payer of the header.
+    /// The payer of the header; for a direct debit, the debtor.
     pub payer: AccountId,
     /// The payee.
     pub payee: AccountId,
@@ -198,6 +204,14 @@ pub enum Instruction {
     IdentifiedChunk { chunk: Chunk, identities: List<Identity, CHUNK_LINES> },
     /// `Store` for lines that claim identities.
     IdentifiedStore { chunk: FileChunk, identities: List<Identity, CHUNK_LINES> },
+    /// `Store` for direct debits. Each line has the reference of its mandate, and may claim an identity.
+    StoreDebits {
+        chunk: FileChunk,
+        mandates: List<MandateReference, CHUNK_LINES>,
+        identities: List<Identity, CHUNK_LINES>,
+    },
+    /// A direct debit of the chunk with which its transaction begins.
+    Debit(Debit),
 }
 
 impl Instruction {
@@ -218,57 +232,76 @@ impl Instruction {
 
     /// The identities that it states.
     pub fn identities(&self) -> &[Identity] {
-        if let Self::IdentifiedChunk { identities, .. } | Self::IdentifiedStore { identities, .. } = self {
+        if let Self::IdentifiedChunk { identities, .. }
+        | Self::IdentifiedStore { identities, .. }
+        | Self::StoreDebits { identities, .. } = self
+        {
             identities
         } else {
             &[]
         }
+    }
+
+    /// The chunk that it stores, with the mandates of its lines if they are direct debits.
+    pub fn stored(&self) -> Option<(&FileChunk, &[MandateReference])> {
+        if let Self::StoreDebits { chunk, mandates, .. } = self {
+            return Some((chunk, mandates));
+        }
+        if let Self::Store(chunk) | Self::IdentifiedStore { chunk, .. } = self { Some((chunk, &[])) } else { None }
+    }
+
+    /// The line that it pays or collects.
+    pub const fn line(&self) -> Option<&Line> {
+        if let Self::Line(line) | Self::Debit(Debit { line, .. }) = self { Some(line) } else { None }
     }
 }
 
 impl Described for Instruction {
     fn since(&self) -> u32 {
         match self {
+            Self::Open(header) | Self::Prepare { header, .. } | Self::Release { header, .. }
+                if header.mode == Mode::Collect =>
+            {
+                6
+            }
             Self::Open(_) | Self::Chunk(_) | Self::Line(_) | Self::Cancel(_) => 3,
             Self::Prepare { .. } | Self::Store(_) | Self::Release { .. } => 4,
-            Self::IdentifiedChunk { .. } | Self::IdentifiedStore { .. } => 6,
+            Self::IdentifiedChunk { .. } | Self::IdentifiedStore { .. } | Self::StoreDebits { .. } | Self::Debit(_) => {
+                6
+            }
         }
     }
 
     fn steps(&self) -> usize {
         match self {
             Self::Open(_) | Self::Cancel(_) | Self::Prepare { .. } | Self::Release { .. } => TOTALS_MAX,
-            Self::Store(chunk) | Self::IdentifiedStore { chunk, .. } => chunk.lines.len().saturating_add(2),
+            Self::Store(chunk) | Self::IdentifiedStore { chunk, .. } | Self::StoreDebits { chunk, .. } => {
+                chunk.lines.len().saturating_add(2)
+            }
             // A second key is about a third of a line's cost.
             Self::IdentifiedChunk { identities, .. } => identities.len().div_ceil(3).saturating_add(2),
             Self::Chunk(_) => 2,
             Self::Line(_) => 1,
+            Self::Debit(_) => 3,
         }
     }
 }
 
 impl<'a> Declared<'a> for &'a Instruction {
     fn visibility(self) -> Visibility {
-        Visibility::Bilateral
+        let Instruction::Debit(debit) = self else { return Visibility::Bilateral };
+        Visibility::Only(vec![Actor::Account(debit.line.payer), Actor::Account(debit.creditor)])
     }
 
     fn purpose(self) -> Option<Purpose<'a>> {
-        match self {
-            Instruction::Line(line) => Some(Purpose {
-                order: Some(&line.order),
-                end_to_end_id: optional(&line.end_to_end_id),
-                remittance: optional(&line.remittance),
-                ..Purpose::of(PaymentKind::Payout)
-            }),
-            Instruction::Open(_)
-            | Instruction::Chunk(_)
-            | Instruction::Cancel(_)
-            | Instruction::Prepare { .. }
-            | Instruction::Store(_)
-            | Instruction::Release { .. }
-            | Instruction::IdentifiedChunk { .. }
-            | Instruction::IdentifiedStore { .. } => None,
-        }
+        let line = self.line()?;
+        let bare = if let Instruction::Debit(debit) = self {
+            Purpose { mandate: Some(debit.mandate.as_str()), ..Purpose::of(PaymentKind::DirectDebit) }
+        } else {
+            Purpose::of(PaymentKind::Payout)
+        };
+        let (end_to_end_id, remittance) = (optional(&line.end_to_end_id), optional(&line.remittance));
+        Some(Purpose { order: Some(&line.order), end_to_end_id, remittance, ..bare })
     }
 }
 
@@ -310,6 +343,18 @@ pub enum State {
     Stored(Box<Stored>),
     /// The identities of a stored or staged chunk.
     Identities(ChunkIdentities),
+    /// A chunk of a stored file of direct debits, with the mandate of each line.
+    StoredDebits(Box<Stored>, List<MandateReference, CHUNK_LINES>),
+}
+
+impl State {
+    /// The stored chunk that it is, with the mandates of its lines if they are direct debits.
+    pub fn stored(&self) -> Option<(&Stored, &[MandateReference])> {
+        if let Self::StoredDebits(stored, mandates) = self {
+            return Some((stored, mandates));
+        }
+        if let Self::Stored(stored) = self { Some((stored, &[])) } else { None }
+    }
 }
 
 /// The identities of the lines of a stored or staged chunk. Internal to Syndic's crates.
@@ -469,81 +514,6 @@ impl Done {
     pub fn is_paid(&self, place: u32) -> bool {
         self.paid.checked_shr(place).is_some_and(|bits| bits & 1 == 1)
     }
-}
-
-/// Why an instruction about a payout is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
-pub enum Refusal {
-    /// The header has no line, no total, totals out of order, or an empty window.
-    HeaderMalformed,
-    /// There is no such payout.
-    Unknown,
-    /// The transaction is not one chunk followed by its lines, or the step does not fit the mode.
-    ChunkMalformed,
-    /// The lines are not those that the payer signed.
-    NotSigned,
-    /// This transaction ran or staged the chunk.
-    ChunkRepeated(TransactionId),
-    /// The window opens at this time.
-    NotYet(Timestamp),
-    /// The window closed at this time.
-    Expired(Timestamp),
-    /// It was cancelled.
-    Cancelled,
-    /// The payer's keys have changed.
-    KeysChanged,
-    /// The lines do not add up to the totals.
-    TotalsDiffer,
-    /// Not every chunk is staged.
-    NotCommitted,
-    /// It is committed or completed.
-    Final,
-    /// The payout that this transaction opened has staged the order.
-    OrderPending(TransactionId),
-    /// An account can't be closed with this many staged lines in its favour.
-    Incoming(u64),
-    /// A stored file can have at most this many lines.
-    TooManyLines(u32),
-    /// The chunk is stored already.
-    AlreadyStored,
-    /// This many chunks of the file are not stored.
-    NotStored(u32),
-    /// The header is not the one that was prepared.
-    HeaderDiffers,
-    /// The file was released before.
-    Released,
-    /// Earlier chunks of the stored file must run first.
-    NotDue,
-}
-
-refusals! { Refusal, _money;
-    HeaderMalformed => "payout_malformed", Permanent, Public,
-        "a payout needs at least one line, one total per asset in ascending order, and a window that is not empty and, if it is all or nothing, at most a day";
-    Unknown => "no_payout", Transient, Public, "there is no such payout";
-    ChunkMalformed => "payout_chunk_malformed", Permanent, Public,
-        "the transaction must be one chunk followed by all of its lines, with a step that fits the payout's mode";
-    NotSigned => "payout_lines_not_signed", Permanent, Public, "the lines are not those that the payer signed";
-    ChunkRepeated(first) => "payout_chunk_repeated", Permanent, Public, "the chunk was already accepted, in transaction {first}";
-    NotYet(from) => "payout_not_yet_valid", Transient, Public, "the payout cannot run before {from}", from = utc(*from);
-    Expired(at) => "payout_expired", Permanent, Public, "the payout expired at {at}", at = utc(*at);
-    Cancelled => "payout_cancelled", Permanent, Public, "the payout was cancelled";
-    KeysChanged => "payout_keys_changed", Transient, Public, "the payer's keys have changed since the payout was signed";
-    TotalsDiffer => "payout_totals_differ", Permanent, Public, "the lines do not add up to the totals that the payer signed";
-    NotCommitted => "payout_not_committed", Transient, Public, "the payout is all or nothing, and not every chunk is staged yet";
-    Final => "payout_final", Permanent, Public, "the payout is committed or completed, so it cannot be cancelled";
-    OrderPending(by) => "order_pending", Transient, Public,
-        "the order is part of the all-or-nothing payout of transaction {by}, which is not finished";
-    Incoming(count) => "account_has_incoming_payouts", Transient,
-        Unscoped("the account cannot be closed: payout lines in its favour are staged"),
-        "the account cannot be closed: it is the payee of {count} staged payout line(s)";
-    TooManyLines(most) => "payout_too_many_lines", Permanent, Public,
-        "a stored file can have at most {most} lines: split it into several files";
-    AlreadyStored => "payout_chunk_stored", Permanent, Public, "the chunk is already stored";
-    NotStored(missing) => "payout_not_stored", Transient, Public,
-        "the file cannot be released: {missing} of its chunks are not stored yet";
-    HeaderDiffers => "payout_header_differs", Permanent, Public, "the header is not that of the prepared file";
-    Released => "payout_released", Permanent, Public, "the file was already released";
-    NotDue => "payout_chunk_not_due", Transient, Public, "earlier chunks of the stored file must run first";
 }
 
 /// What happened to a payout, or to one of its lines.

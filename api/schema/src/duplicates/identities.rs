@@ -59,6 +59,18 @@ impl Namespace<'_> {
         let names = (names.0.as_str(), names.1, names.2, names.3.as_str());
         Identity::new(start(("period", self.kind == OrderKind::Collection, self.secret, names)), [0; 8], part)
     }
+
+    /// The identity of the share of a split salary that goes to one account.
+    pub fn share(self, salary: Identity, account: AccountId) -> Identity {
+        let [first, second, third, fourth] =
+            start(("account", salary.subject, self.secret, account.to_string().as_str()));
+        Identity::new(salary.subject, [0, 0, 0, 0, first, second, third, fourth], salary.part)
+    }
+}
+
+/// Whether an identity is that of a period, or of a share of one.
+pub fn is_period(identity: Identity) -> bool {
+    identity.party.starts_with(&[0; 4])
 }
 
 /// The same text for all the ways in which people and spreadsheets write a number.
@@ -95,6 +107,12 @@ pub fn check_number(number: &str) -> Result<(), &'static str> {
     }
 }
 
+/// As in `RE-7 reminder` or `RE-7 RE-8`, which would be another identity than `RE-7`.
+fn has_word_after_number(text: &str) -> bool {
+    let mut later = text.split_whitespace().skip_while(|word| !word.contains(char::is_numeric)).skip(1);
+    later.any(|word| word.chars().filter(|character| character.is_alphabetic()).count() > 1)
+}
+
 /// Refuses a text that is not the number of one invoice.
 ///
 /// # Errors
@@ -106,6 +124,8 @@ pub fn check_invoice(invoice: &str) -> Result<(), &'static str> {
     } else if [";", ", ", "+", "&", " and ", " und ", "、", "，"].iter().any(|separator| invoice.contains(separator))
     {
         Err("it looks like a list, but each invoice needs a payment of its own")
+    } else if has_word_after_number(invoice) {
+        Err("other words follow the number: give the layout a pattern that leaves them out, such as \"Invoice {} *\"")
     } else {
         Ok(())
     }
@@ -166,7 +186,18 @@ mod tests {
 
     #[test]
     fn a_placeholder_a_list_or_a_mangled_number_is_no_invoice() {
-        for text in ["", " - ", "NOTPROVIDED", "Wages", "INV-1, INV-2", "17+18", "2.02612E+11", "#N/A"] {
+        for text in [
+            "",
+            " - ",
+            "NOTPROVIDED",
+            "Wages",
+            "INV-1, INV-2",
+            "17+18",
+            "RE-7 reminder",
+            "RE-7 RE-8",
+            "2.02612E+11",
+            "#N/A",
+        ] {
             assert!(check_invoice(text).is_err(), "{text}");
         }
     }

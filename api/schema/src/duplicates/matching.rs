@@ -6,7 +6,7 @@
 
 mod copies;
 mod declared;
-mod rows;
+pub(super) mod rows;
 
 pub use super::rules::invoice_texts;
 
@@ -394,8 +394,12 @@ impl<'a> Matcher<'a> {
         self.round((Reason::Details, Warns), money, &|pair| {
             let is_returned = pair.payment.state == ExistingState::Returned && !pair.references_differ();
             let has_other_id = pair.has_same_text() && pair.references_differ() && !pair.dates_differ();
-            let has_other_date =
-                pair.payment.is_pending() && pair.has_same_id() && !pair.texts_differ() && !pair.references_differ();
+            // A salary that is paid early by hand has the text of its waiting line, but not its id.
+            let is_line = !pair.request.file && pair.payment.file().is_some() && pair.has_same_text();
+            let has_other_date = pair.payment.is_pending()
+                && (pair.has_same_id() || is_line)
+                && !pair.texts_differ()
+                && !pair.references_differ();
             // Daily wages look like this, and so does yesterday's export under today's run.
             let is_repeated = pair.request.file && versions.has_same_id_and_own_text(pair) && pair.payment.was_paid();
             is_returned

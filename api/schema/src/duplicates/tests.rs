@@ -244,6 +244,41 @@ fn rows_without_a_reference_are_told_apart_by_dates_runs_and_texts() {
 }
 
 #[test]
+fn a_single_payment_with_the_amount_and_text_of_a_waiting_line_gets_a_warning() {
+    let single = |ledger: &str, row: &str| check_with(ledger, row, |request, _| request.file = false);
+    let waiting = "pending Wages:101,1,300,,Salary@20";
+    for (row, expected) in [
+        (":,1,300,,Salary", "warning"),
+        ("Early:7,1,300,,Salary", "warning"),
+        (":,1,300,,Bonus", "new"),
+        (":,1,30,,Salary", "new"),
+        (":,1,300", "new"),
+    ] {
+        assert_eq!(single(waiting, row), expected, "{row}");
+    }
+    assert_eq!(single("cancelled Wages:101,1,300,,Salary@20", ":,1,300,,Salary"), "new");
+}
+
+#[test]
+fn an_expense_is_told_from_a_waiting_salary_by_its_text_or_by_two_identities() {
+    let waiting = "pending Wages:101,1,300,,Salary@3";
+    let declared = |row: &str, sources: [Option<u8>; 2]| {
+        let [own, other] = sources.map(|source| Some(IdentityText(Identity::new([source?; 12], [0; 8], 1))));
+        check_with(waiting, row, |request, evidence| {
+            (request.payments[0].identity, evidence.payments[0].identity) = (own.clone(), other.clone());
+        })
+    };
+    // With an undeclared side, this may be a corrected payroll.
+    for sources in [[None, None], [Some(1), None], [None, Some(2)]] {
+        assert_eq!(declared("Expenses:101,1,12", sources), "?correction");
+        assert_eq!(declared("Expenses:101,1,12,,Taxi", sources), "new");
+    }
+    for row in ["Expenses:101,1,12", "Expenses:101,1,300,,Salary"] {
+        assert_eq!(declared(row, [Some(1), Some(2)]), "new", "{row}");
+    }
+}
+
+#[test]
 fn moved_and_corrected_rows_are_never_new_and_equal_rows_are_counted() {
     check(&[
         ("1,2,20@-90 | 2,3,30@-90", "1,1,10 | 2,2,20 | 3,3,30", "keyconflict+ ?details+ ?details"),

@@ -318,6 +318,10 @@ pub struct CheckoutsQuery {
     pub account: AccountText,
     /// Leaves out requests that were made for fewer milliseconds than this, such as those of tills.
     pub lifetime_min: Option<Whole>,
+    /// The `next` of the previous page.
+    pub after: Option<String>,
+    /// The page size: 1 to 1000, and 1000 by default.
+    pub limit: Option<u32>,
 }
 
 /// A payee's requests that can be paid once: open ones first, and then the newest.
@@ -326,10 +330,12 @@ pub struct CheckoutsQuery {
 pub struct CheckoutList {
     /// At most 1000 entries.
     pub checkouts: Vec<Checkout>,
+    /// Pass it as `after` for the next page. Absent on the last page. A request that ends between two pages can be listed twice.
+    pub next: Option<String>,
 }
 
 impl From<Vec<Checkout>> for CheckoutList {
     fn from(checkouts: Vec<Checkout>) -> Self {
-        Self { checkouts }
+        Self { checkouts, next: None }
     }
 }

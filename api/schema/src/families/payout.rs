@@ -1,13 +1,12 @@
 //! Payouts as JSON: their instructions, their events, and the answers of their routes.
 
+mod instructions;
 pub mod stored;
 mod views;
 
 pub use views::{LineProofQuery, Payout, PayoutPage, PayoutsQuery, ProvenLine};
 
-use super::FamilyJson;
 use crate::field_error::FieldError;
-use crate::lookup::{Details, Lookup};
 use crate::number::Whole;
 use crate::payment_failure::PaymentFailure;
 use crate::text::{
@@ -16,16 +15,9 @@ use crate::text::{
 };
 use stored::{PayoutHeader, PayoutLine};
 use syndic_api_schema_derive::json;
-use syndic_types::families::payout::{
-    Change, Chunk, Event, FileChunk, Header, Instruction, Line, Mode, PayoutId, Refusal, Status, Step, Totals,
-};
-use syndic_types::families::refusal::Money;
+use syndic_types::families::payout::{Header, Mode, Status, Totals};
 use syndic_types::hash::parse_hex;
-use syndic_types::instruction::Order;
 use syndic_types::numbers::{Amount, Timestamp};
-use syndic_types::receipt_tree::ReceiptPath;
-use syndic_types::time_text::utc;
-use syndic_types::transaction::TransactionId;
 
 /// Lists an account's payouts ([`PayoutsQuery`], [`PayoutPage`]).
 pub const PAYOUTS: &str = "/v1/payouts";
@@ -261,6 +253,100 @@ pub enum InstructionJson {
         /// One for each line.
         identities: Vec<IdentityText>,
     },
+    /// `payout-open` for direct debits. The creditor signs. Needs protocol 6.
+    #[serde(rename = "payout-open-debits")]
+    #[schema(examples(json!({
+        "kind": "payout-open-debits", "header": {"payer": "CD23-2002", "run": "2026-11", "count": 2,
+        "salt": "0f".repeat(16), "root": "5e".repeat(32), "totals": [{"asset": "EUR", "amount": "5000"}],
+        "from": "1798758000000", "until": "1798761600000", "all_or_nothing": false}
+    })))]
+    OpenDebits {
+        /// The header. Its `payer` is the creditor, and `all_or_nothing` is false.
+        header: PayoutHeader,
+    },
+    /// `payout-prepare` for direct debits. Needs protocol 6.
+    #[serde(rename = "payout-prepare-debits")]
+    #[schema(examples(json!({
+        "kind": "payout-prepare-debits", "by": "ed25519:3b6a27bcceb6a42d62a3a8d02a6f0d73653215771de243a63ac048a18b59da29",
+        "header": {"payer": "CD23-2002", "run": "2026-11", "count": 2,
+        "salt": "0f".repeat(16), "root": "5e".repeat(32), "totals": [{"asset": "EUR", "amount": "5000"}],
+        "from": "1798758000000", "until": "1798761600000", "all_or_nothing": false}
+    })))]
+    PrepareDebits {
+        /// The file's header. Its `payer` is the creditor, and `all_or_nothing` is false.
+        header: PayoutHeader,
+        /// The key that signs: any one key of the creditor, or a restricted key that may transfer.
+        by: PublicKeyText,
+    },
+    /// `payout-store` for direct debits. Any key may sign. Needs protocol 6.
+    #[serde(rename = "payout-store-debits")]
+    #[schema(examples(json!({
+        "kind": "payout-store-debits", "creditor": "CD23-2002", "payout": format!("{}:0", "7a".repeat(32)), "index": 0,
+        "chunks": 1, "path": [], "lines": [{"payer": "AB11-1001", "payee": "CD23-2002", "asset": "EUR", "amount": "2500",
+        "run": "2026-11", "order": "17"}], "mandates": ["gym-17"], "identities": []
+    })))]
+    StoreDebits {
+        /// The account that collects.
+        creditor: AccountText,
+        /// The instruction that prepared the file.
+        payout: PaymentText,
+        /// The chunk's number, from 0.
+        index: u32,
+        /// The number of chunks.
+        chunks: u32,
+        /// The siblings from the chunk's leaf upwards.
+        path: Vec<DigestText>,
+        /// The chunk's lines. The payer of each is its debtor.
+        lines: Vec<PayoutLine>,
+        /// The reference of each line's mandate.
+        mandates: Vec<IdText>,
+        /// One for each line, or none.
+        identities: Vec<IdentityText>,
+    },
+    /// `payout-release` for direct debits. The creditor signs. Needs protocol 6.
+    #[serde(rename = "payout-release-debits")]
+    #[schema(examples(json!({
+        "kind": "payout-release-debits", "creditor": "CD23-2002", "payout": format!("{}:0", "7a".repeat(32)),
+        "header": {"payer": "CD23-2002", "run": "2026-11", "count": 2,
+        "salt": "0f".repeat(16), "root": "5e".repeat(32), "totals": [{"asset": "EUR", "amount": "5000"}],
+        "from": "1798758000000", "until": "1798761600000", "all_or_nothing": false}
+    })))]
+    ReleaseDebits {
+        /// The account that collects.
+        creditor: AccountText,
+        /// The instruction that prepared the file.
+        payout: PaymentText,
+        /// The file's header, unchanged.
+        header: PayoutHeader,
+    },
+    /// One direct debit of the chunk with which its transaction begins. Needs protocol 6.
+    #[serde(rename = "payout-debit")]
+    #[schema(examples(json!({
+        "kind": "payout-debit", "payer": "AB11-1001", "creditor": "CD23-2002", "reference": "gym-17", "payee": "CD23-2002",
+        "asset": "EUR", "amount": "2500", "run": "2026-11", "order": "17"
+    })))]
+    Debit {
+        /// The account that is debited.
+        payer: AccountText,
+        /// The account that collects.
+        creditor: AccountText,
+        /// The reference of the mandate.
+        reference: IdText,
+        /// The account that is paid: the creditor, or its sub-merchant.
+        payee: AccountText,
+        /// The asset.
+        asset: AssetText,
+        /// The amount, in minor units.
+        amount: Whole,
+        /// The run of the creditor's order key.
+        run: RunText,
+        /// The order id.
+        order: IdText,
+        /// The creditor's reference.
+        end_to_end_id: Option<IdText>,
+        /// A text for the payer.
+        remittance: Option<RemittanceText>,
+    },
 }
 
 /// The events.
@@ -327,225 +413,5 @@ impl From<&Header> for PayoutHeader {
             until: Whole(header.until.get()),
             all_or_nothing: header.mode == Mode::AllOrNothing,
         }
-    }
-}
-
-/// The count, run, totals and mode of a header in words.
-fn header_text(header: &Header, money: &Money<'_>) -> String {
-    let totals: Vec<String> = header.totals.iter().map(|(asset, amount)| money.of(*amount, *asset)).collect();
-    let mode = if header.mode == Mode::AllOrNothing { "all or nothing" } else { "line by line" };
-    format!("{} payments of run {}, {} in total, {mode}", header.count, header.run, totals.join(" and "))
-}
-
-fn window_text(header: &Header) -> String {
-    let from =
-        if header.from == Timestamp::ZERO { "on release".to_owned() } else { format!("at {}", utc(header.from)) };
-    format!("due {from} and valid until {}", utc(header.until))
-}
-
-const fn parts(id: PayoutId) -> (AccountText, PaymentText) {
-    (AccountText(id.payer), PaymentText(id.opened))
-}
-
-/// The identified form of an instruction that runs or stores a chunk.
-fn identified(plain: Instruction, identities: &[IdentityText]) -> Result<Instruction, FieldError> {
-    let identities = listed("identities", identities.iter().map(|identity| identity.0))?;
-    Ok(match plain {
-        Instruction::Chunk(chunk) => Instruction::IdentifiedChunk { chunk, identities },
-        Instruction::Store(chunk) => Instruction::IdentifiedStore { chunk, identities },
-        other => other,
-    })
-}
-
-impl InstructionJson {
-    fn with_identities(self, instruction: &Instruction) -> Self {
-        let identities = instruction.identities().iter().copied().map(IdentityText).collect();
-        match self {
-            Self::Chunk { payer, payout, index, chunks, path, step } => {
-                Self::IdentifiedChunk { payer, payout, index, chunks, path, step, identities }
-            }
-            Self::Store { payer, payout, index, chunks, path, lines } => {
-                Self::IdentifiedStore { payer, payout, index, chunks, path, lines, identities }
-            }
-            other => other,
-        }
-    }
-}
-
-impl FamilyJson for InstructionJson {
-    type Instruction = Instruction;
-    type Refusal = Refusal;
-    type Event = Event;
-    type EventJson = EventJson;
-
-    fn read(&self) -> Result<Instruction, FieldError> {
-        Ok(match self.clone() {
-            Self::Open { payer, run, root, salt, count, totals, from, until, all_or_nothing } => {
-                let header = PayoutHeader { payer, run, root, salt, count, totals, from, until, all_or_nothing };
-                Instruction::Open(header_of(header)?)
-            }
-            Self::Chunk { payer, payout, index, chunks, path, step } => Instruction::Chunk(Chunk {
-                payout: PayoutId { payer: payer.0, opened: payout.0 },
-                path: ReceiptPath {
-                    position: index,
-                    count: chunks,
-                    siblings: listed("path", path.iter().map(|each| each.0))?,
-                },
-                step: match step {
-                    PayoutStep::Pay => Step::Pay,
-                    PayoutStep::Stage => Step::Stage,
-                    PayoutStep::Settle => Step::Settle,
-                },
-            }),
-            Self::Line { payer, payee, asset, amount, run, order, end_to_end_id, remittance } => {
-                Instruction::Line(Line {
-                    payer: payer.0,
-                    payee: payee.0,
-                    asset: asset.0,
-                    amount: Amount::new(amount.0),
-                    order: Order { run: run.0, id: order.0 },
-                    end_to_end_id: end_to_end_id.map(|id| id.0),
-                    remittance: remittance.map(|text| text.0),
-                })
-            }
-            Self::Cancel { payer, payout } => Instruction::Cancel(PayoutId { payer: payer.0, opened: payout.0 }),
-            Self::Prepare { header, by } => Instruction::Prepare { header: header_of(header)?, by: by.0 },
-            Self::Store { payer, payout, index, chunks, path, lines } => Instruction::Store(FileChunk {
-                payout: PayoutId { payer: payer.0, opened: payout.0 },
-                path: ReceiptPath {
-                    position: index,
-                    count: chunks,
-                    siblings: listed("path", path.iter().map(|each| each.0))?,
-                },
-                lines: listed("lines", lines.iter().map(Line::from))?,
-            }),
-            Self::Release { payer, payout, header } => Instruction::Release {
-                payout: PayoutId { payer: payer.0, opened: payout.0 },
-                header: header_of(header)?,
-            },
-            Self::IdentifiedChunk { payer, payout, index, chunks, path, step, identities } => {
-                identified(Self::Chunk { payer, payout, index, chunks, path, step }.read()?, &identities)?
-            }
-            Self::IdentifiedStore { payer, payout, index, chunks, path, lines, identities } => {
-                identified(Self::Store { payer, payout, index, chunks, path, lines }.read()?, &identities)?
-            }
-        })
-    }
-
-    fn write(instruction: &Instruction) -> Self {
-        match instruction.clone() {
-            Instruction::Open(header) => {
-                let PayoutHeader { payer, run, root, salt, count, totals, from, until, all_or_nothing } =
-                    PayoutHeader::from(&header);
-                Self::Open { payer, run, root, salt, count, totals, from, until, all_or_nothing }
-            }
-            Instruction::Chunk(Chunk { payout, path, step }) => {
-                let step = match step {
-                    Step::Pay => PayoutStep::Pay,
-                    Step::Stage => PayoutStep::Stage,
-                    Step::Settle => PayoutStep::Settle,
-                };
-                let ((payer, payout), siblings) = (parts(payout), path.siblings.iter().copied().map(DigestText));
-                Self::Chunk { payer, payout, index: path.position, chunks: path.count, path: siblings.collect(), step }
-            }
-            Instruction::Line(line) => Self::Line {
-                payer: AccountText(line.payer),
-                payee: AccountText(line.payee),
-                asset: AssetText(line.asset),
-                amount: Whole(line.amount.get()),
-                run: RunText(line.order.run),
-                order: IdText(line.order.id),
-                end_to_end_id: line.end_to_end_id.map(IdText),
-                remittance: line.remittance.map(RemittanceText),
-            },
-            Instruction::Cancel(id) => Self::Cancel { payer: AccountText(id.payer), payout: PaymentText(id.opened) },
-            Instruction::Prepare { header, by } => Self::Prepare { header: (&header).into(), by: PublicKeyText(by) },
-            Instruction::Store(FileChunk { payout, path, lines }) => Self::Store {
-                payer: AccountText(payout.payer),
-                payout: PaymentText(payout.opened),
-                index: path.position,
-                chunks: path.count,
-                path: path.siblings.iter().copied().map(DigestText).collect(),
-                lines: lines.iter().map(PayoutLine::from).collect(),
-            },
-            Instruction::Release { payout, header } => {
-                let (payer, payout) = parts(payout);
-                Self::Release { payer, payout, header: (&header).into() }
-            }
-            Instruction::IdentifiedChunk { chunk, .. } => {
-                Self::write(&Instruction::Chunk(chunk)).with_identities(instruction)
-            }
-            Instruction::IdentifiedStore { chunk, .. } => {
-                Self::write(&Instruction::Store(chunk)).with_identities(instruction)
-            }
-        }
-    }
-
-    fn event(event: &Event) -> Option<EventJson> {
-        let (payer, payout) = parts(event.payout);
-        Some(match event.change {
-            Change::Status(status) => EventJson::Payout { payer, payout, status: status.into() },
-            Change::LineRefused(failure) => EventJson::PayoutLineRefused { payer, payout, failure: failure.into() },
-            Change::Discarded => EventJson::PayoutChunkDiscarded { payer, payout },
-        })
-    }
-
-    fn describe(instruction: &Instruction, money: &Money<'_>) -> String {
-        match instruction {
-            Instruction::Open(header) => {
-                format!("{} authorises {}, until {}", header.payer, header_text(header, money), utc(header.until))
-            }
-            Instruction::Prepare { header, .. } => {
-                format!("{} prepares a file of {}, {}", header.payer, header_text(header, money), window_text(header))
-            }
-            Instruction::Store(FileChunk { payout, path, lines })
-            | Instruction::IdentifiedStore { chunk: FileChunk { payout, path, lines }, .. } => format!(
-                "store {} lines as chunk {} of {} of file {}",
-                lines.len(),
-                path.position.saturating_add(1),
-                path.count,
-                payout.opened
-            ),
-            Instruction::Release { payout, header } => format!(
-                "{} releases file {} and authorises its {}, {}",
-                header.payer,
-                payout.opened,
-                header_text(header, money),
-                window_text(header)
-            ),
-            Instruction::Chunk(Chunk { payout, path, step })
-            | Instruction::IdentifiedChunk { chunk: Chunk { payout, path, step }, .. } => {
-                let verb = match step {
-                    Step::Pay => "pay",
-                    Step::Stage => "stage",
-                    Step::Settle => "settle",
-                };
-                format!(
-                    "{verb} chunk {} of {} of payout {}",
-                    path.position.saturating_add(1),
-                    path.count,
-                    payout.opened
-                )
-            }
-            Instruction::Line(Line { payer, payee, asset, amount, order, remittance, .. }) => {
-                let text = remittance.as_ref().map(|text| format!(": {text}")).unwrap_or_default();
-                format!(
-                    "{payer} pays {} to {payee} (order {} of run {}){text}",
-                    money.of(*amount, *asset),
-                    order.id,
-                    order.run
-                )
-            }
-            Instruction::Cancel(id) => format!("cancel payout {} of {}", id.opened, id.payer),
-        }
-    }
-
-    fn details(instruction: &Instruction, _: Lookup<'_>) -> Details {
-        let Instruction::Line(line) = instruction else { return Details::default() };
-        Details { pays_in: Some(line.asset), ..Details::default() }
-    }
-
-    fn first_transaction(refusal: &Refusal) -> Option<TransactionId> {
-        if let Refusal::ChunkRepeated(first) | Refusal::OrderPending(first) = refusal { Some(*first) } else { None }
     }
 }

@@ -20,6 +20,7 @@ use syndic_client::api::families::payout::stored::{StoredFileStatus, StoredLineS
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_check::{KeyToCheck, KnownPayment, RECENT_PERIOD};
 use syndic_client::api::payment_record::PaymentRecordKind;
+use syndic_client::api::payment_status::TrackedPayment;
 use syndic_client::api::text::{AccountText, DigestText};
 use syndic_client::api::transaction::Direction;
 use syndic_client::client::ClientError;
@@ -27,7 +28,7 @@ use syndic_client::tasks::keys::instructions_in;
 use syndic_client::tasks::keys::is_unavailable;
 use syndic_types::account::AccountId;
 use syndic_types::families::payment_order::remittance_digest;
-use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::instruction::{Actor, Instruction, PaymentId};
 use syndic_types::intended::Intended;
 use syndic_types::numbers::Timestamp;
 use syndic_types::transaction::TransactionId;
@@ -63,10 +64,12 @@ impl Checker<'_> {
             let matched = checks.iter().filter(|check| !super::is_protected(check));
             let ids = matched.filter_map(|check| Some(check.payment.as_ref()?.payment.as_ref()?.0));
             let tracked = statuses::of(client, ids.filter(|id| asked.insert(*id)), true).await.unwrap_or_default();
-            let returned =
-                tracked.payments.into_iter().filter(|each| each.returned.is_some_and(|sum| sum.0 >= each.amount.0));
-            let returned: HashSet<_> =
-                returned.filter_map(|each| Some((each.instruction()?, each.beneficiary?.0))).collect();
+            let mut returned = HashSet::new();
+            for each in tracked.payments {
+                if each.returned.is_some_and(|sum| sum.0 >= each.amount.0) && self.has_kept_returns(&each).await {
+                    returned.extend(each.instruction().zip(each.beneficiary.map(|payee| payee.0)));
+                }
+            }
             if returned.is_empty() {
                 return Ok(checks);
             }
@@ -81,6 +84,22 @@ impl Checker<'_> {
                 }
             }
         }
+    }
+
+    /// Whether the bookings show that the payer has kept a payment's returns. A node up to release 0.4.0 also counts those
+    /// that were returned in turn.
+    async fn has_kept_returns(&self, payment: &TrackedPayment) -> bool {
+        let (payer, payee) = (payment.originator.clone(), payment.beneficiary.clone());
+        let (account, counterparty) = if payment.creditor.is_some() { (payee, payer) } else { (payer, payee) };
+        let query = BookingsQuery { account, counterparty, from: Some(payment.time), ..BookingsQuery::default() };
+        let (mut returns, mut is_complete) = (Vec::new(), true);
+        let read = crate::search_index::each_booking(self.client, query, |booking: Booking| {
+            is_complete &= booking.kind != BookingKind::Unknown;
+            returns.extend(booking.returns.as_ref().map(|named| (booking.payment.0, named.0, booking.amount.0)));
+            true
+        })
+        .await;
+        matches!(read, Ok(None)) && is_complete && payment.instruction().is_some_and(|id| sent_back(id, &returns) <= 0)
     }
 
     /// Adds the orders of the runs, and the recent and pending payments. Returns why some may be missing.
@@ -253,6 +272,21 @@ impl Checker<'_> {
     }
 }
 
+/// How much of a payment's returns has gone to its payee again. `returns` has the id of each return, the payment that it names
+/// and its amount, oldest first.
+fn sent_back(payment: PaymentId, returns: &[(PaymentId, PaymentId, u64)]) -> i128 {
+    let mut went_to_payee = BTreeMap::from([(payment, true)]);
+    let mut sum = 0_i128;
+    for &(id, named, amount) in returns {
+        let Some(&is_to_payer) = went_to_payee.get(&named) else { continue };
+        went_to_payee.insert(id, !is_to_payer);
+        if named != payment {
+            sum += if is_to_payer { -i128::from(amount) } else { i128::from(amount) };
+        }
+    }
+    sum
+}
+
 fn known(booking: Booking) -> Option<KnownPayment> {
     let is_debit = booking.kind == BookingKind::DirectDebit;
     Some(KnownPayment {
@@ -269,4 +303,17 @@ fn known(booking: Booking) -> Option<KnownPayment> {
         time: Some(booking.time),
         approval: None,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_returns_of_a_payment_s_own_returns_are_sent_back() {
+        let id = |number: u8| format!("{number:064}:0").parse::<PaymentId>().unwrap();
+        let returns = [(1, 0, 30), (9, 8, 7), (2, 1, 10), (3, 2, 4), (4, 2, 6)];
+        let returns = returns.map(|(own, named, amount)| (id(own), id(named), amount));
+        assert_eq!([1, 2, 3, 4, 5].map(|count: usize| sent_back(id(0), &returns[..count])), [0, 0, 10, 6, 0]);
+    }
 }

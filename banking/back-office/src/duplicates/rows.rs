@@ -9,12 +9,16 @@ use syndic_client::api::duplicates::{
     ExistingPayment, IntendedPayment, PAYMENT_CHECKS_MAX, PaymentCheck, PaymentCheckReason as Reason,
     PaymentCheckStatus as Status, PaymentChecksRequest,
 };
+use syndic_client::api::file_review::LISTED_MAX;
 use syndic_client::api::payment_check::KnownPayment;
 use syndic_client::tasks::keys::is_unavailable;
 use syndic_types::account::AccountId;
 
 /// How many requests are open at once.
 const REQUESTS_AT_ONCE: usize = 2;
+
+/// How many paid rows keep their details for the review.
+const PAID_SHOWN_MAX: usize = 1_000;
 
 /// The payment at each place, up to the first that is missing. A file of a million rows is not kept in this form.
 pub(crate) type Rows<'a> = &'a dyn Fn(usize) -> Option<IntendedPayment>;
@@ -26,6 +30,8 @@ pub struct Findings {
     pub used: BTreeSet<usize>,
     /// The `row` of each is a place too.
     pub checks: BTreeMap<usize, PaymentCheck>,
+    /// For the review: the checks of the first rows in `used` that are paid, and of the first that differ from their payments.
+    pub shown: BTreeMap<usize, PaymentCheck>,
 }
 
 impl Findings {
@@ -34,6 +40,9 @@ impl Findings {
             check.row = check.row.and_then(|row| u32::try_from(*places.get(row as usize)?).ok());
             if is_protected(&check) && check.free_order.is_none() {
                 self.used.insert(*place);
+                let most =
+                    if check.status == Status::Paid { PAID_SHOWN_MAX } else { PAID_SHOWN_MAX + LISTED_MAX as usize };
+                self.shown.extend((self.shown.len() < most).then_some((*place, check)));
             } else if check.reason.is_some() || check.free_order.is_some() || check.identity.is_some() {
                 self.checks.insert(*place, check);
             }

@@ -1,22 +1,20 @@
 //! The identities of the rows of a source that declares what it pays.
 
-use super::columns::{Columns, Fault, shared_id};
+use super::columns::{Columns, Fault};
 use super::orders::Order;
 use crate::tables::rows::Row;
 use std::collections::BTreeMap;
-use syndic_client::api::duplicates::identities::{Namespace, Party, canonical, check_invoice, check_number};
-use syndic_payment_files::declaration::{Declaration, Field, Pays, period_of};
+use syndic_client::api::duplicates::declared_rows::{self, IdentifiedRow, Source};
+use syndic_client::api::duplicates::identities::{canonical, check_invoice, check_number};
+use syndic_payment_files::declaration::{Checks, Declaration, Paid, Pays};
+use syndic_types::account::AccountId;
 use syndic_types::families::payment_order::OrderKind;
 use syndic_types::identity::Identity;
 
-/// What a row says that it pays.
+/// The invoice or period that a row pays.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Declared {
-    /// The invoice number, or the period in its one form.
-    pub subject: Box<str>,
-    /// The number of the supplier or employee, if the source has one.
-    party: Option<Box<str>>,
-    part: u16,
+    pub paid: Paid,
     is_invoice: bool,
     /// Set by [`identify`].
     pub identity: Option<Identity>,
@@ -32,65 +30,26 @@ impl Declared {
         declaration: &Declaration,
         period: Option<&str>,
     ) -> Result<Self, Fault> {
-        let read = |name: &str, field: &Option<Field>, parse: &dyn Fn(&str) -> Result<String, &'static str>| {
-            let Some(field) = field else { return Ok(None) };
-            let fault = |reason| Fault::at(row, &field.column, reason);
-            let text = field.read(columns.cell(row, &field.column)).map_err(fault)?;
-            parse(text).map(Some).map_err(|reason| fault(format!("cannot read the {name} in {text:?}: {reason}")))
-        };
-        let number = |text: &str| check_number(text).map(|()| text.to_owned());
-        let is_invoice = declaration.kind == Pays::Invoices;
-        let (subject, party) = if is_invoice {
-            let invoice = |text: &str| check_invoice(text).map(|()| text.to_owned());
-            (read("invoice number", &declaration.invoice, &invoice)?, read("supplier", &declaration.supplier, &number)?)
-        } else {
-            (read("period", &declaration.period, &period_of)?, read("employee", &declaration.employee, &number)?)
-        };
-        let subject = match (subject, period) {
-            (Some(own), Some(named)) if own != named => {
-                return Err(Fault::at(row, "", format!("the row is for {own}, but --period is {named}")));
-            }
-            (own, named) => {
-                own.or(named.map(str::to_owned)).ok_or_else(|| Fault::at(row, "", "the period is missing"))?
-            }
-        };
-        let part = read("part", &declaration.part, &|text| part_of(text).map(|part| part.to_string()))?;
-        let part = part.and_then(|part| part.parse().ok()).unwrap_or(1);
-        Ok(Self {
-            subject: subject.into(),
-            party: party.map(Into::into),
-            part,
-            is_invoice,
-            identity: None,
-            is_enforced: false,
-        })
+        let paid = declaration.read(columns, row, period, Checks { invoice: check_invoice, party: check_number })?;
+        Ok(Self { paid, is_invoice: declaration.kind == Pays::Invoices, identity: None, is_enforced: false })
     }
 
     /// Its invoice number, if it pays one.
     pub fn invoice(&self) -> Option<&str> {
-        self.is_invoice.then_some(&self.subject)
+        self.is_invoice.then_some(&self.paid.subject)
     }
 
-    /// What it pays, in words.
+    /// Its invoice or period in words.
     pub fn name(&self) -> String {
+        let Paid { subject, party, part } = &self.paid;
         let (what, whose) = if self.is_invoice { ("invoice", "of supplier") } else { ("period", "for") };
-        let party = self.party.as_ref().map(|number| format!(" {whose} {number}")).unwrap_or_default();
-        let part = if self.part == 1 { String::new() } else { format!(", part {}", self.part) };
-        format!("{what} {}{party}{part}", self.subject)
+        let party = party.as_ref().map(|number| format!(" {whose} {number}")).unwrap_or_default();
+        let part = if *part == 1 { String::new() } else { format!(", part {part}") };
+        format!("{what} {subject}{party}{part}")
     }
 }
 
-/// `2` or `2/3`; the first if there is none.
-fn part_of(text: &str) -> Result<u16, &'static str> {
-    let number = text.split_once('/').map_or(text, |(number, _)| number).trim();
-    if number.is_empty() {
-        Ok(1)
-    } else {
-        number.parse().ok().filter(|part| *part > 0).ok_or("expected a number from 1")
-    }
-}
-
-/// Who is paid by a row, also by one that is no valid order.
+/// The supplier or employee of a row, also of one that is not a valid order.
 pub fn supplier_of(columns: &Columns<'_>, row: &Row, declaration: &Declaration) -> String {
     let layout = columns.layout;
     let number = declaration.supplier.as_ref().or(declaration.employee.as_ref());
@@ -100,67 +59,66 @@ pub fn supplier_of(columns: &Columns<'_>, row: &Row, declaration: &Declaration) 
     )
 }
 
-/// Numbers an employee's accounts in ascending order, so that the order of the rows does not matter.
-fn number_parts(orders: &mut [Order]) {
-    let mut rows: Vec<_> = (orders.iter_mut())
-        .filter_map(|order| {
-            let own = order.declared.as_deref_mut()?;
-            Some(((order.payer, own.subject.clone(), own.party.as_deref().map(canonical)), order.payee, own))
-        })
-        .collect();
-    rows.sort_unstable_by(|one, other| (&one.0, one.1).cmp(&(&other.0, other.1)));
-    for salary in rows.chunk_by_mut(|one, next| one.0 == next.0) {
-        for (part, same_account) in (1..u16::MAX).zip(salary.chunk_by_mut(|one, next| one.1 == next.1)) {
-            same_account.iter_mut().for_each(|(.., own)| own.part = part);
-        }
-    }
-}
-
-fn identity_of(order: &Order, own: &Declared, declaration: &Declaration) -> Result<Identity, &'static str> {
+/// Why a declared source cannot pay an order.
+fn obstacle(order: &Order, declaration: &Declaration) -> Option<&'static str> {
     if order.is_pull() {
-        return Err(
-            "the debtor is on another ledger, where a declared source cannot collect: put such rows into a file that \
-                    pays `ids`",
+        return Some(
+            "the debtor is on another ledger, where a declared source cannot collect: put such rows into a file that pays `ids`",
         );
     }
-    let needs_secret = "the payee is sealed, so its identity needs `secret` under [pays] in the layout: use the same random \
-                        text in every layout of this payer, and keep it";
-    let secret = if order.is_deposit() { declaration.secret.as_deref().ok_or(needs_secret)? } else { "" };
-    let names =
-        Namespace { kind: if order.debit.is_some() { OrderKind::Collection } else { OrderKind::Payment }, secret };
-    let party = own.party.as_deref().map_or(Party::Account(order.payee), Party::Number);
-    Ok(match own.invoice() {
-        Some(invoice) => names.invoice(party, invoice, own.part),
-        None => names.period(declaration.source.as_deref().unwrap_or_default(), &own.subject, party, own.part),
-    })
+    (order.is_deposit() && declaration.secret.is_none()).then_some(
+        "the payee is sealed, so its identity needs `secret` under [pays] in the layout: use the same random text in every \
+         layout of this payer, and keep it",
+    )
+}
+
+/// The result for each order, with the line of the row that it repeats. Each payer has identities of its own.
+fn results(orders: &[Order], declaration: &Declaration) -> Vec<(IdentifiedRow, Option<usize>)> {
+    let mut by_payer = BTreeMap::<AccountId, Vec<(usize, &Order, &Paid)>>::new();
+    for (place, order) in orders.iter().enumerate() {
+        by_payer.entry(order.payer).or_default().extend(order.declared.as_ref().map(|own| (place, order, &own.paid)));
+    }
+    let kind =
+        if orders.iter().any(|order| order.debit.is_some()) { OrderKind::Collection } else { OrderKind::Payment };
+    let source = Source { name: declaration.source.as_deref(), split_by_account: declaration.split_by_account, kind };
+    let mut all = vec![Default::default(); orders.len()];
+    for own in by_payer.values() {
+        let rows = own.iter().map(|(_, order, paid)| declared_rows::Row {
+            account: order.payee,
+            subject: &paid.subject,
+            party: paid.party.as_deref(),
+            part: paid.part,
+            order: order.id.as_str(),
+            secret: declaration.secret.as_deref().filter(|_| order.is_deposit()).unwrap_or_default(),
+        });
+        for ((place, ..), result) in own.iter().zip(declared_rows::identify(source, &rows.collect::<Vec<_>>())) {
+            let first = result.repeats.and_then(|index| Some(own.get(index as usize)?.1.line));
+            if let Some(slot) = all.get_mut(*place) {
+                *slot = (result, first);
+            }
+        }
+    }
+    all
 }
 
 /// Gives each order its identity, and an id of its own if the source's is missing or repeated. The routes must be known.
 pub fn identify(orders: &mut Vec<Order>, faults: &mut Vec<Fault>, declaration: &Declaration, is_enforced: bool) {
-    if declaration.split_by_account {
-        number_parts(orders);
-    }
-    let mut uses = BTreeMap::<_, usize>::new();
-    orders.iter().for_each(|order| *uses.entry((order.payer, order.id.clone())).or_default() += 1);
-    let mut lines = BTreeMap::new();
-    let mut identify = |order: &mut Order| -> Result<(), String> {
-        let Some(own) = order.declared.as_deref() else { return Ok(()) };
-        let identity = identity_of(order, own, declaration)?;
-        let first = *lines.entry((order.payer, identity)).or_insert(order.line);
-        if first != order.line {
+    let mut results = results(orders, declaration).into_iter();
+    let mut apply = |order: &mut Order| -> Result<(), String> {
+        let (result, first) = results.next().unwrap_or_default();
+        obstacle(order, declaration).map_or(Ok(()), Err)?;
+        let Some(own) = order.declared.as_deref_mut() else { return Ok(()) };
+        let identity = result.identity.ok_or(result.reason.unwrap_or_default())?.0;
+        (own.identity, own.is_enforced) = (Some(identity), is_enforced);
+        if let Some(first) = first {
             return Err(format!(
                 "row {first} pays {} too: delete one, or number the parts under [pays.part]",
                 own.name()
             ));
         }
-        if order.id.as_str().is_empty() || uses.get(&(order.payer, order.id.clone())).is_some_and(|count| *count > 1) {
-            let start = Some(order.id.as_str()).filter(|id| !id.is_empty()).unwrap_or("id");
-            order.id = shared_id(start, &identity.to_string()).parse().map_err(|reason| format!("{reason}"))?;
-        }
-        order.declared.iter_mut().for_each(|own| (own.identity, own.is_enforced) = (Some(identity), is_enforced));
+        order.id = result.order.map_or_else(|| order.id.clone(), |id| id.0);
         Ok(())
     };
-    orders.retain_mut(|order| {
-        identify(order).map_err(|reason| faults.push(Fault::on_line(order.line, "", reason))).is_ok()
-    });
+    orders
+        .retain_mut(|order| apply(order).map_err(|reason| faults.push(Fault::on_line(order.line, "", reason))).is_ok());
 }

@@ -92,10 +92,15 @@ impl Forecast {
         let holdings = read_holdings(client, accounts, named.into_iter()).await?;
         let mut forecast = Self::default();
         let mut totals: BTreeMap<(AccountId, AssetCode), BTreeMap<Timestamp, u64>> = BTreeMap::new();
+        let mut mandates =
+            read_mandates(client, &Vec::from_iter(orders.iter().map(|(place, order, _)| (*place, *order)))).await?;
+        // The debits may fall into later periods.
+        mandates.values_mut().for_each(|mandate| mandate.usage.clear());
         for (place, order, due) in orders {
-            if let Err(reason) = check_parties(order, &holdings, accounts) {
+            let allowed = order.mandate().map_or(Ok(()), |id| check_mandate(order, mandates.get(&id), assets));
+            if let Err(reason) = allowed.and_then(|()| check_parties(order, &holdings, accounts)) {
                 forecast.refused.insert(*place, reason);
-            } else if !accounts.hidden.contains(&order.payer) {
+            } else if order.debit.is_none() && !accounts.hidden.contains(&order.payer) {
                 let sum = totals.entry((order.payer, order.asset)).or_default().entry(*due).or_default();
                 *sum = sum.saturating_add(order.amount.get());
             }

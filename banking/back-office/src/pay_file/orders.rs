@@ -184,8 +184,8 @@ pub struct Known<'a> {
 }
 
 /// Reads all rows; `progress` is told of each.
-pub fn read(reading: &Reading<'_>, known: &Known<'_>, progress: impl Fn()) -> Result<OrderFile, String> {
-    let columns = Columns::find(reading).map_err(|fault| fault.to_string())?;
+pub fn read(reading: &Reading<'_>, known: &Known<'_>, progress: impl Fn()) -> Result<OrderFile, Fault> {
+    let columns = Columns::find(reading)?;
     let mut file = OrderFile { unused_columns: columns.unused(), ..OrderFile::default() };
     let resolved = RefCell::default();
     let is_same = |cell: &str, bank: &str, text: &str| known.directory.is_same(cell, bank, text);
@@ -208,7 +208,7 @@ pub fn read(reading: &Reading<'_>, known: &Known<'_>, progress: impl Fn()) -> Re
             Err(fault) => file.faults.push(fault),
         }
     });
-    read.map_err(|fault| fault.to_string())?;
+    read?;
     stop_credited(&mut file, &suppliers, &credit_notes);
     file.orders.shrink_to_fit();
     if reading.may_share_ids() {

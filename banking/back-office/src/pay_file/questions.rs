@@ -1,4 +1,4 @@
-//! A clerk's answers about rows that resemble other payments: at a terminal, or in a file.
+//! A clerk's answers about rows that resemble other payments, were cancelled or were edited: at a terminal, or in a file.
 
 use crate::assets::AssetBook;
 use crate::failure::Failure;
@@ -12,19 +12,60 @@ use syndic_types::hash::{self, Context};
 /// What a clerk says about a row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Answer {
-    /// It is the payment that it resembles, and is not paid.
+    /// It is the payment that it resembles, stays cancelled, or is accepted as edited. It makes no additional payment.
     Same,
-    /// It is an additional payment.
+    /// It is an additional payment, or is paid although it was cancelled.
     Pay,
 }
 
-/// A row that resembles another payment.
+/// What a question is about.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Topic {
+    /// The row resembles another payment.
+    Similar,
+    /// A person has cancelled or rejected the row.
+    Cancelled,
+    /// The row was edited after it was sent.
+    Edited,
+}
+
+impl Topic {
+    /// The answers, for people.
+    pub const fn choices(self) -> &'static str {
+        match self {
+            Self::Similar => "`same` if it is that payment, `pay` if it is an additional one",
+            Self::Cancelled => "`pay` to pay it after all, `skip` to leave it cancelled",
+            Self::Edited => "`accept` to leave a completed payment as it is, and otherwise to pay the row as it is now",
+        }
+    }
+
+    /// The answer that a word gives. A word of another topic gives none: `skip` must not accept an edited row.
+    pub fn answer_of(self, word: &str) -> Option<Answer> {
+        match (self, word.trim().to_lowercase().as_str()) {
+            (Self::Similar | Self::Cancelled, "pay" | "p") => Some(Answer::Pay),
+            (Self::Similar, "same" | "s") | (Self::Cancelled, "skip") | (Self::Edited, "accept") => Some(Answer::Same),
+            _ => None,
+        }
+    }
+
+    const fn word(self, answer: Answer) -> &'static str {
+        match (answer, self) {
+            (Answer::Pay, _) => "pay",
+            (Answer::Same, Self::Similar) => "same",
+            (Answer::Same, Self::Cancelled) => "skip",
+            (Answer::Same, Self::Edited) => "accept",
+        }
+    }
+}
+
+/// A row about which a person has to decide.
 #[derive(Clone)]
 pub struct Question<'a> {
     pub place: usize,
     pub order: Order,
     pub check: &'a PaymentCheck,
     pub text: String,
+    pub topic: Topic,
     pub answer: Option<Answer>,
 }
 
@@ -40,42 +81,55 @@ impl Question<'_> {
             let identity = self.order.declared.as_ref().and_then(|own| own.identity);
             digest = hash::hash_of(Context::Name, &(digest, identity, self.check.free_order.as_ref().map(|id| &id.0)));
         }
+        // A row that is cancelled once more is a new question.
+        if self.topic != Topic::Similar {
+            let source = self.check.payment.as_ref().and_then(|other| other.source.as_deref());
+            digest = hash::hash_of(Context::Name, &(digest, self.topic == Topic::Edited, source));
+        }
         format!("Q{:.16}", digest.to_string())
     }
 }
 
-pub fn answer_of(word: &str) -> Option<Answer> {
-    match word.trim().to_lowercase().as_str() {
-        "same" | "s" => Some(Answer::Same),
-        "pay" | "p" => Some(Answer::Pay),
-        _ => None,
-    }
-}
+/// Every word that answers some question.
+const WORDS: [&str; 7] = ["", "same", "s", "pay", "p", "skip", "accept"];
 
-/// Takes the answers from a file that [`write`] made, however a spreadsheet has saved it.
+/// Takes the answers from a file that [`save`] made, however a spreadsheet has saved it.
 pub fn read(path: &Path, run: &str, questions: &mut [Question<'_>]) -> Result<(), Failure> {
     let fault = |reason: String| Failure::usage(format!("--decisions {}: {reason}; nothing was paid", path.display()));
     let mut answers = HashMap::new();
-    read_pairs(path, ["question", "decision"], false, &mut |_, id, word| match answer_of(word) {
-        None if !word.is_empty() => Err(format!("column \"decision\": expected `same` or `pay`, not {word:?}")),
-        answer => match answers.insert(id.to_owned(), answer) {
-            Some(earlier) if earlier != answer => Err(format!("question {id} has two different answers")),
+    read_pairs(path, ["question", "decision"], false, &mut |_, id, word| {
+        let known = WORDS.into_iter().find(|known| known.eq_ignore_ascii_case(word.trim()));
+        let known = known
+            .ok_or_else(|| format!("column \"decision\": expected `same`, `pay`, `skip` or `accept`, not {word:?}"))?;
+        let known = match known {
+            "s" => "same",
+            "p" => "pay",
+            whole => whole,
+        };
+        match answers.insert(id.to_owned(), known) {
+            Some(earlier) if earlier != known => Err(format!("question {id} has two different answers")),
             _ => Ok(()),
-        },
+        }
     })
     .map_err(fault)?;
     for question in questions {
-        question.answer = answers.get(&question.id(run)).copied().flatten().or(question.answer);
+        let given = answers.get(&question.id(run)).and_then(|word| question.topic.answer_of(word));
+        question.answer = given.or(question.answer);
     }
     Ok(())
 }
 
-/// Writes the questions, with the answers that they have.
-pub fn write(path: &Path, run: &str, questions: &[Question<'_>], assets: &AssetBook) -> csv::Result<()> {
+/// Writes the questions, and keeps the answers that a clerk has entered in the file. Says whether the file has them now, or is
+/// left as it was because an answer in it cannot be read.
+pub fn save(path: &Path, run: &str, mut questions: Vec<Question<'_>>, assets: &AssetBook) -> bool {
+    (path.exists() && read(path, run, &mut questions).is_err()) || write(path, run, &questions, assets).is_ok()
+}
+
+fn write(path: &Path, run: &str, questions: &[Question<'_>], assets: &AssetBook) -> csv::Result<()> {
     let mut writer = csv::Writer::from_path(path)?;
     writer.write_record(["decision", "line", "order", "counterparty", "amount", "finding", "question"])?;
-    for question @ Question { order, text, answer, .. } in questions {
-        let word = answer.map_or("", |answer| if answer == Answer::Same { "same" } else { "pay" });
+    for question @ Question { order, text, topic, answer, .. } in questions {
+        let word = answer.map_or("", |answer| topic.word(answer));
         let line = order.line.to_string();
         let other = order.payee.to_string();
         let amount = assets.text(order.amount.get(), order.asset.as_str());

@@ -11,6 +11,7 @@ use crate::tables::selection::Selection;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
+use syndic_client::api::file_review::FileReview;
 use syndic_types::asset::AssetCode;
 
 /// A sum of any number of amounts of one asset.
@@ -59,6 +60,11 @@ pub struct Summary {
     /// Paid before, and recalled since without an answer.
     #[serde(skip_serializing_if = "is_zero")]
     pub recalled: usize,
+    /// By asset: the part of `paid before` that was returned in full, and so has not reached its payees.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub returned_totals: BTreeMap<String, String>,
+    /// The rows that are new, changed, removed, paid or in question.
+    pub review: FileReview,
     /// Bad rows that were left out.
     pub skipped: usize,
     /// Rows that say something else than when they were sent or paid.
@@ -113,6 +119,19 @@ fn payment_of(order: &Order, outcome: Option<&Outcome>) -> Payment {
         Some(Outcome::PaidOtherwise { payment, .. }) => (**payment).clone(),
         _ => Payment { payee: order.payee, asset: order.asset, amount: order.amount },
     }
+}
+
+/// The total of some orders in each asset.
+pub fn totals<'a>(
+    orders: impl Iterator<Item = &'a Order>,
+    decimals_of: &dyn Fn(AssetCode) -> u8,
+) -> BTreeMap<String, String> {
+    let mut sums = BTreeMap::new();
+    for order in orders {
+        let sum = sums.entry(order.asset).or_insert(Sum { units: 0, decimals: decimals_of(order.asset) });
+        sum.units = sum.units.saturating_add(u128::from(order.amount.get()));
+    }
+    sums.into_iter().map(|(asset, sum)| (asset.to_string(), sum.text())).collect()
 }
 
 /// Sums orders up. An order without an outcome counts as one that would be paid.
@@ -201,6 +220,9 @@ impl Summary {
             ));
         }
         lines.extend(self.amounts.iter().map(|(name, amount)| format!("  {name:<14} {amount:>20}")));
+        let came_back =
+            |(asset, sum)| format!("  {sum} {asset} of that was returned in full, and is not with its payees");
+        lines.extend(self.returned_totals.iter().map(came_back));
         lines.extend((!self.totals.is_empty()).then(|| "by payee's institution:".to_owned()));
         lines.extend(self.totals.iter().map(|(name, amount)| format!("  {name:<14} {amount:>20}")));
         lines.extend(self.shortfalls.iter().cloned());

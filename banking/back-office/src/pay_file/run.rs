@@ -1,11 +1,14 @@
 //! A run of `syndic pay-file`: pay a file of orders, each exactly once. `docs/integrate/payment-files.md` says all about it.
 
+mod answering;
 mod checking;
+mod dates;
 mod deciding;
 mod identities;
 mod judging;
 mod pulling;
 pub mod rejection;
+mod reviewing;
 mod sealed;
 pub mod stored;
 
@@ -16,7 +19,7 @@ use crate::pay_file::accounts::{Accounts, no_operator, payers_of};
 use crate::pay_file::columns::Fault;
 use crate::pay_file::forecast::{Forecast, funding_stages, lacking_funds};
 use crate::pay_file::input::FileArguments;
-use crate::pay_file::input::Input;
+use crate::pay_file::input::{Input, Reading};
 use crate::pay_file::journal::{Journal, Noted};
 use crate::pay_file::orders::Order;
 use crate::pay_file::outcome::Outcome;
@@ -86,7 +89,10 @@ pub trait Clerk: std::fmt::Debug + Sync {
     /// Loads key files, which may need passphrases.
     fn load_keys(&self, paths: &[PathBuf]) -> Result<Vec<SigningKey>, Failure>;
 
-    /// Answers some or all of the open questions about rows that look like earlier payments.
+    /// Adds to a recognised layout what its source pays, if the person says so.
+    fn declare(&self, reading: &mut Reading<'_>) -> Result<(), String>;
+
+    /// Answers some or all of the open questions about rows.
     fn ask(&self, questions: &mut [Question<'_>], assets: &AssetBook);
 }
 
@@ -143,7 +149,8 @@ async fn pay(connect: Connect<'_>, command: &PayFile, purpose: Purpose) -> Resul
         keys,
         mut warnings,
         protocol,
-        may_have_generated_ids,
+        traits,
+        secret_claims,
     } = command.check(&client, &book, &input, purpose).await?;
     let distant: Vec<Order> = orders.extract_if(.., |order| order.is_pull()).collect();
     let creditors = accounts.signers(&distant, &keys);
@@ -181,8 +188,12 @@ async fn pay(connect: Connect<'_>, command: &PayFile, purpose: Purpose) -> Resul
     }
     let payments = Payments { client: &client, run: &run, noted: &noted, assets: &book };
     warnings.extend(command.track(&payments, &distant, &input, &mut pulled_before).await);
-    let Judged { mut outcomes, mut earlier, edited, decided, verdict: judged } =
-        command.judge(&payments, &mut orders, (&input, &plan, &written.questions), may_have_generated_ids).await?;
+    let Judged { mut outcomes, mut earlier, edited, mut decided, review, verdict: judged } =
+        command.judge(&payments, &mut orders, (&input, &plan, &written.questions), traits).await?;
+    for (payer, claims) in secret_claims {
+        decided.claims.entry(payer).or_default().splice(..0, claims);
+    }
+    decided.claims.retain(|_, claims| !claims.is_empty());
     plan.check_dates(&outcomes)?;
     let judged = match judged {
         Ok(()) => command.check_waiting(&plan, &payments, &orders, &outcomes).await,
@@ -210,6 +221,8 @@ async fn pay(connect: Connect<'_>, command: &PayFile, purpose: Purpose) -> Resul
             recalled: earlier.recalled,
             warnings,
             opened: opened.clone(),
+            review: review.clone(),
+            returned_totals: report::totals(earlier.undone.keys().filter_map(|place| orders.get(*place)), &decimals_of),
             ..report::sum_up(orders, outcomes, &decimals_of)
         };
     let mut later =
@@ -341,7 +354,7 @@ fn verdict(summary: &Summary, result: &Path) -> Result<(), Failure> {
         "an order returned with AM05 was paid before; to pay any other returned order again, correct the cause and \
          give it a new order id; keep the ids of all other rows"
     } else if summary.cancelled > 0 {
-        "add --revive only if the cancelled orders are to be paid after all"
+        "answer `pay`, or add --revive for all, only if the cancelled orders are to be paid after all"
     } else {
         NEW_ID_HINT
     };

@@ -19,7 +19,9 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use syndic_client::api::families::approvals::ApprovalStatus;
 use syndic_client::api::families::payout::PayoutTotal;
-use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus, StoredLine, StoredLineStatus};
+use syndic_client::api::families::payout::stored::{
+    DirectedFile, StoredFile, StoredFileStatus, StoredLine, StoredLineStatus,
+};
 use syndic_client::api::number::Whole;
 use syndic_client::api::text::{AccountText, PaymentText};
 use syndic_client::client::Client;
@@ -27,8 +29,7 @@ use syndic_client::outbound::Delivery;
 use syndic_client::tasks::chunk_roots;
 use syndic_rules::exceptions::approval_command;
 use syndic_types::families::approvals::{self, Reference};
-use syndic_types::families::payout::{CHUNK_LINES, chunk_leaf};
-use syndic_types::families::payout::{Header, Line, PayoutId};
+use syndic_types::families::payout::{CHUNK_LINES, Header, Line, MandateReference, PayoutId, chunk_leaf, debits_root};
 use syndic_types::hash::Digest;
 use syndic_types::identity::Identity;
 use syndic_types::instruction::Instruction;
@@ -47,6 +48,9 @@ pub struct FileSummary {
     count: u32,
     totals: Vec<PayoutTotal>,
     all_or_nothing: bool,
+    /// Whether its lines are direct debits, which `payer` collects.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    collects: bool,
     /// Absent if it is paid as soon as it is approved.
     #[serde(skip_serializing_if = "Option::is_none")]
     due: Option<Whole>,
@@ -66,7 +70,7 @@ pub struct FileSummary {
 }
 
 impl FileSummary {
-    pub fn of(file: &StoredFile, book: &AssetBook, zone: &TimeZone) -> Self {
+    pub fn of(file: &DirectedFile, book: &AssetBook, zone: &TimeZone) -> Self {
         let header = &file.header;
         let run = header.run.0.as_str();
         let due = Some(header.from).filter(|from| from.0 > 0);
@@ -80,6 +84,7 @@ impl FileSummary {
             count: header.count,
             totals: header.totals.clone(),
             all_or_nothing: header.all_or_nothing,
+            collects: file.collects,
             due,
             valid_until: header.until,
             paid: file.paid,
@@ -102,7 +107,7 @@ impl FileSummary {
             self.due_text.clone(),
             self.run.clone(),
             self.status(),
-            self.count.to_string(),
+            format!("{}{}", self.count, if self.collects { " direct debits" } else { "" }),
             self.totals_text.clone(),
             self.paid.to_string(),
             self.refused.to_string(),
@@ -120,10 +125,11 @@ impl FileSummary {
     /// A few lines for people.
     pub fn description(&self) -> String {
         let mode = if self.all_or_nothing { ", all or nothing" } else { "" };
+        let kind = if self.collects { "direct debits" } else { "payments" };
         let mut lines = vec![
             format!("stored file {} of {}: {}", self.file.0, self.payer.0, self.status()),
             format!(
-                "  run {}: {} payments, {} in total{mode}, due {}",
+                "  run {}: {} {kind}, {} in total{mode}, due {}",
                 self.run, self.count, self.totals_text, self.due_text
             ),
         ];
@@ -156,24 +162,43 @@ pub fn cancel_command(file: PayoutId) -> String {
     format!("syndic scheduled cancel {} --payer {}", file.opened, file.payer)
 }
 
-/// The leaves of a header's Merkle tree. There is an identity for each line, or for none.
-fn leaves_of(header: &Header, lines: &[Line], identities: &[Identity]) -> Vec<Digest> {
-    let roots = chunk_roots(&header.salt, lines, Line::clone).into_iter();
-    let of_chunks = identities.chunks(CHUNK_LINES).chain(std::iter::repeat(&[][..]));
-    roots.zip(of_chunks).map(|(root, own)| chunk_leaf(root, own)).collect()
+/// All that the Merkle root of a header covers. Each line has a mandate or none has, and the same holds for identities.
+pub(crate) struct Content {
+    lines: Vec<Line>,
+    mandates: Vec<MandateReference>,
+    identities: Vec<Identity>,
 }
 
-/// Whether these are exactly the lines that a header commits to.
-fn are_lines_of(header: &Header, lines: &[Line], identities: &[Identity]) -> bool {
-    lines.len() == header.count as usize && receipts_root(&leaves_of(header, lines, identities)) == header.root
+/// The items of each chunk, without end.
+fn by_chunk<T>(items: &[T]) -> impl Iterator<Item = &[T]> {
+    items.chunks(CHUNK_LINES).chain(std::iter::repeat(&[][..]))
+}
+
+impl Content {
+    fn leaves(&self, salt: &[u8; 16]) -> Vec<Digest> {
+        let roots = chunk_roots(salt, &self.lines, Line::clone).into_iter().zip(by_chunk(&self.mandates));
+        roots
+            .zip(by_chunk(&self.identities))
+            .map(|((root, mandates), own)| chunk_leaf(debits_root(root, mandates), own))
+            .collect()
+    }
+
+    /// Whether a header commits to exactly this.
+    fn is_of(&self, header: &Header) -> bool {
+        self.lines.len() == header.count as usize && receipts_root(&self.leaves(&header.salt)) == header.root
+    }
 }
 
 /// All lines of a file, checked against the Merkle root of its header.
 pub async fn checked_lines(client: &Client, file: PayoutId, header: &Header) -> Result<Vec<StoredLine>, Failure> {
     let page = client.identified_lines(file).await?;
-    let (stored, identities) = (page.lines, Vec::from_iter(page.identities.iter().map(|identity| identity.0)));
-    let lines: Vec<Line> = stored.iter().map(|each| Line::from(&each.line)).collect();
-    if are_lines_of(header, &lines, &identities) {
+    let content = Content {
+        lines: page.lines.iter().map(|each| Line::from(&each.line)).collect(),
+        mandates: page.mandates.into_iter().map(|mandate| mandate.0).collect(),
+        identities: page.identities.iter().map(|identity| identity.0).collect(),
+    };
+    let (stored, lines) = (page.lines, &content.lines);
+    if content.is_of(header) {
         return Ok(stored);
     }
     if lines.len() < header.count as usize {
@@ -211,10 +236,12 @@ pub async fn note_paid(client: &Client, files: &[FileSummary]) -> Result<(), Fai
 }
 
 /// A table of a file's lines. One to another bank has the state of its delivery.
-pub fn lines_text(lines: &[StoredLine], deliveries: &[Delivery], book: &AssetBook) -> String {
+pub fn lines_text(owner: Actor, lines: &[StoredLine], deliveries: &[Delivery], book: &AssetBook) -> String {
     let deliveries: BTreeMap<PaymentId, String> =
         deliveries.iter().map(|delivery| (delivery.payment.0.instruction, delivery.to_string())).collect();
-    let mut rows = table(["order", "payee", "amount", "end-to-end id", "remittance", "status"]);
+    let collects = lines.iter().any(|each| Actor::Account(each.line.payer.0) != owner);
+    let mut rows =
+        table(["order", if collects { "debtor" } else { "payee" }, "amount", "end-to-end id", "remittance", "status"]);
     for StoredLine { line, status, payment, failure, .. } in lines {
         let status = match status {
             StoredLineStatus::Pending => "pending",
@@ -226,7 +253,11 @@ pub fn lines_text(lines: &[StoredLine], deliveries: &[Delivery], book: &AssetBoo
         };
         rows.add_row([
             line.order.0.to_string(),
-            line.payee.0.to_string(),
+            match collects {
+                true if Actor::Account(line.payee.0) != owner => format!("{}, for {}", line.payer.0, line.payee.0),
+                true => line.payer.0.to_string(),
+                false => line.payee.0.to_string(),
+            },
             book.text(line.amount.0, line.asset.0.as_str()),
             line.end_to_end_id.as_ref().map(|id| id.0.to_string()).unwrap_or_default(),
             line.remittance.as_ref().map(|words| words.0.to_string()).unwrap_or_default(),

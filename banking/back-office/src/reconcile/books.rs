@@ -86,6 +86,8 @@ pub struct Books {
     pub skipped: Skipped,
     pub unused_columns: Vec<String>,
     pub claims: Vec<Claim>,
+    /// The lines of the records whose status says that the money came back, in ascending order.
+    pub undone: Vec<u32>,
     /// The number of records that `--asset`, `--from` and `--to` left out.
     pub left_out: usize,
     /// Signs such as `$` that stand for several currencies, on records without a currency; each with its first place.

@@ -46,6 +46,8 @@ pub struct Ledger {
     /// The side of each record, whose amount may have lost its sign.
     pub sides: BTreeMap<AssetCode, Vec<Side>>,
     pub histories: HashMap<Holding, History>,
+    /// The payments that return another one.
+    pub returns: HashSet<PaymentId>,
     /// The conversions that debit an account.
     conversions: Vec<PaymentId>,
 }
@@ -78,6 +80,9 @@ impl Request<'_> {
             }
             if booking.kind == BookingKind::Fx && booking.direction == Direction::Debit {
                 ledger.conversions.push(booking.payment.0);
+            }
+            if booking.returns.is_some() {
+                ledger.returns.insert(booking.payment.0);
             }
             let side = if booking.direction == Direction::Debit { Side::Debits } else { Side::Credits };
             if self.only.is_none_or(|only| only == side) {

@@ -85,6 +85,11 @@ pub struct Report {
     /// The number of records that `--asset`, `--from` and `--to` left out.
     pub left_out: usize,
     pub skipped: Skipped,
+    /// The lines of the matched records whose status says that the money came back, although the ledger has no return.
+    pub not_returned: Vec<u32>,
+    /// The likely cause of most breaks, for people.
+    #[serde(skip)]
+    pub hint: Option<String>,
     breaks: Vec<Group>,
     guesses: Vec<Group>,
     /// The matches whose amounts differ.
@@ -370,6 +375,7 @@ impl Report {
         let others = [
             ("balances compared", self.balances_compared),
             ("records left out", self.left_out),
+            ("not returned", self.not_returned.len()),
             ("skipped records", self.skipped.count),
         ];
         let mut counts = vec![named((Kind::Matched, self.matched))];
@@ -429,6 +435,12 @@ impl Report {
             lines.extend(["the amounts of these matches differ within --amount-tolerance:".to_owned(), text(&rows)]);
         }
         lines.extend(more(self.within_tolerance, GUESSES_SHOWN));
+        lines.extend(self.not_returned.iter().take(GUESSES_SHOWN).map(|line| {
+            format!(
+                "line {line}: the status says that the money came back, but the ledger has no return of its payment"
+            )
+        }));
+        lines.extend(more(self.not_returned.len(), GUESSES_SHOWN));
         lines.extend(self.skipped.reasons.iter().take(SKIPPED_SHOWN).map(|reason| format!("skipped {reason}")));
         lines.extend(more(self.skipped.count, SKIPPED_SHOWN));
         lines.join("\n")
@@ -458,6 +470,13 @@ impl Report {
         ];
         if self.within_tolerance > 0 {
             sheets.push(sheet(&mut workbook, "Within tolerance", self.tolerated.iter())?);
+        }
+        if !self.not_returned.is_empty() {
+            let mut open = workbook.sheet("Not returned", &["line"])?;
+            for line in self.not_returned.iter().take(BREAKS_LISTED) {
+                open.add([Cell::Text(&line.to_string())])?;
+            }
+            sheets.push(open);
         }
         if self.skipped.count > 0 {
             let mut skipped = workbook.sheet("Skipped", &["reason"])?;

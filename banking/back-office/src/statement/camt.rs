@@ -96,7 +96,8 @@ impl Presented<'_> {
                 sequence: Some(sequence),
                 owner: self.holder(),
                 is_interim: !background.is_final,
-                available: Some([part.available.as_str(), now.as_str()]),
+                // It is the present one, which is no balance of a period that is over.
+                available: (!background.is_final).then_some([part.available.as_str(), now.as_str()]),
             };
             report.detailed_period(&period, &details, part.lines.iter().map(iso_entry))?;
         }

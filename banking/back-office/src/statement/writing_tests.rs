@@ -121,7 +121,6 @@ fn camt_has_the_senders_ids_and_closes_only_a_period_that_is_over() {
     assert!(!interim.contains("CLBD") && interim.contains("ITBD") && interim.contains("<ToDtTm>2026-12-02T12:00:00"));
     for (text, count) in [
         ("<ElctrncSeqNb>2026336<", 1),
-        (r#"ITAV</Cd></CdOrPrtry></Tp><Amt Ccy="EUR">80.00<"#, 1),
         ("<MsgId>2026-12</MsgId><PmtInfId>2026-12</PmtInfId><InstrId>S2</InstrId>", 2),
         ("<Ref>RF18539007547034</Ref>", 2),
         ("<Cdtr><Pty><Nm>Ben Nov<", 1),
@@ -130,6 +129,14 @@ fn camt_has_the_senders_ids_and_closes_only_a_period_that_is_over() {
     ] {
         assert_eq!(closed.matches(text).count(), count, "{text}");
     }
+}
+
+#[test]
+fn camt_has_the_available_balance_only_during_the_period_and_to_the_second() {
+    assert!(!written(example(2, true), camt).contains("ITAV"));
+    let interim = written(example(2, false), camt);
+    assert!(interim.contains(r#"ITAV</Cd></CdOrPrtry></Tp><Amt Ccy="EUR">80.00<"#), "{interim}");
+    assert_eq!(interim.matches("<Dt><DtTm>2026-12-02T12:00:00+00:00<").count(), 2, "{interim}");
 }
 
 #[test]

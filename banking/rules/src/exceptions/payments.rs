@@ -137,6 +137,8 @@ impl Inquiry<'_> {
                 let is_payer = !self.owns(payment.beneficiary.as_ref()) && !self.owns(payment.creditor.as_ref());
                 let action = self.recall_action(gateway.as_ref(), payment, is_payer).await?;
                 action.map(|action| self.of_payment("recalled", payment, is_payer, action))
+            } else if self.is_counted_in(payment, &returned.payments).await? {
+                None
             } else {
                 self.of_returned(payment, payment.id.as_ref().and_then(|id| elsewhere.get(id)))
             });
@@ -304,6 +306,11 @@ impl Inquiry<'_> {
                  another payment",
                 word(order)
             ),
+            (Some("identity_paid"), _) => {
+                "another payment has paid its invoice or period: do not pay it again, but compare \
+                                           that payment's amount and account"
+                    .to_owned()
+            }
             (_, Some(_)) => {
                 "unless it was paid under another reference, correct the cause, and send it again with the \
                 same run and order id"

@@ -2,12 +2,13 @@
 
 use super::Inquiry;
 use crate::quoting::word;
-use crate::returns::{Exchanged, first_payment_of, uetr_of};
+use crate::returns::{Exchanged, first_payment_of, record_named, uetr_of};
 use crate::source::{Result, all_pages};
 use syndic_api_schema::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_api_schema::families::notice::{Notice, NoticeKind};
 use syndic_api_schema::gateway::GatewayInfo;
-use syndic_api_schema::payment_status::TrackedPayment;
+use syndic_api_schema::payment_record::PaymentRecordKind;
+use syndic_api_schema::payment_status::{PaymentStatus, TrackedPayment};
 use syndic_api_schema::reason::Reason;
 use syndic_api_schema::text::{AccountText, DigestText};
 use syndic_api_schema::uetr::Uetr;
@@ -58,6 +59,23 @@ impl Inquiry<'_> {
             BookingsQuery { account, counterparty, from: Some(payment.time), limit, ..BookingsQuery::default() };
         let source = self.source;
         Ok(Exchanged(all_pages!(source.payments(query).payments)?))
+    }
+
+    /// Whether a returned payment is the owner's return of a return of one of `listed`, whose returned amount includes it.
+    pub(super) async fn is_counted_in(&self, payment: &TrackedPayment, listed: &[TrackedPayment]) -> Result<bool> {
+        if payment.kind != PaymentRecordKind::Return || !self.owns(payment.originator.as_ref()) {
+            return Ok(false);
+        }
+        let mut name = payment.instruction().map(|id| id.to_string());
+        for _ in 0..2 {
+            let record = record_named(self.source, name.as_deref()).await?;
+            name = record.and_then(|record| Some(record.returns?.split('.').next()?.to_owned()));
+        }
+        Ok(listed.iter().any(|first| {
+            first.status == PaymentStatus::Returned
+                && (&first.originator, &first.beneficiary) == (&payment.originator, &payment.beneficiary)
+                && first.instruction().is_some_and(|id| Some(id.to_string()) == name)
+        }))
     }
 
     /// The action for a return that failed, or `otherwise` if it has no refund; none once it was sent again.

@@ -25,7 +25,8 @@ const WAITING_SINCE: u32 = 4;
 /// Whether a refusal says that the payment or the return was made before. Removing such a cause would make it twice.
 pub(super) fn is_done_before(code: &str) -> bool {
     code.ends_with("_repeated")
-        || ["already_returned", "return_exceeds_payment", "refund_exceeds", "request_paid"].contains(&code)
+        || ["already_returned", "return_exceeds_payment", "refund_exceeds", "request_paid", "identity_paid"]
+            .contains(&code)
 }
 
 /// Whether a file has no lines, and was stored again in full. A command that is killed while its first transaction is on its

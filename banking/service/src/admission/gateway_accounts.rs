@@ -106,6 +106,11 @@ fn accounts_of(instruction: &Instruction) -> Vec<AccountId> {
     instruction.named_parties().into_iter().filter_map(account).collect()
 }
 
+/// The lines that an instruction of a payout pays, collects or stores.
+fn lines_of(own: &payout::Instruction) -> impl Iterator<Item = &payout::Line> {
+    own.line().into_iter().chain(own.stored().into_iter().flat_map(|(chunk, _)| &chunk.lines))
+}
+
 fn use_of(instruction: &Instruction) -> Option<Use> {
     let object = |kind: &'static str| Some(Use::Object(kind, accounts_of(instruction)));
     let retail = || named(instruction).or_else(|| Some(Use::Retail(Box::new(instruction.clone()))));
@@ -115,13 +120,7 @@ fn use_of(instruction: &Instruction) -> Option<Use> {
                 && own.order.as_ref().is_some_and(|order| order.run.as_str() == RESTORE_RUN);
             if is_repayment { Use::Repayment(own.from, own.to) } else { ordinary }
         }),
-        Instruction::Payout(own) => match &**own {
-            payout::Instruction::Line(line) => payment(line.payer, line.payee),
-            payout::Instruction::Store(chunk) | payout::Instruction::IdentifiedStore { chunk, .. } => {
-                chunk.lines.iter().find_map(|line| payment(line.payer, line.payee))
-            }
-            _ => None,
-        },
+        Instruction::Payout(own) => lines_of(own).find_map(|line| payment(line.payer, line.payee)),
         Instruction::Policy(own) => match &**own {
             policy::Instruction::ClawBack { from, to, .. } => payment(*from, *to),
             _ => None,
@@ -181,15 +180,7 @@ fn holdings_of(instruction: &Instruction) -> Vec<Use> {
                 add(*asset, Some(*from), part.to);
             }
         }
-        Instruction::Payout(own) => match &**own {
-            payout::Instruction::Line(line) => add(line.asset, Some(line.payer), line.payee),
-            payout::Instruction::Store(chunk) | payout::Instruction::IdentifiedStore { chunk, .. } => {
-                for line in &chunk.lines {
-                    add(line.asset, Some(line.payer), line.payee);
-                }
-            }
-            _ => {}
-        },
+        Instruction::Payout(own) => lines_of(own).for_each(|line| add(line.asset, Some(line.payer), line.payee)),
         Instruction::Policy(own) => {
             if let policy::Instruction::ClawBack { asset, from, to, .. } = &**own {
                 add(*asset, Some(*from), *to);

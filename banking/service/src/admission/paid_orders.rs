@@ -304,8 +304,8 @@ impl<'a> OrderReader<'a> {
         }
         let at = service.shared.store.transaction_location(&payment.transaction).ok()??;
         let signed = self.batches.transaction(&payment.transaction, &at)?;
-        let (first, _) = collection_of(signed.content.instructions.get(usize::from(payment.instruction))?)?;
-        Some(first == id)
+        let (first, _) = signed.content.instructions.get(usize::from(payment.instruction))?.collection()?;
+        Some(first == *id)
     }
 
     fn explain_transfer(&mut self, refusal: &mut Refusal, transfer: &Transfer) {

@@ -317,12 +317,11 @@ impl<'a> Gathering<'a> {
         let mut lines = None;
         let mut replaced_by = None;
         if let Some(Outstanding { source: Source::File, id: Some(file), payment, .. }) = all.iter().find(is_cancelled) {
-            replaced_by = self
-                .claim(payment.payer, &decisions::replacement_key(*file))?
-                .map(|claim| DigestText(claim.transaction.0));
+            let (owner, kind) = IntendedPayment::from(payment).owner();
+            replaced_by =
+                self.claim(owner, &decisions::replacement_key(*file))?.map(|claim| DigestText(claim.transaction.0));
             for order in all.iter().filter(is_cancelled).filter_map(|each| each.payment.order.as_ref()) {
-                let is_unpaid = !waiting.contains(order)
-                    && paid_order(self.snapshot, payment.payer, OrderKind::Payment, order)?.is_none();
+                let is_unpaid = !waiting.contains(order) && paid_order(self.snapshot, owner, kind, order)?.is_none();
                 *lines.get_or_insert(0) += u32::from(is_unpaid);
             }
         }

@@ -43,22 +43,23 @@ pub async fn get_checkout(
     service.await_current().await?;
     let read = move |service: &Service| -> Result<Checkout, Failure> {
         let snapshot = service.shared.store.snapshot()?;
+        let reader = CheckoutReader { service, snapshot: &snapshot, public_url: public_url.as_deref() };
         for id in candidates {
             let Some(StateValue::Request(state)) = snapshot.get(&StateKey::Request(id))? else { continue };
-            let mut checkout = describe(service, &snapshot, id, &state, public_url.as_deref())?;
+            let mut checkout = reader.describe(id, &state)?;
             if !caller.scope.has(state.request.to) && !caller.scope.has_named(checkout.payer.as_deref()) {
                 checkout.payer = None;
                 checkout.payment = None;
                 return Ok(checkout);
             }
-            return with_payment(service, checkout, id, &state);
+            return reader.read(id, &state);
         }
         Err(no_request())
     };
     service.long_read(read).await
 }
 
-/// A payee's requests that can be paid once: the open ones first, and then the newest.
+/// A page of a payee's requests that can be paid once: the open ones first, and then the newest.
 pub async fn list_checkouts(
     service: Arc<Service>,
     query: CheckoutsQuery,
@@ -66,11 +67,13 @@ pub async fn list_checkouts(
 ) -> Result<CheckoutList, Failure> {
     let payee = query.account.0;
     let lifetime_min = query.lifetime_min.map_or(0, |least| least.0);
+    let limit = query.limit.map_or(LISTED_MAX, |limit| (limit as usize).clamp(1, LISTED_MAX));
+    let malformed = || Failure::malformed("after: expected the `next` of an earlier page").with_field("after");
+    let after = query.after.as_deref().map(|cursor| position_of(cursor).ok_or_else(malformed)).transpose()?;
     let read = move |service: &Service| -> Result<CheckoutList, Failure> {
         let snapshot = service.shared.store.snapshot()?;
-        let order =
-            |(has_ended, id, state): &(bool, PaymentId, RequestState)| (*has_ended, Reverse(state.created), *id);
-        let mut found = TopK::new(LISTED_MAX, order);
+        // One more than the page shows whether another page follows.
+        let mut found = TopK::new(limit + 1, |(position, _): &(Position, RequestState)| *position);
         for entry in snapshot.scan(StatePrefix::Requests, None)? {
             if let (StateKey::Request(id), StateValue::Request(state)) = entry?
                 && state.request.to == payee
@@ -78,54 +81,65 @@ pub async fn list_checkouts(
                 && state.request.until.since(state.created) >= lifetime_min
             {
                 let has_ended = CheckoutStatus::at(snapshot.head().timestamp, &state, None) != CheckoutStatus::Open;
-                found.add((has_ended, id, *state));
+                let position: Position = (has_ended, Reverse(state.created), id);
+                if after.is_none_or(|after| position > after) {
+                    found.add((position, *state));
+                }
             }
         }
-        let mut checkouts = Vec::new();
-        for (_, id, state) in found.into_vec() {
-            checkouts.push(describe(service, &snapshot, id, &state, public_url.as_deref())?);
+        let mut page = found.into_vec();
+        let has_more = page.len() > limit;
+        page.truncate(limit);
+        let reader = CheckoutReader { service, snapshot: &snapshot, public_url: public_url.as_deref() };
+        let mut list = CheckoutList::from(Vec::<Checkout>::new());
+        for ((_, _, id), state) in &page {
+            list.checkouts.push(reader.describe(*id, state)?);
         }
-        Ok(checkouts.into())
+        list.next = page.last().filter(|_| has_more).map(|(position, _)| cursor_of(*position));
+        Ok(list)
     };
     service.scan(read).await
 }
 
-/// A request as its payee sees it.
-pub(super) fn read_checkout(
-    service: &Service,
-    snapshot: &StateSnapshot<'_>,
-    id: PaymentId,
-    state: &RequestState,
-    public_url: Option<&str>,
-) -> Result<Checkout, Failure> {
-    with_payment(service, describe(service, snapshot, id, state, public_url)?, id, state)
+/// The sort key of a list: whether a request has ended, its creation time and its id. It only increases, so paging skips none.
+type Position = (bool, Reverse<Timestamp>, PaymentId);
+
+fn cursor_of((has_ended, Reverse(created), id): Position) -> String {
+    format!("{has_ended}.{}.{id}", created.get())
 }
 
-fn with_payment(
-    service: &Service,
-    mut checkout: Checkout,
-    id: PaymentId,
-    state: &RequestState,
-) -> Result<Checkout, Failure> {
-    if let (CheckoutStatus::Done, None, Some((by, at))) = (checkout.status, &checkout.payment, state.last) {
-        checkout.payment = last_payment(service, id, by, at)?.map(|payment| payment.to_string());
+fn position_of(cursor: &str) -> Option<Position> {
+    let (has_ended, rest) = cursor.split_once('.')?;
+    let (created, id) = rest.split_once('.')?;
+    Some((has_ended.parse().ok()?, Reverse(Timestamp::new(created.parse().ok()?)), id.parse().ok()?))
+}
+
+/// Describes the requests of one snapshot.
+pub(super) struct CheckoutReader<'a> {
+    pub(super) service: &'a Service,
+    pub(super) snapshot: &'a StateSnapshot<'a>,
+    pub(super) public_url: Option<&'a str>,
+}
+
+impl CheckoutReader<'_> {
+    /// A request as its payee sees it.
+    pub(super) fn read(&self, id: PaymentId, state: &RequestState) -> Result<Checkout, Failure> {
+        let mut checkout = self.describe(id, state)?;
+        if let (CheckoutStatus::Done, None, Some((by, at))) = (checkout.status, &checkout.payment, state.last) {
+            checkout.payment = last_payment(self.service, id, by, at)?.map(|payment| payment.to_string());
+        }
+        Ok(checkout)
     }
-    Ok(checkout)
-}
 
-fn describe(
-    service: &Service,
-    snapshot: &StateSnapshot<'_>,
-    id: PaymentId,
-    state: &RequestState,
-    public_url: Option<&str>,
-) -> Result<Checkout, Failure> {
-    let offered = checkout_of(snapshot, id)?;
-    let decimals = service.decimals_of(state.request.asset).unwrap_or_default();
-    let mut checkout = Checkout::at(snapshot.head().timestamp, id, state, offered.as_ref(), decimals);
-    checkout.to_label = label_of(snapshot, state.request.to)?;
-    checkout.link = public_url.map(|url| format!("{url}/checkout#pay={id}"));
-    Ok(checkout)
+    /// The same without reading the history.
+    fn describe(&self, id: PaymentId, state: &RequestState) -> Result<Checkout, Failure> {
+        let offered = checkout_of(self.snapshot, id)?;
+        let decimals = self.service.decimals_of(state.request.asset).unwrap_or_default();
+        let mut checkout = Checkout::at(self.snapshot.head().timestamp, id, state, offered.as_ref(), decimals);
+        checkout.to_label = label_of(self.snapshot, state.request.to)?;
+        checkout.link = self.public_url.map(|url| format!("{url}/checkout#pay={id}"));
+        Ok(checkout)
+    }
 }
 
 pub fn no_request() -> Failure {

@@ -26,7 +26,8 @@ pub async fn list_payouts(service: Arc<Service>, query: PayoutsQuery) -> Result<
         let (payouts, next) = scan_page(&snapshot, prefix, after, PageLimit::DENSE, |key, value| {
             let (StateKey::Payout(Key::Payout(id)), StateValue::Payout(state)) = (key, value) else { return None };
             let payout::State::Payout(state) = *state else { return None };
-            let is_wanted = |found: &Payout| query.run.as_ref().is_none_or(|run| *run == found.run);
+            let pays = state.header.mode != payout::Mode::Collect;
+            let is_wanted = |found: &Payout| pays && query.run.as_ref().is_none_or(|run| *run == found.run);
             Some((PaymentText(id.opened), Some(Payout::of(id, &state)).filter(is_wanted)))
         })?;
         Ok(PayoutPage { payouts, next })

@@ -3,7 +3,7 @@
 //! Each link claims the next of the order's idempotency keys, so of two transactions that follow one link only one is applied. That
 //! transaction also cancels the link if it is open, which the ledger refuses once it is paid.
 
-use super::checkouts::{checkout_of, read_checkout};
+use super::checkouts::{CheckoutReader, checkout_of};
 use crate::Service;
 use crate::access::caller::{Caller, Scope};
 use crate::failure::Failure;
@@ -152,7 +152,8 @@ pub async fn plan_checkout(
         let snapshot = service.shared.store.snapshot()?;
         let Links { newest, next_key } = links(&snapshot, query.account.0, order)?;
         if let Some(link @ (id, state)) = &newest {
-            let checkout = read_checkout(service, &snapshot, *id, state, public_url.as_deref())?;
+            let reader = CheckoutReader { service, snapshot: &snapshot, public_url: public_url.as_deref() };
+            let checkout = reader.read(*id, state)?;
             let is_open = checkout.status == CheckoutStatus::Open;
             if is_open && clock::now() >= state.request.until {
                 // It can no longer be cancelled, but a block that is on its way may pay it.
@@ -187,7 +188,8 @@ pub async fn get_order(
         let snapshot = service.shared.store.snapshot()?;
         let mut order = ShopOrder::default();
         let Some((id, state)) = links(&snapshot, query.account.0, &query.order)?.newest else { return Ok(order) };
-        let checkout = read_checkout(service, &snapshot, id, &state, public_url.as_deref())?;
+        let reader = CheckoutReader { service, snapshot: &snapshot, public_url: public_url.as_deref() };
+        let checkout = reader.read(id, &state)?;
         order.status = match (checkout.status, checkout.kind) {
             (CheckoutStatus::Open, _) => ShopOrderStatus::Open,
             (CheckoutStatus::Done, CheckoutKind::Mandate) => ShopOrderStatus::Authorised,
@@ -233,7 +235,7 @@ fn add_amounts(
     let mut tracker = Tracker::new(service, scope)?;
     let place = tracker.place_of(transaction)?.ok_or_else(|| lacks_history(service))?;
     tracker.note_lacking(place.0..snapshot.head().height.saturating_add(1))?;
-    let found = tracker.payments(transaction, false)?.into_iter().find(|each| match paying {
+    let found = tracker.gross_payments(transaction, false)?.into_iter().find(|each| match paying {
         Some(id) => each.instruction == id,
         None => {
             let parties =

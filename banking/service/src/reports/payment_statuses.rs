@@ -13,9 +13,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use syndic_api_schema::booking::BookingsQuery;
 use syndic_api_schema::number::Whole;
+use syndic_api_schema::payment_record::PaymentRecordKind;
 use syndic_api_schema::payment_status::{
     PAYMENT_STATUSES_MAX, PaymentStatusRequest, TrackedPayment, TrackedPaymentPage,
 };
+use syndic_api_schema::text::AccountText;
 use syndic_storage::{StatePrefix, Term};
 use syndic_types::families::payout::{File, Key, PayoutId, Progress};
 use syndic_types::instruction::{Actor, PaymentId};
@@ -213,10 +215,18 @@ fn pending(service: &Service, search: &Search, after: Option<(PayoutId, u32)>) -
             }
             read += 1;
             let chunk = stored_files::chunk(&snapshot, id, index)?;
-            let Some(stored) = chunk.filter(|stored| !matches!(stored.progress, Progress::Ran { .. })) else {
+            let Some((stored, mandates)) = chunk.filter(|(stored, _)| !matches!(stored.progress, Progress::Ran { .. }))
+            else {
                 continue;
             };
-            let lines = stored.chunk.lines.iter().map(|line| TrackedPayment::pending(line, due));
+            let lines = stored.chunk.lines.iter().enumerate().map(|(place, line)| {
+                let mut payment = TrackedPayment::pending(line, due);
+                if let Some(mandate) = mandates.get(place) {
+                    (payment.kind, payment.mandate) = (PaymentRecordKind::DirectDebit, Some(mandate.to_string()));
+                    payment.creditor = Some(AccountText(id.payer));
+                }
+                payment
+            });
             payments.extend(lines.filter(|payment| search.matches_tracked(payment)));
         }
         read += 1;

@@ -9,12 +9,12 @@ use crate::state::pagination::{PageLimit, scan_page};
 use crate::statuses::stored_files::{self, as_file, files_of, status_of};
 use std::sync::Arc;
 use syndic_api_schema::families::payout::stored::{
-    IdentifiedLinePage, StoredFile, StoredFilePage, StoredFileStatus, StoredFilesQuery, StoredLine, StoredLinePage,
-    StoredLineStatus, StoredLinesQuery,
+    DirectedFilePage, IdentifiedLinePage, StoredFile, StoredFilePage, StoredFileStatus, StoredFilesQuery, StoredLine,
+    StoredLinePage, StoredLineStatus, StoredLinesQuery,
 };
 use syndic_api_schema::number::Whole;
-use syndic_api_schema::text::{IdentityText, PaymentText, PublicKeyText};
-use syndic_types::families::payout::{CHUNK_LINES, File, Key, Line, PayoutId, Progress, Stored};
+use syndic_api_schema::text::{IdText, IdentityText, PaymentText, PublicKeyText};
+use syndic_types::families::payout::{CHUNK_LINES, File, Key, Line, Mode, PayoutId, Progress, Stored};
 use syndic_types::instruction::PaymentId;
 use syndic_types::state::StateKey;
 
@@ -28,7 +28,7 @@ pub async fn list_stored_files(
     service: Arc<Service>,
     caller: Caller,
     query: StoredFilesQuery,
-) -> Result<StoredFilePage, Failure> {
+) -> Result<DirectedFilePage, Failure> {
     let payer = query.payer.0;
     let read = move |service: &Service| {
         let view = LedgerView::of(service)?;
@@ -48,7 +48,9 @@ pub async fn list_stored_files(
             }
         };
         let files = found.iter().map(|(id, file)| file_json(service, &view, &caller.scope, *id, file));
-        Ok(StoredFilePage { files: files.collect::<Result<_, Failure>>()?, next })
+        let page = StoredFilePage { files: files.collect::<Result<_, Failure>>()?, next };
+        let debit_files = found.iter().filter(|(_, file)| file.header.mode == Mode::Collect);
+        Ok(DirectedFilePage::new(page, debit_files.map(|(id, _)| PaymentText(id.opened)).collect()))
     };
     service.scan(read).await
 }
@@ -92,15 +94,20 @@ pub async fn list_stored_lines(service: Arc<Service>, query: StoredLinesQuery) -
         let is_live = status_of(&snapshot, &file)?.is_live();
         let chunks = file.header.chunks();
         let end = first.saturating_add(CHUNKS_PER_PAGE).min(chunks);
-        let (mut lines, mut identities) = (Vec::new(), Vec::new());
+        let (mut lines, mut identities, mut mandates) = (Vec::new(), Vec::new(), Vec::new());
         for index in first..end {
-            if let Some(stored) = stored_files::chunk(&snapshot, id, index)? {
+            if let Some((stored, own)) = stored_files::chunk(&snapshot, id, index)? {
+                mandates.extend(own.iter().cloned().map(IdText));
                 let placed = (0..u8::MAX).zip(&stored.chunk.lines);
                 lines.extend(placed.map(|(place, line)| line_json(&stored, place, line, is_live)));
                 identities.extend(stored_files::identities(&snapshot, id.opened, index)?.into_iter().map(IdentityText));
             }
         }
-        Ok(IdentifiedLinePage::new(StoredLinePage { lines, next: (end < chunks).then(|| end.to_string()) }, identities))
+        Ok(IdentifiedLinePage::new(
+            StoredLinePage { lines, next: (end < chunks).then(|| end.to_string()) },
+            identities,
+            mandates,
+        ))
     };
     service.long_read(read).await
 }

@@ -137,7 +137,7 @@ impl Reversal {
 
 /// The creditor of an instruction about a mandate.
 pub(crate) fn creditor_of(instruction: &Instruction) -> Option<AccountId> {
-    let Instruction::Mandate(own) = instruction else { return None };
+    let Instruction::Mandate(own) = instruction else { return Some(instruction.collection()?.0.creditor) };
     if let mandate::Instruction::Mandate(id, _) = &**own { Some(id.creditor) } else { None }
 }
 
@@ -151,19 +151,17 @@ fn ordered(instruction: &Instruction) -> Option<(PaymentRecordKind, AccountId, A
             };
             Some((PaymentRecordKind::Transfer, transfer.from, transfer.to, transfer.asset, *amount))
         }
-        Instruction::Payout(own) => {
-            let payout::Instruction::Line(line) = &**own else { return None };
-            Some((PaymentRecordKind::Payout, line.payer, line.payee, line.asset, line.amount))
+        Instruction::Payout(own) if matches!(**own, payout::Instruction::Line(_)) => {
+            own.line().map(|line| (PaymentRecordKind::Payout, line.payer, line.payee, line.asset, line.amount))
         }
         Instruction::StandingOrder(own) => {
             let standing_order::Action::Run(_, terms) = &own.action else { return None };
             Some((PaymentRecordKind::StandingOrder, own.order.payer, terms.payee, terms.asset, terms.amount))
         }
-        Instruction::Mandate(own) => {
-            let mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)) = &**own else { return None };
+        other => {
+            let (id, collect) = other.collection()?;
             Some((PaymentRecordKind::DirectDebit, id.payer, collect.payee, collect.asset, collect.amount))
         }
-        _ => None,
     }
 }
 
@@ -225,7 +223,10 @@ impl Service {
             if !self.indexed_store()?.positions(sender, posted.block.height)?.contains(&position) {
                 continue;
             }
-            let (code, reason) = if payment.instruction().is_some_and(|id| id.instruction == refusal.instruction) {
+            // The claim of an identity stands for the only payment of its transaction.
+            let is_cause = refusal.reason.code() == "identity_paid"
+                || payment.instruction().is_some_and(|id| id.instruction == refusal.instruction);
+            let (code, reason) = if is_cause {
                 let explained =
                     || explain(&refusal.reason, instructions.get(usize::from(refusal.instruction)), posted.state);
                 (refusal.reason.code(), scope.instead_of(&refusal.reason).map_or_else(explained, str::to_owned))

@@ -20,6 +20,7 @@ use syndic_types::asset::AssetCode;
 use syndic_types::families::{directory, idempotency};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::payment_record::PaymentRecordId;
 use syndic_types::state::{StateKey, StateValue};
 
 pub use syndic_api_schema::booked::POSITION_NUMBER;
@@ -99,6 +100,8 @@ pub(crate) struct Conclusion {
     pub release: Option<String>,
     /// The payer and the proxy account, as far as it names them.
     pub parties: Vec<AccountId>,
+    /// The transfer that delivered a return, which its payee can return in turn.
+    pub credit: Option<PaymentRecordId>,
     pub time: u64,
 }
 
@@ -133,11 +136,21 @@ impl Conclusion {
             let (payment, reason) = returns?;
             let effect = Effect::ReturnedLate(proxy, parked.asset.0);
             let code = Some(reason.to_string());
-            return Some(Self { payment, effect, amount, code, release, parties: vec![payee, proxy], time });
+            return Some(Self {
+                payment,
+                effect,
+                amount,
+                code,
+                release,
+                parties: vec![payee, proxy],
+                credit: None,
+                time,
+            });
         };
         let code = Some(Reason::AM03.to_string());
         // Points that have all expired leave no payment.
-        let base = Self { payment, effect: Effect::Refunded, amount, code, release, parties: Vec::new(), time };
+        let base =
+            Self { payment, effect: Effect::Refunded, amount, code, release, parties: Vec::new(), credit: None, time };
         let Some(first) = records.first() else { return Some(base) };
         let outcome = BookedOutcome::read(gateway.bank.0, first)?;
         let payer = match outcome {
@@ -169,6 +182,7 @@ impl Conclusion {
             code: Some(text.reason.to_string()),
             release: None,
             parties: vec![payer, proxy],
+            credit: credit.record_id(),
             time,
         })
     }

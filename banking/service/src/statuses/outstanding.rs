@@ -82,7 +82,7 @@ impl Service {
         let now = snapshot.head().timestamp;
         let mut all = of_entry(&state, now, key).map_err(unreadable)?;
         let line = all.first().filter(|each| each.source == Source::File);
-        if let Some((payer, order)) = line.and_then(|line| Some((line.payment.payer, line.payment.order.clone()?))) {
+        if let Some((payer, order)) = line.and_then(|line| Some((line.payment.sender(), line.payment.order.clone()?))) {
             let related = self.outstanding_entries(snapshot, payer, Filter::sent(&[order.run.as_str()]))?;
             release_of(&state, now, &Vec::from_iter(related), &mut all).map_err(unreadable)?;
             // Replacing a file rejects its request, but leaves nothing to be done.

@@ -1,12 +1,14 @@
 //! Reading stored payment files and their lines from the state.
 
 use crate::failure::{Failure, unreadable};
+use std::collections::BTreeMap;
 use syndic_api_schema::families::payout::stored::StoredFileStatus;
 use syndic_ledger::{StateRead, Unreadable};
 use syndic_node_core::process::clock;
 use syndic_storage::StateSnapshot;
 use syndic_types::account::AccountId;
-use syndic_types::families::payout::{File, FileStatus, Key, PayoutId, State, Stored};
+use syndic_types::families::payout::{CHUNK_LINES, File, FileStatus, Key, Mandates, PayoutId, State, Stored};
+use syndic_types::identity::Identity;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
@@ -49,9 +51,14 @@ pub fn file(snapshot: &StateSnapshot<'_>, id: PayoutId) -> Result<Option<File>, 
     Ok(if let Some(State::File(file)) = entry(snapshot, Key::File(id))? { Some(*file) } else { None })
 }
 
-pub fn chunk(snapshot: &StateSnapshot<'_>, id: PayoutId, index: u32) -> Result<Option<Stored>, Failure> {
+/// A stored chunk, with the mandates of its lines if they are direct debits.
+pub fn chunk(snapshot: &StateSnapshot<'_>, id: PayoutId, index: u32) -> Result<Option<(Stored, Mandates)>, Failure> {
     let found = entry(snapshot, Key::Stored(id.opened, index))?;
-    Ok(if let Some(State::Stored(stored)) = found { Some(*stored) } else { None })
+    Ok(match found {
+        Some(State::Stored(stored)) => Some((*stored, Mandates::new())),
+        Some(State::StoredDebits(stored, mandates)) => Some((*stored, mandates)),
+        _ => None,
+    })
 }
 
 /// The time of the snapshot's block. Expiry is judged by it: by a clock that is ahead, lines that can still be paid would be
@@ -87,9 +94,18 @@ pub(crate) fn identities(
     snapshot: &StateSnapshot<'_>,
     opened: syndic_types::instruction::PaymentId,
     index: u32,
-) -> Result<Vec<syndic_types::identity::Identity>, Failure> {
+) -> Result<Vec<Identity>, Failure> {
     let Some(StateValue::Payout(state)) = snapshot.get(&StateKey::Payout(Key::Identities(opened, index)))? else {
         return Ok(Vec::new());
     };
     Ok(if let State::Identities(own) = *state { own.identities.into_vec() } else { Vec::new() })
+}
+
+/// The identity of each line of a file, by its position; none if its lines have none, or its chunk is not stored yet.
+pub(crate) fn all_identities(snapshot: &StateSnapshot<'_>, id: PayoutId) -> Result<BTreeMap<u32, Identity>, Failure> {
+    let mut all = BTreeMap::new();
+    for index in 0..file(snapshot, id)?.map_or(0, |file| file.header.chunks()) {
+        all.extend((index * CHUNK_LINES as u32..).zip(identities(snapshot, id.opened, index)?));
+    }
+    Ok(all)
 }

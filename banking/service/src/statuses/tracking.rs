@@ -1,6 +1,8 @@
 //! The status of a transaction's payments, from the later transactions that return or recall them, or that conclude
 //! a payment to another bank.
 
+mod chains;
+
 use super::incidents::{Reversal, creditor_of};
 use super::other_banks::{Conclusion, Effect, leaves, other_banks};
 use crate::Service;
@@ -8,7 +10,7 @@ use crate::access::caller::Scope;
 use crate::failure::Failure;
 use crate::history::bookings::{BookingReader, Posted};
 use crate::history::terms::{conclusion_term, lacking_term, outgoing_term, release_term, reversal_term};
-use std::collections::VecDeque;
+use std::collections::{HashMap, VecDeque};
 use std::ops::Range;
 use std::sync::Arc;
 use syndic_api_schema::gateway::GatewayInfo;
@@ -38,9 +40,15 @@ pub(crate) struct Tracked {
     part: Option<u16>,
     pub payment: TrackedPayment,
     pub changes: Vec<Place>,
+    /// The payments that gave some of it back, and that can be returned in turn.
+    returns: Vec<PaymentRecordId>,
 }
 
 impl Tracked {
+    const fn new(instruction: PaymentId, part: Option<u16>, payment: TrackedPayment) -> Self {
+        Self { instruction, part, payment, changes: Vec::new(), returns: Vec::new() }
+    }
+
     fn all_of(posted: &Posted<'_>, scope: &Scope) -> Option<Vec<Self>> {
         let instructions = posted.instructions?;
         let tracked = |payment: Payment| {
@@ -48,7 +56,7 @@ impl Tracked {
             let creditor = instructions.get(usize::from(id.instruction.instruction)).and_then(creditor_of);
             let paid = TrackedPayment::paid(PaymentRecord::of(posted.block, payment, |leg| scope.sees_leg(leg))?);
             let payment = TrackedPayment { creditor: creditor.map(AccountText), ..paid };
-            Some(Self { instruction: id.instruction, part: Some(id.part), payment, changes: Vec::new() })
+            Some(Self::new(id.instruction, Some(id.part), payment))
         };
         Some(posted.payments()?.into_iter().filter_map(tracked).collect())
     }
@@ -68,7 +76,7 @@ impl Tracked {
             end_to_end_id: stated.and_then(|original| original.end_to_end_id.as_ref()).map(ToString::to_string),
             ..TrackedPayment::between(PaymentStatus::Paid, kind, time, parties, (reversal.asset, amount))
         };
-        Self { instruction: reversal.original, part, payment, changes: Vec::new() }
+        Self::new(reversal.original, part, payment)
     }
 
     fn is_subject_of(&self, reversal: &Reversal) -> bool {
@@ -90,6 +98,7 @@ impl Tracked {
         payment.changed = Some(Whole(reversal.time.get()));
         payment.reason_code = reversal.code;
         payment.reason = reversal.reason;
+        self.returns.extend(reversal.by);
         self.changes.push(place);
         self.changes.sort_unstable();
     }
@@ -115,6 +124,10 @@ impl Tracked {
         let payment = &mut self.payment;
         let has_outcome = conclusions.iter().any(|(_, each)| each.effect.is_outcome());
         let is_settled = conclusions.iter().any(|(_, each)| each.effect == Effect::Settled);
+        // Returning the refund of a failed return is another attempt, which counts for the first payment.
+        if payment.kind == PaymentRecordKind::Return && has_outcome && !is_settled {
+            self.returns.clear();
+        }
         if !has_outcome && payment.status != PaymentStatus::Returned {
             payment.status = PaymentStatus::Pending;
         }
@@ -150,6 +163,7 @@ impl Tracked {
             payment.changed = Some(Whole(conclusion.time));
             payment.reason_code = conclusion.code;
             payment.reason = None;
+            self.returns.extend(conclusion.credit);
             self.changes.push(place);
         }
         self.changes.sort_unstable();
@@ -169,6 +183,8 @@ pub(crate) struct Tracker<'a> {
     reversals: BookingReader<'a>,
     /// Set on a private ledger.
     gateway: Option<GatewayInfo>,
+    /// For each transaction with a return that was followed: its payments that were returned in turn.
+    links: HashMap<TransactionId, Vec<chains::Link>>,
     /// The last block with a transaction that was needed and could not be read.
     pub missing_through: Option<Height>,
 }
@@ -191,6 +207,7 @@ impl<'a> Tracker<'a> {
             originals,
             reversals,
             gateway: other_banks(service)?,
+            links: HashMap::new(),
             missing_through: None,
         })
     }
@@ -287,21 +304,6 @@ impl<'a> Tracker<'a> {
         Ok(all)
     }
 
-    /// Whether the payer has sent back, for good, one of the returns at some places of a transaction's payments.
-    pub(crate) fn has_returned_return(&mut self, original: TransactionId, places: &[Place]) -> Result<bool, Failure> {
-        for place in places {
-            let own = self.reversals_at(*place)?.into_iter().filter(|each| each.original.transaction == original);
-            for id in own.filter_map(|each| each.by) {
-                let is_sent_back =
-                    |each: &Tracked| each.instruction == id.instruction && each.payment.returned.is_some();
-                if self.payments(id.instruction.transaction, true)?.iter().any(is_sent_back) {
-                    return Ok(true);
-                }
-            }
-        }
-        Ok(false)
-    }
-
     /// The refused payments of the transaction at a place.
     pub(crate) fn refused_at(&mut self, place: Place) -> Result<Vec<TrackedPayment>, Failure> {
         let service = self.service;
@@ -320,8 +322,8 @@ impl<'a> Tracker<'a> {
         Ok(location.map(|at| (at.height, at.position)).filter(|(height, _)| *height >= self.kept.start))
     }
 
-    /// The payments that a transaction made, or only those that were returned or recalled. The caller applies the scope.
-    pub(crate) fn payments(
+    /// Like [`Self::payments`], but every return counts, as it does for what the ledger still lets the payee return.
+    pub(crate) fn gross_payments(
         &mut self,
         transaction: TransactionId,
         only_reversed: bool,
@@ -432,7 +434,7 @@ mod tests {
 
     fn tracked(payer: &str, payee: &str) -> Tracked {
         let payment = TrackedPayment::paid(record(payer, payee, "rent"));
-        Tracked { instruction: payment.instruction().unwrap(), part: Some(0), payment, changes: Vec::new() }
+        Tracked::new(payment.instruction().unwrap(), Some(0), payment)
     }
 
     fn state(tracked: Tracked) -> (&'static str, Option<u64>, String) {
@@ -485,6 +487,19 @@ mod tests {
         assert_eq!(payment.payment.status, PaymentStatus::ReturnFailed);
         payment.apply_unsettled(PLACE, 2, None);
         assert_eq!(state(payment), ("return-pending", None, String::new()));
+    }
+
+    #[test]
+    fn a_return_that_arrived_as_a_transfer_is_followed_and_the_refund_of_a_failed_return_is_not() {
+        let [position, _] = internal();
+        let settled = outcome(record(BOB, &position, &settlement()));
+        let mut payment = tracked(ALICE, BOB);
+        payment.conclude(vec![(PLACE, settled), (PLACE, transferred(ALICE))]);
+        assert_eq!(payment.returns.len(), 1);
+
+        payment.payment.kind = PaymentRecordKind::Return;
+        payment.conclude(vec![(PLACE, outcome(record(BOB, ALICE, "AB05 timeout")))]);
+        assert!(payment.returns.is_empty());
     }
 
     #[test]

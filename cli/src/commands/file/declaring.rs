@@ -41,12 +41,48 @@ pub(crate) struct DeclarationArguments {
     source: String,
 }
 
-/// The kind that a person at a terminal names, if any.
-fn ask() -> Option<Kind> {
-    output::note("What does this source pay? Type `invoices`, `periods` or `ids`, or nothing to leave it undeclared:");
-    let mut word = String::new();
-    std::io::stdin().read_line(&mut word).ok()?;
-    Kind::from_str(word.trim(), true).ok()
+fn is_at_terminal() -> bool {
+    std::io::stdin().is_terminal() && std::io::stderr().is_terminal()
+}
+
+fn answer_to(question: &str) -> String {
+    output::note(question);
+    let mut line = String::new();
+    std::io::stdin().read_line(&mut line).map(|_| line.trim().to_owned()).unwrap_or_default()
+}
+
+fn note_likeliest(reading: &Reading<'_>) -> Result<(), String> {
+    if let Some(likeliest) = reading.proposed_declaration(None, SOURCE_DEFAULT)? {
+        output::note(format_args!("note:  the source seems to pay {}", likeliest.description()));
+    }
+    Ok(())
+}
+
+fn add(reading: &mut Reading<'_>, kind: Kind, source: &str) -> Result<bool, String> {
+    let Some(declaration) = reading.proposed_declaration(Some(kind.pays()), source)? else { return Ok(false) };
+    (reading.layout.pays, reading.layout.version) = (Some(declaration), Some(DECLARED_VERSION));
+    Ok(true)
+}
+
+/// Adds the declaration that a person at a terminal chooses, and says whether it did.
+pub(crate) fn ask(reading: &mut Reading<'_>) -> Result<bool, String> {
+    if !is_at_terminal() {
+        return Ok(false);
+    }
+    note_likeliest(reading)?;
+    let word =
+        answer_to("What does this source pay? Type `invoices`, `periods` or `ids`, or nothing to leave it undeclared:");
+    let Ok(kind) = Kind::from_str(&word, true) else { return Ok(false) };
+    let name = matches!(kind, Kind::Periods).then(|| {
+        answer_to("Name the source, such as `rent` or `bonus`. Each kind of payment needs its own name [wages]:")
+    });
+    let is_added = add(reading, kind, name.as_deref().filter(|name| !name.is_empty()).unwrap_or(SOURCE_DEFAULT))?;
+    reading
+        .layout
+        .pays
+        .iter()
+        .for_each(|own| output::note(format_args!("note:  the source pays {}", own.description())));
+    Ok(is_added)
 }
 
 impl DeclarationArguments {
@@ -58,22 +94,21 @@ impl DeclarationArguments {
         reading: &mut Reading<'_>,
         saves: bool,
     ) -> Result<bool, Failure> {
-        let propose = |kind: Option<Kind>| {
-            reading.proposed_declaration(kind.map(Kind::pays), &self.source).map_err(|error| arguments.fault(error))
-        };
-        let mut kind = self.pays;
-        if kind.is_none() && reading.layout.pays.is_none() && !global.json {
-            if let Some(likeliest) = propose(None)? {
-                output::note(format_args!("note:  the source seems to pay {}", likeliest.description()));
-            }
-            if saves && std::io::stdin().is_terminal() && std::io::stderr().is_terminal() {
-                kind = ask();
-            } else {
-                output::note("note:  to have the ledger pay each invoice or period once, add --pays and --save-layout");
-            }
+        if matches!(self.pays, Some(Kind::Periods)) && self.source == SOURCE_DEFAULT && !global.json {
+            output::note(
+                "note:  all layouts of the source \"wages\" pay an employee once for each period; for expenses, bonuses or rent, \
+                 add --source with another name",
+            );
         }
-        let Some(declaration) = kind.map(|kind| propose(Some(kind))).transpose()?.flatten() else { return Ok(false) };
-        (reading.layout.pays, reading.layout.version) = (Some(declaration), Some(DECLARED_VERSION));
-        Ok(true)
+        let declared = match self.pays {
+            Some(kind) => add(reading, kind, &self.source),
+            None if reading.layout.pays.is_some() || global.json => Ok(false),
+            None if saves && is_at_terminal() => ask(reading),
+            None => note_likeliest(reading).map(|()| {
+                output::note("note:  to have the ledger pay each invoice or period once, add --pays and --save-layout");
+                false
+            }),
+        };
+        declared.map_err(|error| arguments.fault(error))
     }
 }

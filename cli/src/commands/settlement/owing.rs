@@ -3,12 +3,15 @@
 use crate::context::{GlobalArguments, amount_text};
 use crate::submission::acting::{Signed, SigningArguments, act, act_signed};
 use clap::Args;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use syndic_back_office::assets::AssetBook;
+use syndic_back_office::duplicates::{refusal, used_keys};
 use syndic_back_office::failure::{Failure, parse};
+use syndic_back_office::feedback::Progress;
 use syndic_back_office::obligations;
 use syndic_back_office::terms::{bounded, fault, value};
-use syndic_client::api::duplicates::identities::{Namespace, Party, check_invoice};
+use syndic_client::api::duplicates::identities::{Namespace, Party, canonical, check_invoice};
 use syndic_client::api::families::settlement::views::{
     Clearing, OBLIGATIONS, ObligationPage, ObligationsQuery, SETTLEMENT, SettlementQuery,
 };
@@ -17,7 +20,7 @@ use syndic_client::api::text::{AssetText, InstitutionText};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::families::idempotency::Instruction::Claim;
+use syndic_types::families::idempotency::{self, Instruction::Claim};
 use syndic_types::families::payment_order::OrderKind;
 use syndic_types::families::settlement::{Instruction, OWED_MAX, Obligation, PRIORITY_NORMAL};
 use syndic_types::institution::InstitutionCode;
@@ -62,8 +65,12 @@ pub(crate) struct OweFile {
     #[arg(long, value_name = "CODE")]
     from: InstitutionCode,
     /// Label of this file, such as 2027-01-04-a. Running the command again with it queues nothing twice
-    #[arg(long, value_name = "LABEL")]
-    run: String,
+    #[arg(long, value_name = "LABEL", required_unless_present = "pays")]
+    run: Option<String>,
+    /// Declare that each reference is the number of the creditor's invoice or batch, which is then queued only once, as with
+    /// `owe --invoice`. Each row is a transaction
+    #[arg(long, value_name = "KIND", value_parser = ["invoices"], conflicts_with = "run")]
+    pays: Option<String>,
     #[command(flatten)]
     signing: SigningArguments,
 }
@@ -73,6 +80,68 @@ fn account_of(clearing: &Clearing, currency: AssetCode, debtor: InstitutionCode)
     let member =
         member.ok_or_else(|| Failure::usage(format!("{debtor} is not a member of the clearing of {currency}")))?;
     Ok(member.forecast.account.0)
+}
+
+const fn queue_of(currency: AssetCode, debtor: InstitutionCode) -> ObligationsQuery {
+    ObligationsQuery { currency: AssetText(currency), debtor: InstitutionText(debtor), after: None }
+}
+
+/// The claim by which a debtor's settlement account queues a part of an invoice once.
+fn invoice_claim(
+    (account, currency): (AccountId, AssetCode),
+    creditor: InstitutionCode,
+    (invoice, part): (&str, u16),
+) -> Result<idempotency::Instruction, String> {
+    check_invoice(invoice).map_err(|reason| format!("{invoice:?} is not an invoice number: {reason}"))?;
+    let identity =
+        Namespace { kind: OrderKind::Payment, secret: "" }.invoice(Party::Number(creditor.as_str()), invoice, part);
+    let key = value("invoice", &identity.to_string().replace("identity:", &format!("owe/{currency}")))?;
+    Ok(Claim { by: Actor::Account(account), key })
+}
+
+/// Warns of the obligations that are in the queue already. A caller that may not read it gets no warning.
+async fn warn_of_repeats(
+    (global, client): (&GlobalArguments, &Client),
+    query: ObligationsQuery,
+    owed: &[Obligation],
+    consequence: &str,
+) {
+    let Ok(ObligationPage { obligations, .. }) = client.pages(OBLIGATIONS, &query).all().await else { return };
+    let own: BTreeSet<_> = owed.iter().map(|each| (each.creditor, each.amount.get(), &each.reference)).collect();
+    let mut same = obligations.iter().filter(|each| {
+        own.contains(&(each.obligation.creditor.0, each.obligation.amount.0, &each.obligation.reference.0))
+    });
+    let Some(first) = same.next() else { return };
+    let more =
+        Some(same.count()).filter(|more| *more > 0).map(|more| format!(", and so are {more} more")).unwrap_or_default();
+    global.warn(format!(
+        "obligation {} is queued with the same creditor, amount and reference{more}. Only the creditor can waive one, and {consequence}",
+        first.number
+    ));
+}
+
+/// Stops if an invoice whose key is unused is in the queue already: it was queued without being declared.
+async fn check_undeclared(
+    client: &Client,
+    query: ObligationsQuery,
+    invoices: &[(&idempotency::Instruction, InstitutionCode, &str)],
+) -> Result<(), Failure> {
+    let ObligationPage { obligations, .. } = client.pages(OBLIGATIONS, &query).all().await?;
+    let queued: BTreeMap<_, _> = obligations
+        .iter()
+        .map(|each| ((each.obligation.creditor.0, canonical(each.obligation.reference.0.as_str())), each))
+        .collect();
+    for (Claim { by, key }, creditor, invoice) in invoices {
+        let (Some(same), Actor::Account(owner)) = (queued.get(&(*creditor, canonical(invoice))), by) else { continue };
+        if used_keys(client, *owner, query.currency.0, [key.clone()].into_iter()).await? != [true] {
+            let finding = format!("obligation {} to {creditor} is queued with the reference {invoice}", same.number);
+            return Err(refusal(
+                &finding,
+                "leave this invoice out, or add --allow-similar only if it is owed in addition",
+            ));
+        }
+    }
+    Ok(())
 }
 
 impl Owe {
@@ -93,41 +162,26 @@ impl Owe {
         }
         let mut signing = self.signing.clone();
         if let Some(invoice) = &self.invoice {
-            check_invoice(invoice).map_err(|reason| Failure::usage(format!("--invoice {invoice:?}: {reason}")))?;
             let clearing = client.fetch(SETTLEMENT, &SettlementQuery { currency: AssetText(currency) }).await?;
-            let names = Namespace { kind: OrderKind::Payment, secret: "" };
-            let identity = names.invoice(Party::Number(creditor.as_str()), invoice, self.part.unwrap_or(1));
-            let key = parse("--invoice", &identity.to_string().replace("identity:", &format!("owe/{currency}")))?;
-            signing.idempotency_key = Some(Claim { by: Actor::Account(account_of(&clearing, currency, debtor)?), key });
+            let owner = (account_of(&clearing, currency, debtor)?, currency);
+            let claim = invoice_claim(owner, creditor, (invoice, self.part.unwrap_or(1)));
+            let claim = claim.map_err(|reason| Failure::usage(format!("--invoice: {reason}")))?;
+            if !signing.allow_similar && self.part.unwrap_or(1) == 1 {
+                check_undeclared(client, queue_of(currency, debtor), &[(&claim, creditor, invoice)]).await?;
+            }
+            signing.idempotency_key = Some(claim);
         } else if signing.idempotency_key.is_none() && !signing.is_deferred() {
-            self.warn_of_repeat(global, client, &owed).await;
+            let consequence = "this command queues another. With --invoice, a repeat is refused";
+            warn_of_repeats((global, client), queue_of(currency, debtor), std::slice::from_ref(&owed), consequence)
+                .await;
         }
         let obligations = bounded("obligations", [Ok(owed)]).map_err(Failure::usage)?;
         act(global, client, &signing, book, vec![Instruction::Owe { currency, debtor, obligations }.into()]).await
     }
-
-    /// A caller that may not read the queue gets no warning.
-    async fn warn_of_repeat(&self, global: &GlobalArguments, client: &Client, owed: &Obligation) {
-        let query =
-            ObligationsQuery { currency: AssetText(self.currency), debtor: InstitutionText(self.from), after: None };
-        let Ok(ObligationPage { obligations, .. }) = client.pages(OBLIGATIONS, &query).all().await else { return };
-        let same = obligations.iter().find(|each| {
-            let other = &each.obligation;
-            (other.creditor.0, other.amount.0, &other.reference.0)
-                == (owed.creditor, owed.amount.get(), &owed.reference)
-        });
-        if let Some(same) = same {
-            global.warn(format!(
-                "obligation {} is queued with the same creditor, amount and reference, and this command queues another. Only \
-                 {} can waive one. With --invoice, a repeat is refused",
-                same.number, owed.creditor
-            ));
-        }
-    }
 }
 
 impl OweFile {
-    /// Each thousand rows are a transaction with an idempotency key of the settlement account.
+    /// Each declared row, or else each thousand rows, is a transaction with an idempotency key of the settlement account.
     pub(super) async fn queue(
         &self,
         global: &GlobalArguments,
@@ -168,26 +222,64 @@ impl OweFile {
         if own.is_empty() {
             return Err(fault(&self.file, format_args!("no row has the debtor {debtor}")));
         }
-        let (keys, quiet) = (signing.keys()?, global.quiet());
-        for (number, some) in (1usize..).zip(own.chunks(OWED_MAX)) {
-            let key = parse("--run", &format!("owe/{}/{number}", self.run))?;
-            let signing = SigningArguments {
-                idempotency_key: Some(Claim { by: Actor::Account(account), key }),
-                ..signing.clone()
-            };
+        let mut batches = Vec::new();
+        if let Some(run) = &self.run {
+            let consequence =
+                "unless it is of this run, this command queues another. With --pays invoices, a repeat is refused";
+            warn_of_repeats((global, client), queue_of(currency, debtor), &own, consequence).await;
+            for (number, some) in (1usize..).zip(own.chunks(OWED_MAX)) {
+                batches.push((
+                    Claim { by: Actor::Account(account), key: parse("--run", &format!("owe/{run}/{number}"))? },
+                    some,
+                ));
+            }
+        } else {
+            let (rows, mut lines) = (rows.iter().filter(|row| row.debtor == debtor.as_str()), BTreeMap::new());
+            for (row, owed) in rows.zip(&own) {
+                let invalid =
+                    |reason| fault(&self.file, format_args!("line {}: {reason}; nothing was queued", row.line));
+                let claim = invoice_claim((account, currency), owed.creditor, (&row.reference, 1)).map_err(invalid)?;
+                let Claim { key, .. } = &claim;
+                if let Some(first) = lines.insert(key.clone(), row.line) {
+                    return Err(invalid(format!("line {first} has the same creditor and invoice")));
+                }
+                batches.push((claim, std::slice::from_ref(owed)));
+            }
+            let invoices =
+                batches.iter().zip(&own).map(|((claim, _), owed)| (claim, owed.creditor, owed.reference.as_str()));
+            if !signing.allow_similar {
+                check_undeclared(client, queue_of(currency, debtor), &invoices.collect::<Vec<_>>()).await?;
+            }
+        }
+        let (keys, quiet, progress) =
+            (signing.keys()?, global.quiet(), Progress::start(own.len() as u64, "obligations"));
+        for (claim, some) in batches {
+            let signing = SigningArguments { idempotency_key: Some(claim), ..signing.clone() };
             let owe =
                 Instruction::Owe { currency, debtor, obligations: some.to_vec().try_into().map_err(Failure::usage)? };
             let signed = Signed { signing: &signing, keys: keys.clone(), secret: None };
-            act_signed(&quiet, client, &signed, book, vec![owe.into()]).await?;
+            let sent = act_signed(&quiet, client, &signed, book, vec![owe.into()]).await;
+            sent.map_err(|failure| match some {
+                [owed] if self.pays.is_some() => Failure {
+                    error: format!(
+                        "invoice {} of {}: {}; the rows before it are queued",
+                        owed.reference, owed.creditor, failure.error
+                    ),
+                    ..failure
+                },
+                _ => failure,
+            })?;
+            progress.advance(some.len() as u64);
         }
+        progress.finish();
         let total = own.iter().fold(0u64, |sum, each| sum.saturating_add(each.amount.get()));
         let summary =
             serde_json::json!({"obligations": own.len(), "total": Whole(total), "other_rows": rows.len() - own.len()});
         global.answer_done(&summary, || {
             let others = rows.len() - own.len();
             format!(
-                "run {} has queued {} obligation(s) of {debtor} for {}; {others} row(s) have other debtors",
-                self.run,
+                "{} has queued {} obligation(s) of {debtor} for {}; {others} row(s) have other debtors",
+                self.run.as_ref().map_or_else(|| "this or an earlier command".to_owned(), |run| format!("run {run}")),
                 own.len(),
                 book.text(total, currency.as_str())
             )

@@ -50,7 +50,7 @@ pub struct Denomination {
     pub unit: Option<Unit>,
 }
 
-pub(super) fn has(list: &str, word: &str) -> bool {
+pub(crate) fn has(list: &str, word: &str) -> bool {
     list.split_whitespace().any(|own| own == word)
 }
 

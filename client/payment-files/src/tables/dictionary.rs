@@ -14,7 +14,7 @@ pub const DEBIT: &str = "debit debitamount amountdebit moneyout paidout withdraw
 pub const CREDIT: &str = "credit creditamount amountcredit moneyin paidin deposit deposits depositamount in \
      记账金额收入 贷方 贷方金额 贷方发生额 发生额贷方 收入 收入金额 交易金额收入 金额收入 存入金额 转入金额 应结订单金额 crédit credits haben gutschrift abono \
      accrediti 存入";
-pub const FEE: &str = "fee fees feeamount charges commission frais gebühr gebühren 手续费 服务费";
+pub const FEE: &str = "fee fees feeamount charges commission frais gebühr gebühren entgelt 手续费 服务费";
 pub const BALANCE: &str = "balance runningbalance saldo 余额 账户余额 本次余额 联机余额 账户结余 solde 結餘";
 pub const DIRECTION: &str = "direction debitcredit creditdebit dc drcr crdr cdtdbtind side 借贷 借贷标志 借贷方向 收支 \
      收支类型 sens sollhaben afbij 借贷状态";
@@ -62,6 +62,14 @@ pub const PREFERRED_ID: &str = "orderid order orderno ordernumber paymentid inst
 pub const BOOKED_ID: &str = "orderid order orderno ordernumber paymentid id invoice invoiceno";
 pub const BOOKED_TEXT: &str = "remittance remittanceinformation description narrative details memo text purpose \
      verwendungszweck";
+/// In books, the last choices for the amount, the reference and the text. No payment file is read by them.
+pub const OTHER_BOOKED_AMOUNT: &str = "brutto netto";
+pub const OTHER_BOOKED_REFERENCE: &str = "endtoendreference endtoendref endtoendreferenz endezuendereferenz \
+     kundenreferenz";
+pub const OTHER_BOOKED_TEXT: &str = "transactiondescription transactiondetails transactionnarrative buchungstext \
+     umsatztext betreff beschreibung";
+/// PayPal's column that has `Memo` for a row that moves no money.
+pub const BALANCE_IMPACT: &str = "balanceimpact auswirkungaufguthaben";
 pub const ENTRY_ID: &str = "payment entryid bankreference";
 pub const MANDATE: &str = "mandate mandateid mandatereference mandateref mndtid 协议号 协议编号 授权编号";
 pub const CREDITOR_REFERENCE: &str = "creditorreference creditorref structuredreference cdtrrefinf \

@@ -1,13 +1,16 @@
 //! Finding the header row below any title, recognising its headings, and telling data rows from the rest.
 
+use super::dates::{self, DateOrder};
 use super::formulas::unguard;
 use super::numbers::currency_code;
 use super::rows::Row;
-use super::{ROWS_MAX, Table, too_many_rows};
+use super::{ROWS_MAX, Table, has_digit, too_many_rows};
 use syndic_iso20022::Decimal;
 
 /// The header row is among so many rows from the top.
 const TITLE_ROWS_MAX: usize = 50;
+/// So many rows below a header show whether it is one.
+const SAMPLE_ROWS: usize = 1_000;
 /// A longer cell is not recognised as a heading, in bytes.
 pub const HEADING_BYTES_MAX: usize = 512;
 /// The columns that a file of skipped rows has before the others. Its cells are guarded against formulas.
@@ -88,6 +91,16 @@ pub fn best<'a>(
         .ok_or_else(|| error.unwrap_or_else(|| "the file is empty: it needs a header row".to_owned()))
 }
 
+fn is_date(cell: &str) -> bool {
+    dates::read(cell, dates::order_of(cell).or(Some(DateOrder::Dmy))).is_ok()
+}
+
+/// Whether a row has a number or a date in a cell of its own.
+pub fn has_values(row: &Row) -> bool {
+    let is_value = |cell: &str| has_digit(cell) && (!cell.contains(char::is_alphabetic) || is_date(cell));
+    row.cells.iter().any(|cell| is_value(cell.trim()))
+}
+
 /// The names under which a heading is recognised.
 fn names_of(heading: &str) -> [Option<String>; 2] {
     if heading.len() > HEADING_BYTES_MAX {
@@ -146,6 +159,26 @@ impl Headed<'_> {
     /// The number of columns, without empty headings at the end.
     pub fn width(&self) -> usize {
         self.headings.cells.iter().rposition(|cell| !cell.trim().is_empty()).map_or(0, |last| last + 1)
+    }
+
+    /// Whether the row that was taken for the header is data with a word such as `Deposit`: it has values, and the first
+    /// rows below it have no number in its columns of amounts.
+    pub fn is_data_row(&self, amounts: &[usize]) -> Result<bool, String> {
+        if amounts.is_empty() || !has_values(&self.headings) {
+            return Ok(false);
+        }
+        // The letters are those of a currency.
+        let is_number =
+            |cell: &str| has_digit(cell) && cell.matches(char::is_alphabetic).count() <= 3 && !is_date(cell);
+        let (mut has_number, mut count) = (false, 0);
+        self.table.each_row(&mut |row| {
+            if row.line > self.headings.line && !row.is_blank() {
+                has_number = amounts.iter().any(|place| is_number(row.cell(*place)));
+                count += 1;
+            }
+            !has_number && count < SAMPLE_ROWS
+        })?;
+        Ok(!has_number)
     }
 
     /// The rows above the header that have text.
@@ -238,5 +271,26 @@ impl Totals {
         }
         (self.since_last, self.confirmed) = (Decimal::ZERO, Some(line));
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tables::rows::Text;
+
+    #[test]
+    fn a_file_past_the_row_limit_is_refused_when_its_header_is_found() {
+        let text = format!("Amount\n{}", "1\n".repeat(ROWS_MAX + 1));
+        let table: Box<dyn Table + '_> = Box::new(Text { text: &text, delimiter: ',', quote: None });
+        assert_eq!(best(vec![table], 1, |row| usize::from(row.cell(0) == "Amount")).err(), Some(too_many_rows()));
+    }
+
+    #[test]
+    fn titles_blank_rows_repeated_headers_and_lines_within_a_cell_do_not_count_towards_the_row_limit() {
+        let text = "Title\nId,Text\n1,\"a\nb\"\n\n,\nId,Text\n2,c\n";
+        let table = Text { text, delimiter: ',', quote: Some('"') };
+        let headings = Row { line: 2, cells: Vec::new(), numbers: 0 };
+        assert_eq!([1, 2].map(|limit| table.has_more_rows(&headings, limit)), [true, false]);
     }
 }

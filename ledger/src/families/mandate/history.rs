@@ -119,6 +119,9 @@ impl Rebuild for Facts {
                 }
             }
         }
+        if let Some((id, collect)) = applied.collection() {
+            return act(entries, &id, &Action::Collect(collect), applied);
+        }
         let Any::Mandate(instruction) = applied.instruction else { return };
         match **instruction {
             Instruction::Mandate(ref id, ref action) => act(entries, id, action, applied),

@@ -1,7 +1,6 @@
 use super::*;
 use crate::testing::{START, Script, account, amount, asset, at, check_recorded, payment_of_step, time};
 use syndic_types::calendar::DAY;
-use syndic_types::families::mandate::Collect;
 use syndic_types::instruction::Instruction as Any;
 
 /// A grants B mandates in CZK, `m` unless `other` follows. `grant 30` allows 30 per collection, and takes the words `month`
@@ -9,7 +8,7 @@ use syndic_types::instruction::Instruction as Any;
 /// `business`, `platform` (for C), `brief` (valid for a minute), `idle` (lapses after a day) and `identified`
 /// (A needs a customer check of level 2).
 /// `collect ID 30` takes `for C`; `announce ID 30 OFFSET`; `reclaim STEP` refunds.
-const SCRIPT: Script = Script { protocol: 3, verbs };
+pub(crate) const SCRIPT: Script = Script { protocol: 3, verbs };
 
 fn verbs(words: &[&str]) -> Option<Any> {
     let has = |word| words.contains(&word);

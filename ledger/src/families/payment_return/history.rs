@@ -74,6 +74,10 @@ fn refundable(entries: &Replay, payment: PaymentId) -> Option<Key> {
 impl Rebuild for Facts {
     fn replay(entries: &mut Replay, applied: Applied<'_>) {
         let (id, last) = (applied.id, End::AfterLast(applied.now));
+        if let Some((own, collect)) = applied.collection() {
+            let key = Key::of(id, own.payer, collect.payee, collect.asset);
+            entries.put(StateKey::Payment(id), Self::Refundable(key, applied.now.after(REFUND_WINDOW)));
+        }
         match applied.instruction {
             Instruction::Transfer(transfer) => {
                 if let Some(until) = transfer.refundable_until {
@@ -97,19 +101,14 @@ impl Rebuild for Facts {
                 give_back(entries, key, Known(original.amount), (amount, sequence), end);
             }
             Instruction::Direct(instruction) => give_deposit_back(entries, instruction, applied),
-            Instruction::Mandate(instruction) => match &**instruction {
-                mandate::Instruction::Mandate(own, mandate::Action::Collect(collect)) => {
-                    let key = Key::of(id, own.payer, collect.payee, collect.asset);
-                    entries.put(StateKey::Payment(id), Self::Refundable(key, applied.now.after(REFUND_WINDOW)));
+            Instruction::Mandate(instruction) => {
+                if let mandate::Instruction::Mandate(_, mandate::Action::Refund(payment)) = &**instruction
+                    && let Some(key) = refundable(entries, *payment)
+                {
+                    let returned = Returned { amount: Unknown, returned: Unknown, end: Note(last) };
+                    entries.put(StateKey::PaymentReturn(key), Self::Returned(returned));
                 }
-                mandate::Instruction::Mandate(_, mandate::Action::Refund(payment)) => {
-                    if let Some(key) = refundable(entries, *payment) {
-                        let returned = Returned { amount: Unknown, returned: Unknown, end: Note(last) };
-                        entries.put(StateKey::PaymentReturn(key), Self::Returned(returned));
-                    }
-                }
-                _ => {}
-            },
+            }
             _ => {}
         }
     }

@@ -56,10 +56,13 @@ pub(super) fn files_keep_their_lines(change: &TransactionChange<'_>) -> bool {
             let is_whole = after.stored == after.header.chunks() && after.left.is_empty();
             advances && (&before.header, before.keys) == (&after.header, after.keys) && (after.next == 0 || is_whole)
         }
-        (Some(State::Stored(before)), Some(State::Stored(after))) => {
-            before.chunk == after.chunk && !matches!(before.progress, Progress::Ran { .. })
+        (Some(before @ (State::Stored(_) | State::StoredDebits(..))), Some(after)) => {
+            before.stored().zip(after.stored()).is_some_and(|((before, earlier), (after, mandates))| {
+                (&before.chunk, earlier) == (&after.chunk, mandates) && !matches!(before.progress, Progress::Ran { .. })
+            })
         }
-        (Some(State::File(_) | State::Stored(_)), _) | (Some(State::Identities(_)), Some(_)) => false,
+        (Some(State::File(_) | State::Stored(_) | State::StoredDebits(..)), _)
+        | (Some(State::Identities(_)), Some(_)) => false,
         _ => true,
     })
 }
@@ -68,14 +71,15 @@ fn debits_are_covered(change: &TransactionChange<'_>, before: &Payout, after: &P
     let mut debits: BTreeMap<AssetCode, i128> = BTreeMap::new();
     for posting in change.postings {
         if let Change::Debit(amount) = posting.change {
-            if posting.place != Place::Account(before.header.payer) {
+            // Direct debits take only from other accounts.
+            if (posting.place == Place::Account(before.header.payer)) == (before.header.mode == Mode::Collect) {
                 return false;
             }
             *debits.entry(posting.asset).or_default() += i128::from(amount.get());
         }
     }
     debits.into_iter().all(|(asset, debited)| match before.header.mode {
-        Mode::LineByLine => debited <= units(&before.left, asset) - units(&after.left, asset),
+        Mode::LineByLine | Mode::Collect => debited <= units(&before.left, asset) - units(&after.left, asset),
         Mode::AllOrNothing => {
             before.status == Status::Committed
                 && debited == units(&before.reserved, asset) - units(&after.reserved, asset)
@@ -136,9 +140,10 @@ impl Audit for Auditor {
                 let chunks = Chunks { count: file.stored.into(), due: file.due.iter().copied().collect() };
                 self.files.push((id.opened, chunks));
             }
-            (StateKey::Payout(Key::Stored(opened, index)), Some(State::Stored(stored)))
-                if self.partition.contains(opened) =>
-            {
+            (
+                StateKey::Payout(Key::Stored(opened, index)),
+                Some(State::Stored(stored) | State::StoredDebits(stored, _)),
+            ) if self.partition.contains(opened) => {
                 let chunks = self.chunks.entry(*opened).or_default();
                 chunks.count += 1;
                 chunks.due.extend(matches!(stored.progress, Progress::Due { .. }).then_some(*index));

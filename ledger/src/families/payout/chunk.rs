@@ -8,31 +8,38 @@ use crate::execution::{Execution, Stop, attempted, listed};
 use syndic_types::account::AccountId;
 use syndic_types::codec::{List, Version};
 use syndic_types::families::payment::Failure;
+use syndic_types::families::payment_order::OrderKind;
 use syndic_types::families::payout::{
-    CHUNK_LINES, Change, Chunk, ChunkIdentities, Done, Header, Instruction, Key, Line, Mode, Payout, PayoutId, Refusal,
-    Staged, State, Status, Step, Totals, chunk_leaf, leaves,
+    CHUNK_LINES, Change, Chunk, ChunkIdentities, Debit, Done, Header, Instruction, Key, Line, MandateReference, Mode,
+    Payout, PayoutId, Refusal, Staged, State, Status, Step, Totals, chunk_leaf, debits_root, leaves,
 };
 use syndic_types::hash::Digest;
 use syndic_types::identity::Identity;
 use syndic_types::instruction::{Actor, Instruction as AnyInstruction};
 use syndic_types::numbers::Timestamp;
+use syndic_types::receipt::RefusalReason;
 use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
 use syndic_types::state::{EndingKey, StateKey};
 
-/// The lines of a chunk, and an identity for each of them or for none.
+/// The lines of a chunk. Each has a mandate or none has, and the same holds for identities.
 #[derive(Clone, Copy)]
-struct Body<'a> {
-    lines: &'a [&'a Line],
-    identities: &'a [Identity],
+pub(super) struct Body<'a> {
+    pub(super) lines: &'a [&'a Line],
+    pub(super) mandates: &'a [MandateReference],
+    pub(super) identities: &'a [Identity],
 }
 
-/// The lines of a chunk's transaction, which has nothing else.
-fn lines_of(instructions: &[AnyInstruction]) -> Option<Vec<&Line>> {
-    fn line(instruction: &AnyInstruction) -> Option<&Line> {
+/// The lines of a chunk's transaction, which has nothing else, and the mandates of those that the payout's account collects.
+fn lines_of(instructions: &[AnyInstruction], owner: AccountId) -> Option<(Vec<&Line>, Vec<MandateReference>)> {
+    let (mut lines, mut mandates) = (Vec::with_capacity(instructions.len()), Vec::new());
+    for instruction in instructions.iter().skip(1) {
         let AnyInstruction::Payout(own) = instruction else { return None };
-        if let Instruction::Line(line) = &**own { Some(line) } else { None }
+        lines.push(own.line()?);
+        if let Instruction::Debit(debit) = &**own {
+            mandates.push((debit.creditor == owner).then(|| debit.mandate.clone())?);
+        }
     }
-    instructions.iter().skip(1).map(line).collect()
+    Some((lines, mandates))
 }
 
 /// Totals less some lines; an asset that is used up is left out.
@@ -47,22 +54,19 @@ pub(super) fn subtract(totals: &Totals, lines: &[&Line]) -> Option<Totals> {
 }
 
 /// Gives the root of the lines, if they are exactly those of the chunk that the payer signed.
-pub(super) fn proven_root(
-    header: &Header,
-    path: &ReceiptPath,
-    lines: &[&Line],
-    identities: &[Identity],
-) -> Result<Digest, Stop> {
-    let index = path.position;
+pub(super) fn proven_root(header: &Header, path: &ReceiptPath, body: Body<'_>) -> Result<Digest, Stop> {
+    let Body { lines, mandates, identities } = body;
+    let (index, collects) = (path.position, header.mode == Mode::Collect);
     let before = (index as usize).saturating_mul(CHUNK_LINES);
     let is_whole = !lines.is_empty() && lines.len() == (header.count as usize).saturating_sub(before).min(CHUNK_LINES);
-    if !is_whole || ![0, lines.len()].contains(&identities.len()) {
+    let has_mandates = mandates.len() == if collects { lines.len() } else { 0 };
+    if !is_whole || !has_mandates || ![0, lines.len()].contains(&identities.len()) {
         return Err(refused(Refusal::ChunkMalformed));
     }
-    let root = receipts_root(&leaves(&header.salt, index, lines.iter().copied()));
+    let root = debits_root(receipts_root(&leaves(&header.salt, index, lines.iter().copied())), mandates);
     let is_signed = path.count == header.chunks()
         && path.root(chunk_leaf(root, identities)) == Some(header.root)
-        && lines.iter().all(|line| line.payer == header.payer && line.order.run == header.run);
+        && lines.iter().all(|line| (line.payer == header.payer) != collects && line.order.run == header.run);
     if is_signed { Ok(root) } else { Err(refused(Refusal::NotSigned)) }
 }
 
@@ -89,15 +93,17 @@ impl Execution<'_, '_> {
         stated: &[Identity],
         pay: impl FnOnce(&mut Self, Payout, &Chunk, Body<'_>, Digest) -> Result<(), Stop>,
     ) -> Result<(), Stop> {
-        let lines = lines_of(self.instructions).filter(|_| self.instruction == 0);
-        let lines = lines.ok_or(refused(Refusal::ChunkMalformed))?;
+        let found = lines_of(self.instructions, chunk.payout.payer).filter(|_| self.instruction == 0);
+        let (lines, mandates) = found.ok_or(refused(Refusal::ChunkMalformed))?;
         let kept = self.kept_identities(chunk)?;
-        let body = Body { lines: &lines, identities: kept.as_ref().map_or(stated, |kept| &kept.identities) };
+        let identities = kept.as_ref().map_or(stated, |kept| &kept.identities);
+        let body = Body { lines: &lines, mandates: &mandates, identities };
         let Some(payout) = stored(self.overlay, chunk.payout)? else {
             // A cancelled payout can be deleted before its staged chunks are discarded.
             return match self.overlay.payout(key_of(chunk))? {
                 Some(State::Staged(staged))
                     if chunk.step == Step::Settle
+                        && mandates.is_empty()
                         && staged.chunk.payout == chunk.payout
                         && staged.lines.iter().eq(lines.iter().copied()) =>
                 {
@@ -106,10 +112,10 @@ impl Execution<'_, '_> {
                 _ => Err(refused(Refusal::Unknown)),
             };
         };
-        if (chunk.step == Step::Pay) != (payout.header.mode == Mode::LineByLine) {
+        if (chunk.step == Step::Pay) == (payout.header.mode == Mode::AllOrNothing) {
             return Err(refused(Refusal::ChunkMalformed));
         }
-        let root = proven_root(&payout.header, &chunk.path, &lines, body.identities)?;
+        let root = proven_root(&payout.header, &chunk.path, body)?;
         let is_staged = match self.overlay.payout(key_of(chunk))? {
             Some(State::Staged(_)) if chunk.step == Step::Settle => true,
             Some(State::Staged(Staged { transaction, .. }) | State::Done(Done { transaction, .. })) => {
@@ -150,7 +156,7 @@ impl Execution<'_, '_> {
     /// Runs each line as the instruction that it is. A refusal leaves the place of its line.
     fn each_line(
         &mut self,
-        Body { lines, identities }: Body<'_>,
+        Body { lines, identities, .. }: Body<'_>,
         mut run: impl FnMut(&mut Self, &Line, OrderKey<'_>) -> Result<(), Stop>,
     ) -> Result<(), Stop> {
         let mut orders = OrderKey::of_payments(lines.iter().map(|line| (line.payer, &line.order)), self.config);
@@ -171,21 +177,48 @@ impl Execution<'_, '_> {
     fn pay_lines(&mut self, mut payout: Payout, chunk: &Chunk, body: Body<'_>, root: Digest) -> Result<(), Stop> {
         let is_last = self.accept_chunk(&mut payout, chunk, body.lines)?;
         let (mut paid, mut failures) = (Vec::new(), Vec::new());
-        self.each_line(body, |execution, line, order| {
-            let checked = execution.check_order(order);
-            match attempted(checked.and_then(|()| execution.pay((line.payer, line.payee), line.asset, line.amount)))? {
-                Ok(()) => {
-                    let slot = execution.put_line(order, line)?;
-                    paid.push((execution.instruction, slot));
-                }
-                Err(failure) => {
-                    execution.report_payout(chunk.payout, Change::LineRefused(failure));
-                    failures.push((execution.instruction.saturating_sub(1), failure));
-                }
+        let mut record = |execution: &mut Self, outcome: Result<Option<Digest>, Failure>| match outcome {
+            Ok(slot) => paid.push((execution.instruction, slot)),
+            Err(failure) => {
+                execution.report_payout(chunk.payout, Change::LineRefused(failure));
+                failures.push((execution.instruction.saturating_sub(1), failure));
             }
-            Ok(())
-        })?;
+        };
+        if body.mandates.is_empty() {
+            self.each_line(body, |execution, line, order| {
+                let checked = execution.check_order(order);
+                let made = checked.and_then(|()| execution.pay((line.payer, line.payee), line.asset, line.amount));
+                let outcome = match attempted(made)? {
+                    Ok(()) => Ok(execution.put_line(order, line)?),
+                    Err(failure) => Err(failure),
+                };
+                record(execution, outcome);
+                Ok(())
+            })?;
+        }
+        for (index, (line, mandate)) in (0..u8::MAX).zip(body.lines.iter().zip(body.mandates)) {
+            self.instruction = index.saturating_add(1);
+            let debit = Debit::new(chunk.payout.payer, mandate.clone(), (*line).clone());
+            let identity = body.identities.get(usize::from(index)).copied();
+            let outcome = match self.attempt(|execution| execution.collect_line(&debit, identity)) {
+                Err(Stop::Refused(RefusalReason::Mandate(refusal))) => Err(Failure::Mandate(refusal)),
+                other => attempted(other)?,
+            };
+            record(self, outcome.map(|()| None));
+        }
+        self.instruction = 0;
         self.finish_chunk(payout, chunk, root, &paid, failures, is_last)
+    }
+
+    fn collect_line(&mut self, debit: &Debit, identity: Option<Identity>) -> Result<(), Stop> {
+        let order = self.order_key(OrderKind::Collection, debit.creditor, &debit.line.order).with_identity(identity);
+        self.check_order(order)?;
+        let (mandate, collect) = debit.collection();
+        self.collect_for_payout(&mandate, collect)?;
+        if identity.is_some() {
+            self.put_line(order, &debit.line)?;
+        }
+        Ok(())
     }
 
     fn stage(&mut self, mut payout: Payout, chunk: &Chunk, body: Body<'_>) -> Result<(), Stop> {

@@ -4,7 +4,7 @@
 //! - nodes submit only the chunks that are due. The release makes the first one due, and each that runs two more, up to a
 //!   bound. So a file that waits costs nodes one chunk, and no instruction touches every chunk.
 
-use super::chunk::{proven_root, subtract};
+use super::chunk::{Body, proven_root, subtract};
 use super::{is_malformed, refused, stored};
 use crate::execution::authority::keys_digest;
 use crate::execution::expiry::{self, Reservation, is_over};
@@ -17,8 +17,8 @@ use syndic_types::codec::{List, Version};
 use syndic_types::families::authority;
 use syndic_types::families::payment::Failure;
 use syndic_types::families::payout::{
-    Chunk, File, FileChunk, FileStatus, Header, Instruction, Key, Line, Mode, PayoutId, Progress, Refusal,
-    STORED_RETENTION, State, Status, Step, Stored, stored_lines_max,
+    Chunk, Debit, File, FileChunk, FileStatus, Header, Instruction, Key, Line, MandateReference, Mode, PayoutId,
+    Progress, Refusal, STORED_RETENTION, State, Status, Step, Stored, stored_lines_max,
 };
 use syndic_types::families::restricted_key::Permission;
 use syndic_types::identity::Identity;
@@ -53,7 +53,7 @@ pub(crate) fn unpaid_file_kept_until(
     let StateKey::Payout(key) = key else { return Ok(None) };
     let id = match (key, overlay.payout(key)?) {
         (Key::File(id), _) => id,
-        (_, Some(State::Stored(stored))) => stored.chunk.payout,
+        (_, Some(State::Stored(stored) | State::StoredDebits(stored, _))) => stored.chunk.payout,
         (_, Some(State::Identities(own))) => own.payout,
         _ => return Ok(None),
     };
@@ -96,16 +96,29 @@ pub(super) fn file_reservation(id: PayoutId, file: &File) -> Option<Reservation>
     })
 }
 
-pub(super) fn chunk_reservation(stored: &Stored) -> Option<Reservation> {
+pub(super) fn chunk_reservation(stored: &Stored, mandates: &[MandateReference]) -> Option<Reservation> {
     let Progress::Due { step, at } = stored.progress else { return None };
     let FileChunk { payout, path, lines } = &stored.chunk;
     let name = format!("chunk {} of file {}", path.position, payout.opened);
     let run = Instruction::Chunk(Chunk { payout: *payout, path: path.clone(), step });
+    let instruction = |(place, line): (usize, &Line)| match mandates.get(place) {
+        Some(mandate) => Instruction::Debit(Debit::new(payout.payer, mandate.clone(), line.clone())).into(),
+        None => Instruction::Line(line.clone()).into(),
+    };
     Some(Reservation {
-        followed_by: lines.iter().map(|line| Instruction::Line(line.clone()).into()).collect(),
+        followed_by: lines.iter().enumerate().map(instruction).collect(),
         is_alone: true,
         ..Reservation::at(at, payout.payer, name, run.into())
     })
+}
+
+fn state_of(stored: Stored, mandates: &[MandateReference]) -> State {
+    let stored = Box::new(stored);
+    if mandates.is_empty() {
+        State::Stored(stored)
+    } else {
+        State::StoredDebits(stored, listed(mandates.iter().cloned()))
+    }
 }
 
 impl Execution<'_, '_> {
@@ -147,10 +160,15 @@ impl Execution<'_, '_> {
         self.put_file(id, file)
     }
 
-    pub(super) fn store_chunk(&mut self, chunk: &FileChunk, identities: &[Identity]) -> Result<(), Stop> {
+    pub(super) fn store_chunk(
+        &mut self,
+        chunk: &FileChunk,
+        mandates: &[MandateReference],
+        identities: &[Identity],
+    ) -> Result<(), Stop> {
         let (id, lines) = (chunk.payout, chunk.lines.iter().collect::<Vec<&Line>>());
         let mut file = file_of(self.overlay, id)?.ok_or(refused(Refusal::Unknown))?;
-        proven_root(&file.header, &chunk.path, &lines, identities)?;
+        proven_root(&file.header, &chunk.path, Body { lines: &lines, mandates, identities })?;
         let key = Key::Stored(id.opened, chunk.path.position);
         if self.overlay.payout(key)?.is_some() {
             return Err(refused(Refusal::AlreadyStored));
@@ -162,7 +180,7 @@ impl Execution<'_, '_> {
         file.left = left.ok_or(refused(Refusal::TotalsDiffer))?;
         let until = kept_until(&file.header);
         let stored = Stored { version: Version, chunk: chunk.clone(), progress: Progress::Waiting, until };
-        self.put_payout(key, Some(State::Stored(Box::new(stored))))?;
+        self.put_payout(key, Some(state_of(stored, mandates)))?;
         expiry::note(self.overlay, until, EndingKey::Entry(StateKey::Payout(key)))?;
         if !identities.is_empty() {
             let key = self.put_identities(id, chunk.path.position, identities, until)?;
@@ -184,7 +202,7 @@ impl Execution<'_, '_> {
         // A file can wait for days, but an all-or-nothing payout accepts chunks for at most one.
         let until = match header.mode {
             Mode::AllOrNothing => header.until.min(header.from.max(self.now).saturating_add(DAY)),
-            Mode::LineByLine => header.until,
+            Mode::LineByLine | Mode::Collect => header.until,
         };
         self.payout_open(id, &Header { until, ..header.clone() })?;
         file.status = FileStatus::Released;
@@ -270,15 +288,15 @@ impl Execution<'_, '_> {
             return Ok(());
         }
         file.next = index.saturating_add(1);
-        let step = if file.header.mode == Mode::LineByLine { Step::Pay } else { Step::Stage };
+        let step = if file.header.mode == Mode::AllOrNothing { Step::Stage } else { Step::Pay };
         self.set_progress(id, index, Progress::Due { step, at: file.header.from.max(self.now) })
     }
 
     fn set_progress(&mut self, id: PayoutId, index: u32, progress: Progress) -> Result<(), Stop> {
         let key = Key::Stored(id.opened, index);
-        let Some(State::Stored(mut stored)) = self.overlay.payout(key)?.cloned() else { return Ok(()) };
-        stored.progress = progress;
-        self.put_payout(key, Some(State::Stored(stored)))
+        let Some((stored, mandates)) = self.overlay.payout(key)?.and_then(State::stored) else { return Ok(()) };
+        let state = state_of(Stored { progress, ..stored.clone() }, mandates);
+        self.put_payout(key, Some(state))
     }
 
     fn put_file(&mut self, id: PayoutId, file: File) -> Result<(), Stop> {

@@ -5,7 +5,8 @@ use crate::families::replay::{Applied, Entries, Fact, Rebuild, TWO_HOURS, digest
 use crate::partition::Partition;
 use syndic_types::calendar::DAY;
 use syndic_types::families::payout::{
-    Change, Chunk, FileChunk, Header, Instruction, Key, Mode, PayoutId, STORED_RETENTION, State, Status, Step,
+    Change, Chunk, FileChunk, Header, Instruction, Key, MandateReference, Mode, PayoutId, STORED_RETENTION, State,
+    Status, Step,
 };
 use syndic_types::hash::Digest;
 use syndic_types::identity::Identity;
@@ -51,7 +52,7 @@ fn file(header: &Header, stored: u32, is_released: bool) -> Facts {
     }
 }
 
-fn store(entries: &mut Replay, chunk: &FileChunk, identities: &[Identity]) {
+fn store(entries: &mut Replay, chunk: &FileChunk, mandates: &[MandateReference], identities: &[Identity]) {
     let mut until = None;
     entries.change(StateKey::Payout(Key::File(chunk.payout)), |file| {
         if let Facts::File { stored, kept_until, .. } = file {
@@ -61,7 +62,7 @@ fn store(entries: &mut Replay, chunk: &FileChunk, identities: &[Identity]) {
     });
     let facts = |chunk| until.map(|kept_until| Facts::Stored { chunk, kept_until });
     let (opened, index) = (chunk.payout.opened, chunk.path.position);
-    entries.set(StateKey::Payout(Key::Stored(opened, index)), facts(digest(chunk)));
+    entries.set(StateKey::Payout(Key::Stored(opened, index)), facts(digest(&(chunk, mandates))));
     if !identities.is_empty() {
         entries.set(StateKey::Payout(Key::Identities(opened, index)), facts(digest(&identities)));
     }
@@ -70,7 +71,7 @@ fn store(entries: &mut Replay, chunk: &FileChunk, identities: &[Identity]) {
 fn release(entries: &mut Replay, id: PayoutId, header: &Header, now: Fact<Timestamp>) {
     let until = match header.mode {
         Mode::AllOrNothing => now.map(|now| now.max(header.from).saturating_add(DAY).min(header.until)),
-        Mode::LineByLine => Known(header.until),
+        Mode::LineByLine | Mode::Collect => Known(header.until),
     };
     entries.put(StateKey::Payout(Key::Payout(id)), Facts::Payout(Payout { until, ..opened(header) }));
     entries.put(StateKey::Payout(Key::File(id)), file(header, header.chunks(), true));
@@ -114,10 +115,11 @@ impl Rebuild for Facts {
                     entries.put(StateKey::Payout(Key::File(id)), file(header, 0, false));
                 }
                 Instruction::Store(chunk) | Instruction::IdentifiedStore { chunk, .. } => {
-                    store(entries, chunk, instruction.identities())
+                    store(entries, chunk, &[], instruction.identities())
                 }
+                Instruction::StoreDebits { chunk, mandates, identities } => store(entries, chunk, mandates, identities),
                 Instruction::Release { payout, header } => release(entries, *payout, header, applied.now),
-                Instruction::Line(_) | Instruction::Cancel(_) => {}
+                Instruction::Line(_) | Instruction::Debit(_) | Instruction::Cancel(_) => {}
             }
         }
         for event in applied.events() {
@@ -146,7 +148,10 @@ impl Rebuild for Facts {
             State::Staged(staged) => Some(Self::Staged(staged.transaction)),
             State::Done(done) => Some(Self::Done(done.transaction, Known(done.time))),
             State::File(own) => Some(file(&own.header, own.stored, own.next > 0)),
-            State::Stored(own) => Some(Self::Stored { chunk: digest(&own.chunk), kept_until: own.until }),
+            State::Stored(_) | State::StoredDebits(..) => {
+                let (own, mandates) = state.stored()?;
+                Some(Self::Stored { chunk: digest(&(&own.chunk, mandates)), kept_until: own.until })
+            }
             State::Identities(own) if own.until != Timestamp::ZERO => {
                 Some(Self::Stored { chunk: digest(&&*own.identities), kept_until: own.until })
             }

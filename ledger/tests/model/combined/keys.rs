@@ -186,6 +186,8 @@ impl Model {
                 | payout::Instruction::Store(_)
                 | payout::Instruction::IdentifiedChunk { .. }
                 | payout::Instruction::IdentifiedStore { .. }
+                | payout::Instruction::StoreDebits { .. }
+                | payout::Instruction::Debit(_)
                 | payout::Instruction::Release { .. } => unreachable!("the model is of protocol 3"),
             },
             Any::Policy(own) => match &**own {

@@ -27,6 +27,8 @@ macro_rules! kinds {
                     | payout::Instruction::Store(_)
                     | payout::Instruction::IdentifiedChunk { .. }
                     | payout::Instruction::IdentifiedStore { .. }
+                    | payout::Instruction::StoreDebits { .. }
+                    | payout::Instruction::Debit(_)
                     | payout::Instruction::Release { .. }
                 ) => None,
                 // The checkers of the guarantees cover what protocols 4 and 5 add.

@@ -202,6 +202,8 @@ impl Model {
             Instruction::Prepare { .. }
             | Instruction::Store(_)
             | Instruction::Release { .. }
+            | Instruction::StoreDebits { .. }
+            | Instruction::Debit(_)
             | Instruction::IdentifiedChunk { .. }
             | Instruction::IdentifiedStore { .. } => unreachable!("the model is of protocol 3"),
         }
@@ -253,7 +255,7 @@ pub(super) fn any(dice: &Dice, model: &Model) -> Vec<Any> {
     }
     let number = dice.below(own.chunks() as u64) as usize;
     let step = match own.header.mode {
-        Mode::LineByLine => Step::Pay,
+        Mode::LineByLine | Mode::Collect => Step::Pay,
         Mode::AllOrNothing if own.staged.contains_key(&number) => Step::Settle,
         Mode::AllOrNothing => Step::Stage,
     };

@@ -332,6 +332,232 @@ AGREEMENT_CHANGE: codec.Codec[AgreementChange] = codec.Enum(AgreementChange)
 
 
 @dataclass(frozen=True)
+class MandateRefusalMalformed:
+    """The terms or limits can't be meant."""
+
+
+@dataclass(frozen=True)
+class MandateRefusalExists:
+    """It was granted before."""
+
+
+@dataclass(frozen=True)
+class MandateRefusalUnknown:
+    """There is no such mandate."""
+
+
+@dataclass(frozen=True)
+class MandateRefusalRevoked:
+    """It was ended at this time."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class MandateRefusalPaused:
+    """It is paused."""
+
+
+@dataclass(frozen=True)
+class MandateRefusalNotYet:
+    """It is valid from this time."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class MandateRefusalExpired:
+    """It expired at this time."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class MandateRefusalDormant:
+    """It lapsed at this time."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class MandateRefusalUsed:
+    """Its one collection was made."""
+
+
+@dataclass(frozen=True)
+class MandateRefusalOtherAsset:
+    """It is for this asset."""
+
+    value: str
+
+
+@dataclass(frozen=True)
+class MandateRefusalOtherPayee:
+    """It does not name this payee."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True)
+class MandateRefusalNoticeTooShort:
+    """A collection can be due at this time at the earliest."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class MandateRefusalAnnounced:
+    """The order is announced already, or four others are."""
+
+
+@dataclass(frozen=True)
+class MandateRefusalNotAnnounced:
+    """No collection of this order and amount is announced, or its window is over."""
+
+
+@dataclass(frozen=True)
+class MandateRefusalNotDue:
+    """The collection is due at this time."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class MandateRefusalCollectionRefused:
+    """The payer refused the collection."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class MandateRefusalOverEach:
+    """One collection is at most this much."""
+
+    asset: str
+    amount: Amount
+
+
+@dataclass(frozen=True)
+class MandateRefusalTooSoon:
+    """The next collection can be made at this time."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True, kw_only=True)
+class MandateRefusalOverAmount:
+    """Only this much is left in the period, which ends at this time."""
+
+    asset: str
+    amount: Amount
+    period: Period
+    timestamp: Timestamp
+
+
+@dataclass(frozen=True, kw_only=True)
+class MandateRefusalOverCount:
+    """The period has had its collections, and ends at this time."""
+
+    period: Period
+    timestamp: Timestamp
+
+
+@dataclass(frozen=True)
+class MandateRefusalOverCeiling:
+    """The payer's ceiling allows no more before this time."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class MandateRefusalNoRefund:
+    """No such collection can be refunded."""
+
+
+@dataclass(frozen=True)
+class MandateRefusalRefundUnfunded:
+    """Neither this creditor nor a guarantee account can pay the refund."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True)
+class MandateRefusalDueTooLate:
+    """A collection can be due at this time at the latest."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class MandateRefusalLimitsWithCollection:
+    """A transaction changes a limit and collects."""
+
+
+#: Why an instruction about a mandate is refused.
+MandateRefusal: TypeAlias = (
+    MandateRefusalMalformed
+    | MandateRefusalExists
+    | MandateRefusalUnknown
+    | MandateRefusalRevoked
+    | MandateRefusalPaused
+    | MandateRefusalNotYet
+    | MandateRefusalExpired
+    | MandateRefusalDormant
+    | MandateRefusalUsed
+    | MandateRefusalOtherAsset
+    | MandateRefusalOtherPayee
+    | MandateRefusalNoticeTooShort
+    | MandateRefusalAnnounced
+    | MandateRefusalNotAnnounced
+    | MandateRefusalNotDue
+    | MandateRefusalCollectionRefused
+    | MandateRefusalOverEach
+    | MandateRefusalTooSoon
+    | MandateRefusalOverAmount
+    | MandateRefusalOverCount
+    | MandateRefusalOverCeiling
+    | MandateRefusalNoRefund
+    | MandateRefusalRefundUnfunded
+    | MandateRefusalDueTooLate
+    | MandateRefusalLimitsWithCollection
+)
+MANDATE_REFUSAL: codec.Codec[MandateRefusal] = codec.Union(
+    "MandateRefusal",
+    {
+        0: codec.Struct(MandateRefusalMalformed),
+        1: codec.Struct(MandateRefusalExists),
+        2: codec.Struct(MandateRefusalUnknown),
+        3: codec.Struct(MandateRefusalRevoked, value=TIMESTAMP),
+        4: codec.Struct(MandateRefusalPaused),
+        5: codec.Struct(MandateRefusalNotYet, value=TIMESTAMP),
+        6: codec.Struct(MandateRefusalExpired, value=TIMESTAMP),
+        7: codec.Struct(MandateRefusalDormant, value=TIMESTAMP),
+        8: codec.Struct(MandateRefusalUsed),
+        9: codec.Struct(MandateRefusalOtherAsset, value=codec.ASSET),
+        10: codec.Struct(MandateRefusalOtherPayee, value=ACCOUNT_ID),
+        11: codec.Struct(MandateRefusalNoticeTooShort, value=TIMESTAMP),
+        12: codec.Struct(MandateRefusalAnnounced),
+        13: codec.Struct(MandateRefusalNotAnnounced),
+        14: codec.Struct(MandateRefusalNotDue, value=TIMESTAMP),
+        15: codec.Struct(MandateRefusalCollectionRefused),
+        16: codec.Struct(MandateRefusalOverEach, asset=codec.ASSET, amount=AMOUNT),
+        17: codec.Struct(MandateRefusalTooSoon, value=TIMESTAMP),
+        18: codec.Struct(
+            MandateRefusalOverAmount,
+            asset=codec.ASSET,
+            amount=AMOUNT,
+            period=PERIOD,
+            timestamp=TIMESTAMP,
+        ),
+        19: codec.Struct(MandateRefusalOverCount, period=PERIOD, timestamp=TIMESTAMP),
+        20: codec.Struct(MandateRefusalOverCeiling, value=TIMESTAMP),
+        21: codec.Struct(MandateRefusalNoRefund),
+        22: codec.Struct(MandateRefusalRefundUnfunded, value=ACCOUNT_ID),
+        23: codec.Struct(MandateRefusalDueTooLate, value=TIMESTAMP),
+        24: codec.Struct(MandateRefusalLimitsWithCollection),
+    },
+)
+
+
+@dataclass(frozen=True)
 class FailureNoAccount:
     """This account does not exist."""
 
@@ -385,6 +611,13 @@ class FailureIdentityPaid:
     value: TransactionId
 
 
+@dataclass(frozen=True)
+class FailureMandate:
+    """The mandate of a direct debit does not allow it."""
+
+    value: MandateRefusal
+
+
 #: Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a standing
 #: order.
 Failure: TypeAlias = (
@@ -396,6 +629,7 @@ Failure: TypeAlias = (
     | FailureOrderPending
     | FailureNotAllowed
     | FailureIdentityPaid
+    | FailureMandate
 )
 FAILURE: codec.Codec[Failure] = codec.Union(
     "Failure",
@@ -408,6 +642,7 @@ FAILURE: codec.Codec[Failure] = codec.Union(
         5: codec.Struct(FailureOrderPending, value=TRANSACTION_ID),
         6: codec.Struct(FailureNotAllowed),
         7: codec.Struct(FailureIdentityPaid, value=TRANSACTION_ID),
+        8: codec.Struct(FailureMandate, value=MANDATE_REFUSAL),
     },
 )
 
@@ -7063,232 +7298,6 @@ MANDATE_ARREARS: codec.Codec[MandateArrears] = codec.Struct(
 
 
 @dataclass(frozen=True)
-class MandateRefusalMalformed:
-    """The terms or limits can't be meant."""
-
-
-@dataclass(frozen=True)
-class MandateRefusalExists:
-    """It was granted before."""
-
-
-@dataclass(frozen=True)
-class MandateRefusalUnknown:
-    """There is no such mandate."""
-
-
-@dataclass(frozen=True)
-class MandateRefusalRevoked:
-    """It was ended at this time."""
-
-    value: Timestamp
-
-
-@dataclass(frozen=True)
-class MandateRefusalPaused:
-    """It is paused."""
-
-
-@dataclass(frozen=True)
-class MandateRefusalNotYet:
-    """It is valid from this time."""
-
-    value: Timestamp
-
-
-@dataclass(frozen=True)
-class MandateRefusalExpired:
-    """It expired at this time."""
-
-    value: Timestamp
-
-
-@dataclass(frozen=True)
-class MandateRefusalDormant:
-    """It lapsed at this time."""
-
-    value: Timestamp
-
-
-@dataclass(frozen=True)
-class MandateRefusalUsed:
-    """Its one collection was made."""
-
-
-@dataclass(frozen=True)
-class MandateRefusalOtherAsset:
-    """It is for this asset."""
-
-    value: str
-
-
-@dataclass(frozen=True)
-class MandateRefusalOtherPayee:
-    """It does not name this payee."""
-
-    value: AccountId
-
-
-@dataclass(frozen=True)
-class MandateRefusalNoticeTooShort:
-    """A collection can be due at this time at the earliest."""
-
-    value: Timestamp
-
-
-@dataclass(frozen=True)
-class MandateRefusalAnnounced:
-    """The order is announced already, or four others are."""
-
-
-@dataclass(frozen=True)
-class MandateRefusalNotAnnounced:
-    """No collection of this order and amount is announced, or its window is over."""
-
-
-@dataclass(frozen=True)
-class MandateRefusalNotDue:
-    """The collection is due at this time."""
-
-    value: Timestamp
-
-
-@dataclass(frozen=True)
-class MandateRefusalCollectionRefused:
-    """The payer refused the collection."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class MandateRefusalOverEach:
-    """One collection is at most this much."""
-
-    asset: str
-    amount: Amount
-
-
-@dataclass(frozen=True)
-class MandateRefusalTooSoon:
-    """The next collection can be made at this time."""
-
-    value: Timestamp
-
-
-@dataclass(frozen=True, kw_only=True)
-class MandateRefusalOverAmount:
-    """Only this much is left in the period, which ends at this time."""
-
-    asset: str
-    amount: Amount
-    period: Period
-    timestamp: Timestamp
-
-
-@dataclass(frozen=True, kw_only=True)
-class MandateRefusalOverCount:
-    """The period has had its collections, and ends at this time."""
-
-    period: Period
-    timestamp: Timestamp
-
-
-@dataclass(frozen=True)
-class MandateRefusalOverCeiling:
-    """The payer's ceiling allows no more before this time."""
-
-    value: Timestamp
-
-
-@dataclass(frozen=True)
-class MandateRefusalNoRefund:
-    """No such collection can be refunded."""
-
-
-@dataclass(frozen=True)
-class MandateRefusalRefundUnfunded:
-    """Neither this creditor nor a guarantee account can pay the refund."""
-
-    value: AccountId
-
-
-@dataclass(frozen=True)
-class MandateRefusalDueTooLate:
-    """A collection can be due at this time at the latest."""
-
-    value: Timestamp
-
-
-@dataclass(frozen=True)
-class MandateRefusalLimitsWithCollection:
-    """A transaction changes a limit and collects."""
-
-
-#: Why an instruction about a mandate is refused.
-MandateRefusal: TypeAlias = (
-    MandateRefusalMalformed
-    | MandateRefusalExists
-    | MandateRefusalUnknown
-    | MandateRefusalRevoked
-    | MandateRefusalPaused
-    | MandateRefusalNotYet
-    | MandateRefusalExpired
-    | MandateRefusalDormant
-    | MandateRefusalUsed
-    | MandateRefusalOtherAsset
-    | MandateRefusalOtherPayee
-    | MandateRefusalNoticeTooShort
-    | MandateRefusalAnnounced
-    | MandateRefusalNotAnnounced
-    | MandateRefusalNotDue
-    | MandateRefusalCollectionRefused
-    | MandateRefusalOverEach
-    | MandateRefusalTooSoon
-    | MandateRefusalOverAmount
-    | MandateRefusalOverCount
-    | MandateRefusalOverCeiling
-    | MandateRefusalNoRefund
-    | MandateRefusalRefundUnfunded
-    | MandateRefusalDueTooLate
-    | MandateRefusalLimitsWithCollection
-)
-MANDATE_REFUSAL: codec.Codec[MandateRefusal] = codec.Union(
-    "MandateRefusal",
-    {
-        0: codec.Struct(MandateRefusalMalformed),
-        1: codec.Struct(MandateRefusalExists),
-        2: codec.Struct(MandateRefusalUnknown),
-        3: codec.Struct(MandateRefusalRevoked, value=TIMESTAMP),
-        4: codec.Struct(MandateRefusalPaused),
-        5: codec.Struct(MandateRefusalNotYet, value=TIMESTAMP),
-        6: codec.Struct(MandateRefusalExpired, value=TIMESTAMP),
-        7: codec.Struct(MandateRefusalDormant, value=TIMESTAMP),
-        8: codec.Struct(MandateRefusalUsed),
-        9: codec.Struct(MandateRefusalOtherAsset, value=codec.ASSET),
-        10: codec.Struct(MandateRefusalOtherPayee, value=ACCOUNT_ID),
-        11: codec.Struct(MandateRefusalNoticeTooShort, value=TIMESTAMP),
-        12: codec.Struct(MandateRefusalAnnounced),
-        13: codec.Struct(MandateRefusalNotAnnounced),
-        14: codec.Struct(MandateRefusalNotDue, value=TIMESTAMP),
-        15: codec.Struct(MandateRefusalCollectionRefused),
-        16: codec.Struct(MandateRefusalOverEach, asset=codec.ASSET, amount=AMOUNT),
-        17: codec.Struct(MandateRefusalTooSoon, value=TIMESTAMP),
-        18: codec.Struct(
-            MandateRefusalOverAmount,
-            asset=codec.ASSET,
-            amount=AMOUNT,
-            period=PERIOD,
-            timestamp=TIMESTAMP,
-        ),
-        19: codec.Struct(MandateRefusalOverCount, period=PERIOD, timestamp=TIMESTAMP),
-        20: codec.Struct(MandateRefusalOverCeiling, value=TIMESTAMP),
-        21: codec.Struct(MandateRefusalNoRefund),
-        22: codec.Struct(MandateRefusalRefundUnfunded, value=ACCOUNT_ID),
-        23: codec.Struct(MandateRefusalDueTooLate, value=TIMESTAMP),
-        24: codec.Struct(MandateRefusalLimitsWithCollection),
-    },
-)
-
-
-@dataclass(frozen=True)
 class MandateStateMandate:
     """A mandate."""
 
@@ -10095,6 +10104,14 @@ class PayoutStateIdentities:
     value: PayoutChunkIdentities
 
 
+@dataclass(frozen=True, kw_only=True)
+class PayoutStateStoredDebits:
+    """A chunk of a stored file of direct debits, with the mandate of each line."""
+
+    stored: PayoutStored
+    items: Sequence[str]
+
+
 #: The state values. A later format is a further variant.
 PayoutState: TypeAlias = (
     PayoutStatePayout
@@ -10105,6 +10122,7 @@ PayoutState: TypeAlias = (
     | PayoutStateFile
     | PayoutStateStored
     | PayoutStateIdentities
+    | PayoutStateStoredDebits
 )
 PAYOUT_STATE: codec.Codec[PayoutState] = codec.Union(
     "PayoutState",
@@ -10117,6 +10135,7 @@ PAYOUT_STATE: codec.Codec[PayoutState] = codec.Union(
         5: codec.Struct(PayoutStateFile, value=PAYOUT_FILE),
         6: codec.Struct(PayoutStateStored, value=PAYOUT_STORED),
         7: codec.Struct(PayoutStateIdentities, value=PAYOUT_CHUNK_IDENTITIES),
+        8: codec.Struct(PayoutStateStoredDebits, stored=PAYOUT_STORED, items=codec.List(63, codec.Text(36))),
     },
 )
 

@@ -1529,6 +1529,8 @@ class PayoutMode(enum.Enum):
     LINE_BY_LINE = 0
     #: No line is paid. The totals are reserved at once, and every chunk is staged before any is paid.
     ALL_OR_NOTHING = 1
+    #: Line by line, and each line is a direct debit that the header's account collects under a mandate.
+    COLLECT = 2
 
 
 PAYOUT_MODE: codec.Codec[PayoutMode] = codec.Enum(PayoutMode)
@@ -1538,7 +1540,7 @@ PAYOUT_MODE: codec.Codec[PayoutMode] = codec.Enum(PayoutMode)
 class PayoutHeader:
     """What the payer signs."""
 
-    #: The account that pays.
+    #: The account that pays, or that collects.
     payer: AccountId
     #: The run of every line's order key.
     run: str
@@ -1643,7 +1645,7 @@ PAYOUT_CHUNK: codec.Codec[PayoutChunk] = codec.Struct(
 class PayoutLine:
     """One payment of a payout."""
 
-    #: The payer of the header.
+    #: The payer of the header; for a direct debit, the debtor.
     payer: AccountId
     #: The payee.
     payee: AccountId
@@ -1711,6 +1713,26 @@ IDENTITY: codec.Codec[Identity] = codec.Struct(
     party=codec.Fixed(8),
     part=codec.U16,
     attempt=codec.U16,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class PayoutDebit:
+    """One direct debit of a payout."""
+
+    #: The account that collects, which is that of the header. The line's order key is its own.
+    creditor: AccountId
+    #: The reference of the mandate.
+    mandate: str
+    #: The payment, from the debtor to the creditor or its sub-merchant.
+    line: PayoutLine
+
+
+PAYOUT_DEBIT: codec.Codec[PayoutDebit] = codec.Struct(
+    PayoutDebit,
+    creditor=ACCOUNT_ID,
+    mandate=codec.Text(36),
+    line=PAYOUT_LINE,
 )
 
 
@@ -1783,6 +1805,22 @@ class PayoutInstructionIdentifiedStore:
     identities: Sequence[Identity]
 
 
+@dataclass(frozen=True, kw_only=True)
+class PayoutInstructionStoreDebits:
+    """`Store` for direct debits. Each line has the reference of its mandate, and may claim an identity."""
+
+    chunk: PayoutFileChunk
+    mandates: Sequence[str]
+    identities: Sequence[Identity]
+
+
+@dataclass(frozen=True)
+class PayoutInstructionDebit:
+    """A direct debit of the chunk with which its transaction begins."""
+
+    value: PayoutDebit
+
+
 #: The instructions.
 PayoutInstruction: TypeAlias = (
     PayoutInstructionOpen
@@ -1794,6 +1832,8 @@ PayoutInstruction: TypeAlias = (
     | PayoutInstructionRelease
     | PayoutInstructionIdentifiedChunk
     | PayoutInstructionIdentifiedStore
+    | PayoutInstructionStoreDebits
+    | PayoutInstructionDebit
 )
 PAYOUT_INSTRUCTION: codec.Codec[PayoutInstruction] = codec.Union(
     "PayoutInstruction",
@@ -1807,6 +1847,13 @@ PAYOUT_INSTRUCTION: codec.Codec[PayoutInstruction] = codec.Union(
         6: codec.Struct(PayoutInstructionRelease, payout=PAYOUT_ID, header=PAYOUT_HEADER),
         7: codec.Struct(PayoutInstructionIdentifiedChunk, chunk=PAYOUT_CHUNK, identities=codec.List(63, IDENTITY)),
         8: codec.Struct(PayoutInstructionIdentifiedStore, chunk=PAYOUT_FILE_CHUNK, identities=codec.List(63, IDENTITY)),
+        9: codec.Struct(
+            PayoutInstructionStoreDebits,
+            chunk=PAYOUT_FILE_CHUNK,
+            mandates=codec.List(63, codec.Text(36)),
+            identities=codec.List(63, IDENTITY),
+        ),
+        10: codec.Struct(PayoutInstructionDebit, value=PAYOUT_DEBIT),
     },
 )
 

@@ -1330,6 +1330,7 @@ export const Failure: c.Codec<t.Failure> = /* @__PURE__ */ c.lazy(() =>
     OrderPending: [5, c.struct({ value: TransactionId })],
     NotAllowed: [6],
     IdentityPaid: [7, c.struct({ value: TransactionId })],
+    Mandate: [8, c.struct({ value: MandateRefusal })],
   }),
 );
 
@@ -2689,6 +2690,10 @@ export const PayoutChunkIdentities: c.Codec<t.PayoutChunkIdentities> = /* @__PUR
   }),
 );
 
+export const PayoutDebit: c.Codec<t.PayoutDebit> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({ creditor: AccountId, mandate: c.text(36), line: PayoutLine }),
+);
+
 export const PayoutDone: c.Codec<t.PayoutDone> = /* @__PURE__ */ c.lazy(() =>
   c.struct({
     transaction: TransactionId,
@@ -2767,6 +2772,12 @@ export const PayoutInstruction: c.Codec<t.PayoutInstruction> = /* @__PURE__ */ c
     Release: [6, c.struct({ payout: PayoutId, header: PayoutHeader })],
     IdentifiedChunk: [7, c.struct({ chunk: PayoutChunk, identities: c.list(63, Identity) })],
     IdentifiedStore: [8, c.struct({ chunk: PayoutFileChunk, identities: c.list(63, Identity) })],
+    StoreDebits: [9, c.struct({
+      chunk: PayoutFileChunk,
+      mandates: c.list(63, c.text(36)),
+      identities: c.list(63, Identity),
+    })],
+    Debit: [10, PayoutDebit],
   }),
 );
 
@@ -2795,7 +2806,7 @@ export const PayoutLine: c.Codec<t.PayoutLine> = /* @__PURE__ */ c.lazy(() =>
 );
 
 export const PayoutMode: c.Codec<t.PayoutMode> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ LineByLine: 0, AllOrNothing: 1 }),
+  c.names({ LineByLine: 0, AllOrNothing: 1, Collect: 2 }),
 );
 
 export const PayoutProgress: c.Codec<t.PayoutProgress> = /* @__PURE__ */ c.lazy(() =>
@@ -2853,6 +2864,7 @@ export const PayoutState: c.Codec<t.PayoutState> = /* @__PURE__ */ c.lazy(() =>
     File: [5, PayoutFile],
     Stored: [6, PayoutStored],
     Identities: [7, PayoutChunkIdentities],
+    StoredDebits: [8, c.struct({ stored: PayoutStored, items: c.list(63, c.text(36)) })],
   }),
 );
 

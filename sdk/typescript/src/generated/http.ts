@@ -2063,6 +2063,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/payment-identities": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Derives the identities of all rows of a declared source, for the duplicate check and for a stored file. It reads no ledger data. */
+        post: operations["identify_payments"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/payment-statuses": {
         parameters: {
             query?: never;
@@ -2840,6 +2857,26 @@ export interface paths {
         };
         /** Lists the lines of a stored file, each with its status. */
         get: operations["list_stored_lines"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/stored-files/review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Reviews the lines of a stored file that have not run: which are new, changed, removed, paid or in question.
+         * @description It makes the duplicate check, so a node that is not current refuses with status 503, and one that lacks the history with 409.
+         */
+        get: operations["review_stored_file"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3740,24 +3777,24 @@ export interface components {
             aliases: string[];
         };
         /**
-         * @description What a mandate's periodic limits allow now. Amounts are in minor units. A mandate without a limit on the amount of a period
+         * @description The present allowance under a mandate's periodic limits. Amounts are in minor units. A mandate without a limit on the amount of a period
          *     has only `arrears` and `arrears_periods`.
          */
         Allowance: {
-            /** @description What earlier periods have left. A collection uses that first. */
+            /** @description The uncollected amount of earlier periods. A collection uses it first. */
             arrears: components["schemas"]["Whole"];
             /**
              * Format: int32
-             * @description For how many later periods an amount that was not collected can still be.
+             * @description The number of later periods in which an uncollected amount can still be collected.
              */
             arrears_periods: number;
-            /** @description What is left for the present period. */
+            /** @description The amount left in the present period. */
             left?: components["schemas"]["Whole"];
             /** @description The period of the limit that has least left, such as `month`. */
             period?: components["schemas"]["PeriodText"];
-            /** @description When the next one begins. */
+            /** @description The start of the next period. */
             period_end?: components["schemas"]["Whole"];
-            /** @description When the present period began, in milliseconds since 1970. */
+            /** @description The start of the present period, in milliseconds since 1970. */
             period_start?: components["schemas"]["Whole"];
         };
         /** @description An announced collection. */
@@ -5316,6 +5353,8 @@ export interface components {
         CheckoutList: {
             /** @description At most 1000 entries. */
             checkouts: components["schemas"]["Checkout"][];
+            /** @description Pass it as `after` for the next page. Absent on the last page. A request that ends between two pages can be listed twice. */
+            next?: string;
         };
         /**
          * @description Makes a checkout of the request that the previous instruction creates. The payee signs. Needs protocol 5.
@@ -5341,8 +5380,8 @@ export interface components {
             return_url?: components["schemas"]["ReturnUrlText"];
         };
         /**
-         * @description What the shop has to send: in one transaction, `request-cancel` if there is `cancels`, then `request-create`, the offer, and the
-         *     claim of `key`. If that is refused with `request_paid`, `request_over` or a used key, it asks again.
+         * @description The shop's next transaction: `request-cancel` if there is `cancels`, then `request-create`, the offer, and the
+         *     claim of `key`. If that is refused with `request_paid`, `request_over` or a used key, the shop asks again.
          */
         CheckoutPlan: {
             /** @description The open request that the new one replaces. */
@@ -5909,6 +5948,22 @@ export interface components {
             amount: components["schemas"]["Whole"];
             /** @description The asset. */
             asset: components["schemas"]["AssetText"];
+        };
+        /** @description One row of a declared source. */
+        DeclaredRow: {
+            /** @description The account of the supplier, employee or debtor. */
+            account: components["schemas"]["AccountText"];
+            /** @description The source's own id of the row. */
+            order?: components["schemas"]["IdText"];
+            /**
+             * Format: int32
+             * @description The number of the instalment or part; 1 by default.
+             */
+            part?: number;
+            /** @description The number of the supplier or employee. Without it, the account stands for that party. */
+            party?: string;
+            /** @description The invoice number, or the period in its ISO 8601 form, such as `2027-01` or `2027-W05`. */
+            subject: string;
         };
         /**
          * @description Why the bank declined a request.
@@ -7050,6 +7105,20 @@ export interface components {
             /** @description As a mandate's purpose states it, such as `0.60% + 0.10 EUR, max 5.00 EUR`. */
             text: string;
         };
+        /** @description A page of a review. The counts are those of the page, and the last page has the removed rows. */
+        FileReview: {
+            /** @description How many rows have each state. */
+            counts: components["schemas"]["ReviewCounts"];
+            /** @description Pass it as `after` for the next page. Absent on the last page. */
+            next?: string;
+            /** @description The files with which the rows are compared. */
+            replaces: components["schemas"]["ReplacedFile"][];
+            /**
+             * @description Up to 5000 rows of each state. Unchanged rows are left out, and so are new ones unless a file is replaced or the duplicate
+             *     check has a warning.
+             */
+            rows: components["schemas"]["ReviewedRow"][];
+        };
         /** @description Something that the user should know about a transaction. */
         Finding: {
             /** @description What to do about it, in English. */
@@ -7923,6 +7992,38 @@ export interface components {
         };
         /** @description An idempotency key, such as a UUID. At most 64 bytes of UTF-8. */
         IdempotencyKeyText: string;
+        /** @description The result for one row. */
+        IdentifiedRow: {
+            /** @description Its identity, unless it is invalid. */
+            identity?: components["schemas"]["IdentityText"];
+            /** @description The field that is invalid: `subject`, `party` or `part`. */
+            invalid?: string;
+            /** @description The order id to use instead of a missing or repeated one. */
+            order?: components["schemas"]["IdText"];
+            /** @description The reason for that. */
+            reason?: string;
+            /**
+             * Format: int32
+             * @description The index of an earlier row that has the same identity. Only one of them can be paid.
+             */
+            repeats?: number;
+        };
+        /** @description The result for each row, in request order. */
+        IdentitiesAnswer: {
+            /** @description The results. */
+            rows: components["schemas"]["IdentifiedRow"][];
+        };
+        /** @description All rows of one payer's file. */
+        IdentitiesRequest: {
+            /** @description Whether the rows are direct debits. */
+            collections?: boolean;
+            /** @description Up to 100000 rows. */
+            rows: components["schemas"]["DeclaredRow"][];
+            /** @description The name of a source that pays periods. Absent if it pays invoices. */
+            source?: string;
+            /** @description Whether an employee's rows for different accounts are the shares of a split salary. Each then has its own identity. */
+            split_by_account?: boolean;
+        };
         /**
          * Format: payment-identity
          * @description The identity of a payment, in the form of an idempotency key.
@@ -8003,7 +8104,7 @@ export interface components {
             institution: string;
         };
         /** @description An instruction, by its `kind`. Later versions add kinds. */
-        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["ApprovalsApproveInstruction"] | components["schemas"]["ApprovalsExecuteInstruction"] | components["schemas"]["ApprovalsRejectInstruction"] | components["schemas"]["ApprovalsSubmitInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["CardCancelInstruction"] | components["schemas"]["CardConvertInstruction"] | components["schemas"]["CardIssueInstruction"] | components["schemas"]["CardPayInstruction"] | components["schemas"]["CardRefundInstruction"] | components["schemas"]["CardReissueInstruction"] | components["schemas"]["CheckoutAcceptInstruction"] | components["schemas"]["CheckoutOfferInstruction"] | components["schemas"]["CheckoutSubscriptionInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DirectAcceptInstruction"] | components["schemas"]["DirectClaimInstruction"] | components["schemas"]["DirectCreditInstruction"] | components["schemas"]["DirectDepositInstruction"] | components["schemas"]["DirectExpireInstruction"] | components["schemas"]["DirectMessageInstruction"] | components["schemas"]["DirectRefuseInstruction"] | components["schemas"]["DirectRejectInstruction"] | components["schemas"]["DirectoryAdoptInstruction"] | components["schemas"]["DirectoryAnnounceInstruction"] | components["schemas"]["DirectoryOpenProxyInstruction"] | components["schemas"]["DirectoryPublishInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["InterbankAcceptInstruction"] | components["schemas"]["InterbankExpireInstruction"] | components["schemas"]["InterbankRejectInstruction"] | components["schemas"]["InterbankSendInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["NoticePullCodeInstruction"] | components["schemas"]["NoticePullMandateInstruction"] | components["schemas"]["NoticeRefuseInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentOrderCreateDatedInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutIdentifiedChunkInstruction"] | components["schemas"]["PayoutIdentifiedStoreInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PayoutPrepareInstruction"] | components["schemas"]["PayoutReleaseInstruction"] | components["schemas"]["PayoutStoreInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["RightsConsentInstruction"] | components["schemas"]["RightsGrantInstruction"] | components["schemas"]["RightsRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandbySetInstruction"] | components["schemas"]["StandbyTakeOverInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
+        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["ApprovalsApproveInstruction"] | components["schemas"]["ApprovalsExecuteInstruction"] | components["schemas"]["ApprovalsRejectInstruction"] | components["schemas"]["ApprovalsSubmitInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["CardCancelInstruction"] | components["schemas"]["CardConvertInstruction"] | components["schemas"]["CardIssueInstruction"] | components["schemas"]["CardPayInstruction"] | components["schemas"]["CardRefundInstruction"] | components["schemas"]["CardReissueInstruction"] | components["schemas"]["CheckoutAcceptInstruction"] | components["schemas"]["CheckoutOfferInstruction"] | components["schemas"]["CheckoutSubscriptionInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DirectAcceptInstruction"] | components["schemas"]["DirectClaimInstruction"] | components["schemas"]["DirectCreditInstruction"] | components["schemas"]["DirectDepositInstruction"] | components["schemas"]["DirectExpireInstruction"] | components["schemas"]["DirectMessageInstruction"] | components["schemas"]["DirectRefuseInstruction"] | components["schemas"]["DirectRejectInstruction"] | components["schemas"]["DirectoryAdoptInstruction"] | components["schemas"]["DirectoryAnnounceInstruction"] | components["schemas"]["DirectoryOpenProxyInstruction"] | components["schemas"]["DirectoryPublishInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["InterbankAcceptInstruction"] | components["schemas"]["InterbankExpireInstruction"] | components["schemas"]["InterbankRejectInstruction"] | components["schemas"]["InterbankSendInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["NoticePullCodeInstruction"] | components["schemas"]["NoticePullMandateInstruction"] | components["schemas"]["NoticeRefuseInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentOrderCreateDatedInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutDebitInstruction"] | components["schemas"]["PayoutIdentifiedChunkInstruction"] | components["schemas"]["PayoutIdentifiedStoreInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PayoutOpenDebitsInstruction"] | components["schemas"]["PayoutPrepareInstruction"] | components["schemas"]["PayoutPrepareDebitsInstruction"] | components["schemas"]["PayoutReleaseInstruction"] | components["schemas"]["PayoutReleaseDebitsInstruction"] | components["schemas"]["PayoutStoreInstruction"] | components["schemas"]["PayoutStoreDebitsInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["RightsConsentInstruction"] | components["schemas"]["RightsGrantInstruction"] | components["schemas"]["RightsRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandbySetInstruction"] | components["schemas"]["StandbyTakeOverInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
         /**
          * @description An instruction: its `kind`, and the fields that `InstructionKind` lists for that kind. Any other field is
          *     rejected. Amounts are in minor units, and times are in milliseconds since 1970.
@@ -8079,7 +8180,7 @@ export interface components {
             keep?: components["schemas"]["Whole"];
             keys?: components["schemas"]["WeightedKey"][] | unknown;
             /** @enum {string} */
-            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "card-cancel" | "card-convert" | "card-issue" | "card-pay" | "card-refund" | "card-reissue" | "checkout-accept" | "checkout-offer" | "checkout-subscription" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "direct-accept" | "direct-claim" | "direct-credit" | "direct-deposit" | "direct-expire" | "direct-message" | "direct-refuse" | "direct-reject" | "directory-adopt" | "directory-announce" | "directory-open-proxy" | "directory-publish" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "interbank-accept" | "interbank-expire" | "interbank-reject" | "interbank-send" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "notice-pull-code" | "notice-pull-mandate" | "notice-refuse" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-identified-chunk" | "payout-identified-store" | "payout-line" | "payout-open" | "payout-prepare" | "payout-release" | "payout-store" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "rights-consent" | "rights-grant" | "rights-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standby-set" | "standby-take-over" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
+            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "card-cancel" | "card-convert" | "card-issue" | "card-pay" | "card-refund" | "card-reissue" | "checkout-accept" | "checkout-offer" | "checkout-subscription" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "direct-accept" | "direct-claim" | "direct-credit" | "direct-deposit" | "direct-expire" | "direct-message" | "direct-refuse" | "direct-reject" | "directory-adopt" | "directory-announce" | "directory-open-proxy" | "directory-publish" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "interbank-accept" | "interbank-expire" | "interbank-reject" | "interbank-send" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "notice-pull-code" | "notice-pull-mandate" | "notice-refuse" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-debit" | "payout-identified-chunk" | "payout-identified-store" | "payout-line" | "payout-open" | "payout-open-debits" | "payout-prepare" | "payout-prepare-debits" | "payout-release" | "payout-release-debits" | "payout-store" | "payout-store-debits" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "rights-consent" | "rights-grant" | "rights-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standby-set" | "standby-take-over" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
             /** @description The account's display name. */
             label?: string;
             /** @description The asset's display name. */
@@ -10300,7 +10401,7 @@ export interface components {
             cause?: string;
             /**
              * @description `no_account`, `account_closed`, `account_frozen`, `short`, `order_repeated`, `order_pending`, `identity_paid` or
-             *     `payment_not_allowed`.
+             *     `payment_not_allowed`. A direct debit can also have the code with which its mandate refuses a collection.
              */
             code: string;
             /** @description The transaction that paid the order, or that opened the payout which may still pay it. */
@@ -10665,6 +10766,47 @@ export interface components {
             /** @description What to do with the lines. */
             step: components["schemas"]["PayoutStep"];
         };
+        /**
+         * @description One direct debit of the chunk with which its transaction begins. Needs protocol 6.
+         * @example {
+         *       "amount": "2500",
+         *       "asset": "EUR",
+         *       "creditor": "CD23-2002",
+         *       "kind": "payout-debit",
+         *       "order": "17",
+         *       "payee": "CD23-2002",
+         *       "payer": "AB11-1001",
+         *       "reference": "gym-17",
+         *       "run": "2026-11"
+         *     }
+         */
+        PayoutDebitInstruction: {
+            /** @description The amount, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The account that collects. */
+            creditor: components["schemas"]["AccountText"];
+            /** @description The creditor's reference. */
+            end_to_end_id?: components["schemas"]["IdText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "payout-debit";
+            /** @description The order id. */
+            order: components["schemas"]["IdText"];
+            /** @description The account that is paid: the creditor, or its sub-merchant. */
+            payee: components["schemas"]["AccountText"];
+            /** @description The account that is debited. */
+            payer: components["schemas"]["AccountText"];
+            /** @description The reference of the mandate. */
+            reference: components["schemas"]["IdText"];
+            /** @description A text for the payer. */
+            remittance?: components["schemas"]["RemittanceText"];
+            /** @description The run of the creditor's order key. */
+            run: components["schemas"]["RunText"];
+        };
         /** @description What a payer authorises by releasing a stored file. The fields are those of `payout-open`. */
         PayoutHeader: {
             /** @description Whether no line is paid unless all are. */
@@ -10837,6 +10979,37 @@ export interface components {
             run: components["schemas"]["RunText"];
         };
         /**
+         * @description `payout-open` for direct debits. The creditor signs. Needs protocol 6.
+         * @example {
+         *       "header": {
+         *         "all_or_nothing": false,
+         *         "count": 2,
+         *         "from": "1798758000000",
+         *         "payer": "CD23-2002",
+         *         "root": "5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e",
+         *         "run": "2026-11",
+         *         "salt": "0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f",
+         *         "totals": [
+         *           {
+         *             "amount": "5000",
+         *             "asset": "EUR"
+         *           }
+         *         ],
+         *         "until": "1798761600000"
+         *       },
+         *       "kind": "payout-open-debits"
+         *     }
+         */
+        PayoutOpenDebitsInstruction: {
+            /** @description The header. Its `payer` is the creditor, and `all_or_nothing` is false. */
+            header: components["schemas"]["PayoutHeader"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "payout-open-debits";
+        };
+        /**
          * @description Authorises many payments by their Merkle root. The payer signs. Needs protocol 3.
          * @example {
          *       "count": 2,
@@ -10891,6 +11064,40 @@ export interface components {
             payouts: components["schemas"]["Payout"][];
         };
         /**
+         * @description `payout-prepare` for direct debits. Needs protocol 6.
+         * @example {
+         *       "by": "ed25519:3b6a27bcceb6a42d62a3a8d02a6f0d73653215771de243a63ac048a18b59da29",
+         *       "header": {
+         *         "all_or_nothing": false,
+         *         "count": 2,
+         *         "from": "1798758000000",
+         *         "payer": "CD23-2002",
+         *         "root": "5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e",
+         *         "run": "2026-11",
+         *         "salt": "0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f",
+         *         "totals": [
+         *           {
+         *             "amount": "5000",
+         *             "asset": "EUR"
+         *           }
+         *         ],
+         *         "until": "1798761600000"
+         *       },
+         *       "kind": "payout-prepare-debits"
+         *     }
+         */
+        PayoutPrepareDebitsInstruction: {
+            /** @description The key that signs: any one key of the creditor, or a restricted key that may transfer. */
+            by: components["schemas"]["PublicKeyText"];
+            /** @description The file's header. Its `payer` is the creditor, and `all_or_nothing` is false. */
+            header: components["schemas"]["PayoutHeader"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "payout-prepare-debits";
+        };
+        /**
          * @description Begins a stored file, and authorises nothing. Needs protocol 4.
          * @example {
          *       "by": "ed25519:3b6a27bcceb6a42d62a3a8d02a6f0d73653215771de243a63ac048a18b59da29",
@@ -10923,6 +11130,43 @@ export interface components {
              * @enum {string}
              */
             kind: "payout-prepare";
+        };
+        /**
+         * @description `payout-release` for direct debits. The creditor signs. Needs protocol 6.
+         * @example {
+         *       "creditor": "CD23-2002",
+         *       "header": {
+         *         "all_or_nothing": false,
+         *         "count": 2,
+         *         "from": "1798758000000",
+         *         "payer": "CD23-2002",
+         *         "root": "5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e",
+         *         "run": "2026-11",
+         *         "salt": "0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f",
+         *         "totals": [
+         *           {
+         *             "amount": "5000",
+         *             "asset": "EUR"
+         *           }
+         *         ],
+         *         "until": "1798761600000"
+         *       },
+         *       "kind": "payout-release-debits",
+         *       "payout": "7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a:0"
+         *     }
+         */
+        PayoutReleaseDebitsInstruction: {
+            /** @description The account that collects. */
+            creditor: components["schemas"]["AccountText"];
+            /** @description The file's header, unchanged. */
+            header: components["schemas"]["PayoutHeader"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "payout-release-debits";
+            /** @description The instruction that prepared the file. */
+            payout: components["schemas"]["PaymentText"];
         };
         /**
          * @description Authorises the lines of a stored file, which nodes then pay when they are due. The payer signs. Needs protocol 4.
@@ -10971,6 +11215,60 @@ export interface components {
          * @enum {string}
          */
         PayoutStep: "pay" | "stage" | "settle";
+        /**
+         * @description `payout-store` for direct debits. Any key may sign. Needs protocol 6.
+         * @example {
+         *       "chunks": 1,
+         *       "creditor": "CD23-2002",
+         *       "identities": [],
+         *       "index": 0,
+         *       "kind": "payout-store-debits",
+         *       "lines": [
+         *         {
+         *           "amount": "2500",
+         *           "asset": "EUR",
+         *           "order": "17",
+         *           "payee": "CD23-2002",
+         *           "payer": "AB11-1001",
+         *           "run": "2026-11"
+         *         }
+         *       ],
+         *       "mandates": [
+         *         "gym-17"
+         *       ],
+         *       "path": [],
+         *       "payout": "7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a:0"
+         *     }
+         */
+        PayoutStoreDebitsInstruction: {
+            /**
+             * Format: int32
+             * @description The number of chunks.
+             */
+            chunks: number;
+            /** @description The account that collects. */
+            creditor: components["schemas"]["AccountText"];
+            /** @description One for each line, or none. */
+            identities: components["schemas"]["IdentityText"][];
+            /**
+             * Format: int32
+             * @description The chunk's number, from 0.
+             */
+            index: number;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "payout-store-debits";
+            /** @description The chunk's lines. The payer of each is its debtor. */
+            lines: components["schemas"]["PayoutLine"][];
+            /** @description The reference of each line's mandate. */
+            mandates: components["schemas"]["IdText"][];
+            /** @description The siblings from the chunk's leaf upwards. */
+            path: components["schemas"]["DigestText"][];
+            /** @description The instruction that prepared the file. */
+            payout: components["schemas"]["PaymentText"];
+        };
         /**
          * @description Stores a chunk of a prepared file. Any key may sign. Needs protocol 4.
          * @example {
@@ -12051,6 +12349,13 @@ export interface components {
         };
         /** @description Remittance information for the payee. */
         RemittanceText: string;
+        /** @description A stored file that the reviewed one replaces. */
+        ReplacedFile: {
+            /** @description When it is or was due, in milliseconds since 1970; zero for "on approval". */
+            due: components["schemas"]["Whole"];
+            /** @description The instruction that prepared it. */
+            payout: components["schemas"]["PaymentText"];
+        };
         /**
          * @description Cancels a request. The payee signs.
          * @example {
@@ -12325,6 +12630,44 @@ export interface components {
             /** @description False if a finding has the code `not_checked`. */
             is_complete: boolean;
         };
+        /** @description How many rows have each state. */
+        ReviewCounts: {
+            /**
+             * Format: int32
+             * @description The changed rows.
+             */
+            changed: number;
+            /**
+             * Format: int32
+             * @description The rows in question.
+             */
+            in_question: number;
+            /**
+             * Format: int32
+             * @description The new rows.
+             */
+            new: number;
+            /**
+             * Format: int32
+             * @description The rows that were paid before.
+             */
+            paid: number;
+            /**
+             * Format: int32
+             * @description The removed rows.
+             */
+            removed: number;
+            /**
+             * Format: int32
+             * @description The unchanged rows.
+             */
+            unchanged: number;
+            /**
+             * Format: int32
+             * @description The rows that already wait.
+             */
+            waiting: number;
+        };
         /** @description What to review. Nothing is signed, queued or stored. */
         ReviewRequest: {
             /** @description Instead of `instructions`: the binary encoding of each, in hexadecimal. */
@@ -12337,6 +12680,22 @@ export interface components {
             payments?: components["schemas"]["PlannedPayment"][];
             /** @description The public keys that will sign, if they are known. */
             signers?: string[];
+        };
+        /** @description One row of a review. */
+        ReviewedRow: {
+            /** @description If it is changed: the details that it had. */
+            before?: components["schemas"]["RowValues"];
+            /** @description What the duplicate check found, with the other payment and its time. */
+            check?: components["schemas"]["PaymentCheck"];
+            /**
+             * Format: int32
+             * @description Its index among the file's rows, from 0. Absent if it is removed.
+             */
+            index?: number;
+            /** @description Its state. */
+            state: components["schemas"]["RowState"];
+            /** @description Its details. */
+            values: components["schemas"]["RowValues"];
         };
         /**
          * @description Agrees that a key recovery of the frozen account prevails 30 days after an objection. The account's keys sign.
@@ -12399,6 +12758,28 @@ export interface components {
              * @enum {string}
              */
             kind: "rights-revoke";
+        };
+        /**
+         * @description The state of a row in a review.
+         * @enum {string}
+         */
+        RowState: "in-question" | "changed" | "removed" | "new" | "paid" | "waiting" | "unchanged";
+        /** @description The details of a row or of its earlier version. */
+        RowValues: {
+            /** @description The payee; for a direct debit, the debtor. */
+            account: components["schemas"]["AccountText"];
+            /** @description The amount, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /** @description For a direct debit: the reference of its mandate. Absent for a payment. */
+            mandate?: string;
+            /** @description The order id. */
+            order: string;
+            /** @description For a direct debit: the account that is credited. */
+            payee?: components["schemas"]["AccountText"];
+            /** @description The remittance information. Absent for a payment, of which the ledger keeps only a digest. */
+            remittance?: string;
         };
         /** @description A page of the paid orders of a run. It can be empty even if more pages follow. */
         RunOrderPage: {
@@ -12908,25 +13289,25 @@ export interface components {
         };
         /** @description The public name of a shop. At most 70 bytes of UTF-8. */
         ShopNameText: string;
-        /** @description The state of an order. Amounts are in minor units of its checkout's asset. */
+        /** @description The state of an order. Amounts are in minor units, and in its checkout's asset. */
         ShopOrder: {
             /** @description Its newest checkout. Every earlier one ended unpaid. */
             checkout?: components["schemas"]["Checkout"];
-            /** @description What its hold still reserves. */
+            /** @description The amount still on hold. */
             held: components["schemas"]["Whole"];
-            /** @description What was paid or captured. The collections under a mandate do not count. */
+            /** @description The amount paid or captured. The collections under a mandate do not count. */
             paid: components["schemas"]["Whole"];
             /** @description The payment or the capture to refund. */
             payment?: string;
-            /** @description What is left to refund. */
+            /** @description The amount left to refund. */
             refundable: components["schemas"]["Whole"];
-            /** @description What was refunded of that. */
+            /** @description The amount refunded. */
             refunded: components["schemas"]["Whole"];
-            /** @description How far it has come. */
+            /** @description Its status. */
             status: components["schemas"]["ShopOrderStatus"];
         };
         /**
-         * @description How far an order has come.
+         * @description The status of an order.
          * @enum {string}
          */
         ShopOrderStatus: "unpaid" | "open" | "authorised" | "paid" | "refunded" | "released";
@@ -13491,6 +13872,8 @@ export interface components {
         };
         /** @description A page of stored files, in no particular order. */
         StoredFilePage: {
+            /** @description Those of the files whose lines are direct debits. The `payer` of their header is the creditor. */
+            debit_files?: components["schemas"]["PaymentText"][];
             /** @description The files. */
             files: components["schemas"]["StoredFile"][];
             /** @description Pass it as `after` for the next page. Absent on the last page. */
@@ -13523,6 +13906,8 @@ export interface components {
             identities?: components["schemas"]["IdentityText"][];
             /** @description The lines. */
             lines: components["schemas"]["StoredLine"][];
+            /** @description The reference of each line's mandate, if the lines are direct debits. The header's root covers them. */
+            mandates?: components["schemas"]["IdText"][];
             /** @description Pass it as `after` for the next page. Absent on the last page. */
             next?: string;
         };
@@ -13634,7 +14019,7 @@ export interface components {
             reason_code?: string;
             /** @description The remittance information. */
             remittance?: string;
-            /** @description The sum of its returns and refunds, in minor units. */
+            /** @description The sum of its returns and refunds, less what was returned of those, in minor units. */
             returned?: components["schemas"]["Whole"];
             /** @description The run of the order key. */
             run?: string;
@@ -23320,7 +23705,7 @@ export interface operations {
                 reference: components["schemas"]["IdText"];
                 /** @description A text for the customer. */
                 note?: components["schemas"]["RemittanceText"];
-                /** @description Where the customer goes afterwards. */
+                /** @description The customer's return address. */
                 return_url?: components["schemas"]["ReturnUrlText"];
                 /** @description For a hold: how many milliseconds it lasts beyond the deadline. */
                 hold_for?: components["schemas"]["Whole"];
@@ -23328,7 +23713,7 @@ export interface operations {
                 period?: components["schemas"]["PeriodText"];
                 /** @description For a subscription: the IANA time zone whose days begin its periods. Needs protocol 6. */
                 time_zone?: string;
-                /** @description With `time_zone`: for how many later periods an amount that was not collected can still be; at most 12. */
+                /** @description With `time_zone`: the number of later periods in which an uncollected amount can still be collected; at most 12. */
                 arrears?: number;
             };
             header?: {
@@ -23502,6 +23887,10 @@ export interface operations {
                 account: components["schemas"]["AccountText"];
                 /** @description Leaves out requests that were made for fewer milliseconds than this, such as those of tills. */
                 lifetime_min?: components["schemas"]["Whole"];
+                /** @description The `next` of the previous page. */
+                after?: string;
+                /** @description The page size: 1 to 1000, and 1000 by default. */
+                limit?: number;
             };
             header?: {
                 /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
@@ -23512,7 +23901,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Up to 1000 requests. */
+            /** @description A page of up to 1000 requests. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -34209,6 +34598,177 @@ export interface operations {
             };
         };
     };
+    identify_payments: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["IdentitiesRequest"];
+            };
+        };
+        responses: {
+            /** @description The result for each row, in request order. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IdentitiesAnswer"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     query_payment_statuses: {
         parameters: {
             query?: never;
@@ -41207,6 +41767,182 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["StoredLinePage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    review_stored_file: {
+        parameters: {
+            query: {
+                /** @description The account that pays or collects. */
+                payer: components["schemas"]["AccountText"];
+                /** @description The instruction that prepared the file. */
+                payout: components["schemas"]["PaymentText"];
+                /** @description The reference of the approval request that is to be signed. The rows are compared with the released files that it cancels. */
+                request?: components["schemas"]["ApprovalReferenceText"];
+                /** @description The `next` of the page before. */
+                after?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of the review. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FileReview"];
                 };
             };
             /** @description `malformed`: the request is invalid. */

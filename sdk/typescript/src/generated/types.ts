@@ -2597,6 +2597,11 @@ export type Failure =
   | {
       type: 'IdentityPaid';
       value: TransactionId;
+    }
+  /** The mandate of a direct debit does not allow it. */
+  | {
+      type: 'Mandate';
+      value: MandateRefusal;
     };
 
 /** There are none. */
@@ -5415,6 +5420,16 @@ export interface PayoutChunkIdentities {
   until: Timestamp;
 }
 
+/** One direct debit of a payout. */
+export interface PayoutDebit {
+  /** The account that collects, which is that of the header. The line's order key is its own. */
+  creditor: AccountId;
+  /** The reference of the mandate. */
+  mandate: string;
+  /** The payment, from the debtor to the creditor or its sub-merchant. */
+  line: PayoutLine;
+}
+
 /** A chunk that was run. */
 export interface PayoutDone {
   /** The transaction that ran it. */
@@ -5498,7 +5513,7 @@ export type PayoutFileStatus =
 
 /** What the payer signs. */
 export interface PayoutHeader {
-  /** The account that pays. */
+  /** The account that pays, or that collects. */
   payer: AccountId;
   /** The run of every line's order key. */
   run: string;
@@ -5564,7 +5579,16 @@ export type PayoutInstruction =
       type: 'IdentifiedStore';
       chunk: PayoutFileChunk;
       identities: readonly Identity[];
-    };
+    }
+  /** `Store` for direct debits. Each line has the reference of its mandate, and may claim an identity. */
+  | {
+      type: 'StoreDebits';
+      chunk: PayoutFileChunk;
+      mandates: readonly string[];
+      identities: readonly Identity[];
+    }
+  /** A direct debit of the chunk with which its transaction begins. */
+  | ({ type: 'Debit' } & PayoutDebit);
 
 /** The state keys. */
 export type PayoutKey =
@@ -5604,7 +5628,7 @@ export type PayoutKey =
 
 /** One payment of a payout. */
 export interface PayoutLine {
-  /** The payer of the header. */
+  /** The payer of the header; for a direct debit, the debtor. */
   payer: AccountId;
   /** The payee. */
   payee: AccountId;
@@ -5625,7 +5649,9 @@ export type PayoutMode =
   /** That line is refused, and the others are paid. */
   | 'LineByLine'
   /** No line is paid. The totals are reserved at once, and every chunk is staged before any is paid. */
-  | 'AllOrNothing';
+  | 'AllOrNothing'
+  /** Line by line, and each line is a direct debit that the header's account collects under a mandate. */
+  | 'Collect';
 
 /** Whether a stored chunk waits, is due, or has run. */
 export type PayoutProgress =
@@ -5743,7 +5769,13 @@ export type PayoutState =
   /** A chunk of a stored file. */
   | ({ type: 'Stored' } & PayoutStored)
   /** The identities of a stored or staged chunk. */
-  | ({ type: 'Identities' } & PayoutChunkIdentities);
+  | ({ type: 'Identities' } & PayoutChunkIdentities)
+  /** A chunk of a stored file of direct debits, with the mandate of each line. */
+  | {
+      type: 'StoredDebits';
+      stored: PayoutStored;
+      items: readonly string[];
+    };
 
 /** Whether a payout is open, or how it ended. */
 export type PayoutStatus =

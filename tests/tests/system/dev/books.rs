@@ -57,3 +57,37 @@ fn a_column_of_directions_is_used_whatever_its_heading() {
     };
     assert_eq!([books("S"), books("H")], [3, 2]);
 }
+
+#[test]
+fn books_with_opposite_signs_get_a_hint_at_invert() {
+    let office = Office::open();
+    office.salaries("a.csv", 2);
+    office.run("$PAY a.csv --run dec").done();
+    let reconcile = "syndic reconcile books.csv --account $EMPLOYER --only debits";
+    for (heading, [first, second]) in [("Reference", ["E-0", "E-1"]), ("Memo", ["Ann", "Ben"])] {
+        office.write("books.csv", &format!("{heading},Debit,Credit\n{first},,0.10\n{second},,0.10\n"));
+        office.refused(reconcile, "add --invert");
+        assert!(!office.run(&format!("{reconcile} --invert")).done().err.contains("hint:"));
+    }
+    office.write("books.csv", "Reference,Debit,Credit\nE-0,0.10,\nE-1,0.10,\n");
+    office.refused(&format!("{reconcile} --invert"), "leave out --invert");
+    office.write("books.csv", "Reference,Debit,Credit\nE-0,0.10,\nE-1,,0.10\n");
+    let said = office.run(reconcile);
+    assert!(said.status == 1 && !said.err.contains("--invert"), "{said:?}");
+}
+
+#[test]
+fn a_reversed_row_passes_a_strict_run_only_if_its_payment_was_returned() {
+    let office = Office::open();
+    office.salaries("a.csv", 1);
+    office.run("$PAY a.csv --run dec").done();
+    let reconcile = "syndic reconcile books.csv --account $EMPLOYER --only debits --json";
+    let strict = format!("{reconcile} --strict");
+    office.write("books.csv", "Reference,Amount,State\nE-0,-0.10,REVERTED\n");
+    assert_eq!(office.run(&strict).json()["only_on_ledger"], 1);
+    office.write("books.csv", "Reference,Amount,State\nE-0,-0.10,REVERSED\n");
+    assert_eq!(office.json(reconcile)["not_returned"], json!([2]));
+    assert_eq!(office.run(&strict).status, 1);
+    office.run(&format!("syndic return {} --code AC04 $BOB", office.payment("E-0"))).done();
+    assert_eq!(office.json(&strict)["not_returned"], json!([]));
+}

@@ -15,7 +15,10 @@ fn the_outcome_names_the_payment_to_refund_or_the_hold_or_mandate_to_use() {
     by("AB", &format!("asset mint EUR 100 --to {payer}")).done();
     let create = |options: &str| {
         let created = by("shop", &format!("request create EUR {options} --to {shop} --for 10m")).done().json();
-        format!("{}:0", text(&created, "transaction"))
+        let id = format!("{}:0", text(&created, "transaction"));
+        assert_eq!(text(&created, "request"), id);
+        assert!(text(&created, "link").ends_with(&format!("#pay={id}")));
+        id
     };
     let outcome = |id: &str| read(&format!("request outcome {id}")).done().json();
 

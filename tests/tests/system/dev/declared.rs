@@ -62,6 +62,7 @@ fn two_clerks_who_pay_at_once_pay_each_invoice_once() {
     let office = declared("invoices", INVOICES, &Vec::from_iter(rows.iter().map(String::as_str)));
     office.run("cp rows.csv copy.csv; $PAY rows.csv --run one & $PAY copy.csv --run two & wait").done();
     assert_eq!(office.json("$PAY rows.csv --run three")["paid"], 0);
+    office.run("syndic exceptions $EMPLOYER | (! grep 'send it again')").done();
     assert_eq!(office.received(), [2000, 2000]);
     office.audit();
 }
@@ -143,4 +144,15 @@ fn an_obligation_with_an_invoice_is_queued_once_and_another_repeat_gets_a_warnin
     assert!(owe("--note batch-7").done().err.contains("obligation 1 is queued with the same creditor"));
     owe("--invoice batch-7 --part 2").done();
     assert_eq!(queued(), 3);
+
+    office.write("owed.csv", "debtor,creditor,amount,reference\nAB,CD,9000,batch-7\nAB,CD,9000,batch-8\n");
+    for _ in 0..2 {
+        office.run("syndic settlement owe-file owed.csv EUR --from AB --pays invoices $ALICE").done();
+        assert_eq!(queued(), 4);
+    }
+    let undeclared = office.run("syndic settlement owe-file owed.csv EUR --from AB --run again $ALICE").done();
+    assert!(undeclared.err.contains("With --pays invoices, a repeat is refused"), "{undeclared:?}");
+    owe("--note batch-9").done();
+    assert!(owe("--invoice batch-9").err.contains("is queued with the reference batch-9"));
+    assert_eq!(queued(), 7);
 }

@@ -25,6 +25,25 @@ fn nothing_is_paid_against_an_unused_column_or_a_title() {
     assert_eq!(office.received(), [500, 0]);
 }
 
+#[test]
+fn nothing_is_paid_if_a_title_states_other_control_totals() {
+    let office = Office::open();
+    let write = |title: &str| {
+        office.write("rent.csv", &format!("{title}\n{HEADINGS}1,{EMPLOYER},{},5.00,EUR,Rent,R-1\n", STAFF[0]));
+    };
+    let inspect = "syndic file inspect rent.csv --layout layout.toml --json";
+    write("Number of payments: 1,Total: 5.00 EUR");
+    assert_eq!(office.json(inspect)["control_totals"], "correct");
+    write("Number of payments: 2,Total: 12.00 EUR");
+    for command in [inspect, "$PAY rent.csv --run rent"] {
+        let said = office.run(command);
+        assert!(said.status == 2 && said.out.contains("control_totals_differ"), "{said:?}");
+    }
+    assert_eq!(office.received(), [0, 0]);
+    office.run("$PAY rent.csv --run rent --ignore-titles").done();
+    assert_eq!(office.received(), [500, 0]);
+}
+
 /// Pays a pain.001 in which some of the staff get 1.00 EUR under one end-to-end id, which is also the message's id.
 fn pay(office: &Office, id: &str, payees: &[&str]) -> Said {
     let account = |id: &str| format!("<Id><Othr><Id>{id}</Id></Othr></Id>");

@@ -4,6 +4,8 @@
 //! payment may be stopped. `SYNDIC_SEED` chooses another year.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
+mod exported;
+
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -48,7 +50,34 @@ struct Firm {
     files: usize,
 }
 
+fn seed() -> u64 {
+    std::env::var("SYNDIC_SEED").map_or(1, |seed| seed.parse().unwrap())
+}
+
 impl Firm {
+    /// Starts a network on which the firm has 50,000.00 DEM, and its suppliers and staff have empty accounts.
+    async fn open() -> Self {
+        println!("SYNDIC_SEED={}", seed());
+        let shell = Shell::installed();
+        let network =
+            TestNetwork::start_with(programs().join("syndic-node"), &["--dir", shell.path("net").to_str().unwrap()])
+                .unwrap();
+        let [alice, bob] = ["alice", "bob"].map(|name| network.account(name).unwrap().key.public());
+        // The days begin at noon, so that midnight does not pass during a command.
+        let until_noon = DAY + DAY / 2 - network.client().status().await.unwrap().node_time.0 % DAY;
+        let clock = network.control("/dev/clock/advance", &json!({ "milliseconds": until_noon })).await.unwrap();
+        let (owed, begun, commands, files) = Default::default();
+        let firm = Self { network, shell, random: Random::new(seed()), clock, owed, begun, commands, files };
+        let payees = [SUPPLIERS, STAFF].concat().join(" ");
+        let setup = format!(
+            "syndic account open {FIRM} --holder {alice} --key net/keys/AB.key
+            syndic asset mint DEM 50000 --to {FIRM} --key net/keys/AB.key
+            for payee in {payees}; do syndic account open $payee --holder {bob} $BANK; done"
+        );
+        firm.run(&setup).done();
+        firm
+    }
+
     fn run(&self, script: &str) -> Said {
         let (node, time) = (self.network.client().node(), text(&self.clock, "chain_time"));
         self.shell.run(&format!(
@@ -253,23 +282,10 @@ impl Firm {
 
 #[tokio::test]
 async fn in_a_year_everything_that_is_owed_is_paid_once() {
-    let (shell, seed) = (Shell::installed(), std::env::var("SYNDIC_SEED").map_or(1, |seed| seed.parse().unwrap()));
-    println!("SYNDIC_SEED={seed}");
-    let network =
-        TestNetwork::start_with(programs().join("syndic-node"), &["--dir", shell.path("net").to_str().unwrap()])
-            .unwrap();
-    let [alice, bob] = ["alice", "bob"].map(|name| network.account(name).unwrap().key.public());
-    // The days begin at noon, so that midnight does not pass during a command.
-    let until_noon = DAY + DAY / 2 - network.client().status().await.unwrap().node_time.0 % DAY;
-    let clock = network.control("/dev/clock/advance", &json!({ "milliseconds": until_noon })).await.unwrap();
-    let (owed, begun, commands, files) = Default::default();
-    let mut firm = Firm { network, shell, random: Random::new(seed), clock, owed, begun, commands, files };
+    let mut firm = Firm::open().await;
     let (suppliers, [one, two]) = (SUPPLIERS.join(" "), STAFF);
     let setup = format!(
-        "syndic account open {FIRM} --holder {alice} --key net/keys/AB.key
-        syndic asset mint DEM 50000 --to {FIRM} --key net/keys/AB.key
-        for payee in {suppliers} {one} {two}; do syndic account open $payee --holder {bob} $BANK; done
-        for payee in {suppliers}; do syndic mandate grant M --payer {FIRM} --creditor $payee --asset DEM --max-each 99; done
+        "for payee in {suppliers}; do syndic mandate grant M --payer {FIRM} --creditor $payee --asset DEM --max-each 99; done
         printf '%s\\n' 'Staff no,Account,Amount' E1,{one},30 E2,{two},30 > wages.csv
         printf '%s\\n' 'Invoice no,Account,Amount' K1,{one},30 > invoices.csv
         for name in wages invoices; do syndic file inspect $name.csv --payer {FIRM} --asset DEM --save-layout $name.toml; done"

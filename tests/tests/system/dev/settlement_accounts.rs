@@ -154,3 +154,20 @@ async fn a_customer_s_credit_does_not_settle_the_bank_s_own_returned_payment() {
     bank.run(pay).done();
     assert!(!is_listed());
 }
+
+#[tokio::test]
+async fn a_sealed_invoice_is_not_paid_again_under_another_secret() {
+    let bank = Bank::start("6");
+    bank.announce().await;
+    let pay = |secret: &str| {
+        bank.run(&format!(
+            "syndic transfer 5 DEM --from $BUYER --to {} --invoice INV-7 --payee-name Firm --payer-name Bob $BOB --timeout 1 \
+             --identity-secret {secret} --json",
+            account(101)
+        ))
+    };
+    // No gateway takes the deposit, so it stays pending.
+    assert_eq!(pay("the-first-long-secret").status, 4);
+    assert_eq!(pay("the-first-long-secret").json()["code"], "identity_paid");
+    assert_eq!(pay("another-long-secret").json()["code"], "identity_secret_differs");
+}

@@ -39,7 +39,7 @@ async fn an_order_has_one_payable_link_and_a_paid_one_gets_none() {
     let signers: [&dyn Signer; 1] = [&key];
     let link = async |amount| {
         let request = Request::new(account, "A-1", euro, amount).order("A-1");
-        client.request_payment(request, Call::new("unused", &signers)).await.unwrap()
+        client.request_payment(request, Call::for_order(&signers)).await.unwrap()
     };
     let state = async || client.get_order(account, "A-1").await.unwrap();
     assert_eq!(state().await.status, Status::Unpaid);

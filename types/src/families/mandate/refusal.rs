@@ -10,7 +10,7 @@ use crate::schema::Schema;
 use crate::time_text::utc;
 
 /// Why an instruction about a mandate is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Refusal {
     /// The terms or limits can't be meant.
     Malformed,

@@ -3,9 +3,10 @@
 use super::rows::derived_order;
 use super::{Effect, Matcher, PaymentCheck, Reason, Row, Status, status_of, verdict};
 use crate::duplicates::ExistingState;
+use crate::duplicates::identities::is_period;
 use crate::duplicates::rules::{Owner, Pair, Terms};
 use crate::text::IdText;
-use std::collections::{HashMap, VecDeque};
+use std::collections::{HashMap, HashSet, VecDeque};
 use syndic_types::hash::{self, Context};
 use syndic_types::identity::Identity;
 
@@ -33,6 +34,8 @@ impl<'a> Matcher<'a> {
             each.terms.identity.filter(|_| counts).map(|identity| (each.terms.owner, identity.subject, identity.part))
         });
         let mut rows = std::mem::take(&mut self.rows);
+        let stated: HashSet<_> =
+            rows.iter().filter_map(|row| Some((row.terms.owner, row.identity?.with_attempt(0)))).collect();
         for row in &mut rows {
             let Some(own) = row.identity else { continue };
             let numbers = index.get(&(row.terms.owner, own.subject, own.part)).into_iter().flatten();
@@ -44,6 +47,11 @@ impl<'a> Matcher<'a> {
             // Of equal attempts, a paid one comes first.
             if let Some((number, pair, last)) = same.into_iter().rev().max_by_key(|(.., other)| other.attempt) {
                 self.answer_by_identity(row, number, &pair, last);
+            } else if is_period(own) {
+                // A share of this salary that no row has may be this row's, before its account was corrected.
+                let is_unstated = |other: &Identity| !stated.contains(&(row.terms.owner, other.with_attempt(0)));
+                let found = others.into_iter().find(|(.., other)| is_unstated(other));
+                row.found = found.map(|(number, ..)| (number, Reason::Correction, Effect::Shares));
             } else {
                 // One of them names the supplier by its number, and the other by its account.
                 let is_same_payee = |pair: &Pair<'_>| {
@@ -65,6 +73,16 @@ impl<'a> Matcher<'a> {
             _ if is_later_attempt => (Status::Resembles, Reason::Identity),
             ExistingState::Returned => {
                 row.identity = Some(last.with_attempt(last.attempt.saturating_add(1)));
+                // An earlier answer must not repeat a repayment that a person has cancelled since.
+                let cancelled = self.existing.iter().position(|each| {
+                    (each.terms.owner, each.terms.identity) == (row.terms.owner, row.identity)
+                        && each.payment.state == ExistingState::Cancelled
+                        && !each.is_ignored
+                });
+                if let Some(pair) = cancelled.and_then(|number| self.pair(row, number)) {
+                    row.check = Some(verdict(Status::Cancelled, Reason::Identity, &pair));
+                    return;
+                }
                 (Status::Resembles, Reason::Returned)
             }
             state => {

@@ -16,7 +16,7 @@ pub(super) fn free_order(row: &Terms<'_>) -> Option<IdText> {
     derived_order(id, hash::hash_of(Context::Name, &(id, row.parties, row.money, row.reference.as_deref())))
 }
 
-pub(super) fn derived_order(id: &str, digest: Digest) -> Option<IdText> {
+pub(crate) fn derived_order(id: &str, digest: Digest) -> Option<IdText> {
     let kept = id.char_indices().take_while(|(at, next)| at + next.len_utf8() <= ID_BYTES_KEPT);
     let start: String = kept.map(|(_, character)| character).collect();
     let digest = digest.to_string();

@@ -1,4 +1,4 @@
-//! A shop's orders, each of which has at most one payable link, and what a subscription may collect.
+//! A shop's orders, each of which has at most one payable link, and the allowance of a subscription.
 
 use super::{Checkout, ReturnUrlText};
 use crate::families::idempotency::IdempotencyKeyText;
@@ -8,15 +8,15 @@ use syndic_api_schema_derive::json;
 
 /// The state of an order ([`ShopOrderQuery`], [`ShopOrder`]).
 pub const SHOP_ORDER: &str = "/v1/shop-order";
-/// What a shop has to send for a checkout ([`CheckoutPlanQuery`], [`CheckoutPlan`]).
+/// The plan for a checkout's transaction ([`CheckoutPlanQuery`], [`CheckoutPlan`]).
 pub const CHECKOUT_PLAN: &str = "/v1/checkout-plan";
-/// What a mandate may collect now ([`AllowanceQuery`], [`Allowance`]).
+/// The present allowance of a mandate ([`AllowanceQuery`], [`Allowance`]).
 pub const MANDATE_ALLOWANCE: &str = "/v1/mandates/allowance";
 
 /// The longest name of an order, in bytes.
 pub const ORDER_BYTES_MAX: usize = 128;
 
-/// Which order.
+/// The query for an order.
 #[json(query)]
 #[non_exhaustive]
 pub struct ShopOrderQuery {
@@ -33,7 +33,7 @@ impl ShopOrderQuery {
     }
 }
 
-/// How far an order has come.
+/// The status of an order.
 #[json]
 #[derive(Copy, Default)]
 #[serde(rename_all = "kebab-case")]
@@ -54,22 +54,22 @@ pub enum ShopOrderStatus {
     Released,
 }
 
-/// The state of an order. Amounts are in minor units of its checkout's asset.
+/// The state of an order. Amounts are in minor units, and in its checkout's asset.
 #[json]
 #[derive(Default)]
 #[non_exhaustive]
 pub struct ShopOrder {
-    /// How far it has come.
+    /// Its status.
     pub status: ShopOrderStatus,
     /// Its newest checkout. Every earlier one ended unpaid.
     pub checkout: Option<Checkout>,
-    /// What its hold still reserves.
+    /// The amount still on hold.
     pub held: Whole,
-    /// What was paid or captured. The collections under a mandate do not count.
+    /// The amount paid or captured. The collections under a mandate do not count.
     pub paid: Whole,
-    /// What was refunded of that.
+    /// The amount refunded.
     pub refunded: Whole,
-    /// What is left to refund.
+    /// The amount left to refund.
     pub refundable: Whole,
     /// The payment or the capture to refund.
     pub payment: Option<String>,
@@ -91,7 +91,7 @@ pub struct CheckoutPlanQuery {
     pub reference: IdText,
     /// A text for the customer.
     pub note: Option<RemittanceText>,
-    /// Where the customer goes afterwards.
+    /// The customer's return address.
     pub return_url: Option<ReturnUrlText>,
     /// For a hold: how many milliseconds it lasts beyond the deadline.
     pub hold_for: Option<Whole>,
@@ -99,7 +99,7 @@ pub struct CheckoutPlanQuery {
     pub period: Option<PeriodText>,
     /// For a subscription: the IANA time zone whose days begin its periods. Needs protocol 6.
     pub time_zone: Option<String>,
-    /// With `time_zone`: for how many later periods an amount that was not collected can still be; at most 12.
+    /// With `time_zone`: the number of later periods in which an uncollected amount can still be collected; at most 12.
     pub arrears: Option<u8>,
 }
 
@@ -122,8 +122,8 @@ impl CheckoutPlanQuery {
     }
 }
 
-/// What the shop has to send: in one transaction, `request-cancel` if there is `cancels`, then `request-create`, the offer, and the
-/// claim of `key`. If that is refused with `request_paid`, `request_over` or a used key, it asks again.
+/// The shop's next transaction: `request-cancel` if there is `cancels`, then `request-create`, the offer, and the
+/// claim of `key`. If that is refused with `request_paid`, `request_over` or a used key, the shop asks again.
 #[json]
 #[derive(Default)]
 #[non_exhaustive]
@@ -140,7 +140,7 @@ pub struct CheckoutPlan {
     pub utc_offset: Option<i16>,
 }
 
-/// Which mandate.
+/// The query for a mandate's allowance.
 #[json(query)]
 #[non_exhaustive]
 pub struct AllowanceQuery {
@@ -159,7 +159,7 @@ impl AllowanceQuery {
     }
 }
 
-/// What a mandate's periodic limits allow now. Amounts are in minor units. A mandate without a limit on the amount of a period
+/// The present allowance under a mandate's periodic limits. Amounts are in minor units. A mandate without a limit on the amount of a period
 /// has only `arrears` and `arrears_periods`.
 #[json]
 #[derive(Default)]
@@ -167,14 +167,14 @@ impl AllowanceQuery {
 pub struct Allowance {
     /// The period of the limit that has least left, such as `month`.
     pub period: Option<PeriodText>,
-    /// When the present period began, in milliseconds since 1970.
+    /// The start of the present period, in milliseconds since 1970.
     pub period_start: Option<Whole>,
-    /// When the next one begins.
+    /// The start of the next period.
     pub period_end: Option<Whole>,
-    /// What is left for the present period.
+    /// The amount left in the present period.
     pub left: Option<Whole>,
-    /// What earlier periods have left. A collection uses that first.
+    /// The uncollected amount of earlier periods. A collection uses it first.
     pub arrears: Whole,
-    /// For how many later periods an amount that was not collected can still be.
+    /// The number of later periods in which an uncollected amount can still be collected.
     pub arrears_periods: u8,
 }

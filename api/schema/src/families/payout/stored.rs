@@ -9,7 +9,7 @@ use crate::text::{
     AccountText, AssetText, DigestText, IdText, IdentityText, PaymentText, PublicKeyText, RemittanceText, RunText,
 };
 use syndic_api_schema_derive::json;
-use syndic_types::families::payout::{Header, Line, PayoutId};
+use syndic_types::families::payout::{Header, Line, Mode, PayoutId};
 use syndic_types::instruction::Order;
 use syndic_types::numbers::Amount;
 
@@ -185,6 +185,62 @@ pub struct StoredFilePage {
     pub next: Option<PaymentText>,
 }
 
+/// A page of stored files, in no particular order.
+#[json]
+#[schema(as = StoredFilePage)]
+#[non_exhaustive]
+pub struct DirectedFilePage {
+    /// The files.
+    pub files: Vec<StoredFile>,
+    /// Pass it as `after` for the next page. Absent on the last page.
+    pub next: Option<PaymentText>,
+    /// Those of the files whose lines are direct debits. The `payer` of their header is the creditor.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub debit_files: Vec<PaymentText>,
+}
+
+impl DirectedFilePage {
+    /// A page, and those of its files that collect.
+    pub fn new(page: StoredFilePage, debit_files: Vec<PaymentText>) -> Self {
+        Self { files: page.files, next: page.next, debit_files }
+    }
+
+    /// Each file with its direction.
+    pub fn into_files(self) -> Vec<DirectedFile> {
+        let collects = |file: &StoredFile| self.debit_files.contains(&file.payout);
+        self.files.iter().map(|file| DirectedFile { collects: collects(file), file: file.clone() }).collect()
+    }
+}
+
+/// A stored file, and whether it pays or collects.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct DirectedFile {
+    /// The file.
+    pub file: StoredFile,
+    /// Whether its lines are direct debits.
+    pub collects: bool,
+}
+
+impl DirectedFile {
+    /// Its header as the ledger has it.
+    ///
+    /// # Errors
+    /// The salt or the totals are malformed.
+    pub fn read_header(&self) -> Result<Header, FieldError> {
+        let header = self.file.header.read()?;
+        Ok(if self.collects { Header { mode: Mode::Collect, ..header } } else { header })
+    }
+}
+
+impl std::ops::Deref for DirectedFile {
+    type Target = StoredFile;
+
+    fn deref(&self) -> &StoredFile {
+        &self.file
+    }
+}
+
 /// The status of a stored file's line.
 #[json]
 #[derive(Copy)]
@@ -247,11 +303,14 @@ pub struct IdentifiedLinePage {
     /// The identity of each line, if the file has identities. The header's root covers them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub identities: Vec<IdentityText>,
+    /// The reference of each line's mandate, if the lines are direct debits. The header's root covers them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub mandates: Vec<IdText>,
 }
 
 impl IdentifiedLinePage {
-    /// A page with the identities of its lines.
-    pub fn new(page: StoredLinePage, identities: Vec<IdentityText>) -> Self {
-        Self { lines: page.lines, next: page.next, identities }
+    /// A page with the identities and the mandates of its lines.
+    pub fn new(page: StoredLinePage, identities: Vec<IdentityText>, mandates: Vec<IdText>) -> Self {
+        Self { lines: page.lines, next: page.next, identities, mandates }
     }
 }

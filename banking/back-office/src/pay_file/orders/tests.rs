@@ -38,7 +38,7 @@ pub(crate) fn read_as(text: &str, layout: &str) -> Result<OrderFile, String> {
 fn orders_of(reading: &Reading<'_>) -> Result<OrderFile, String> {
     let directory = &Directory::of(["KA", "YZ", "ST"].map(|code| code.parse().unwrap()));
     let known = Known { decimals_of: &|asset| (asset == "CZK").then_some(2), directory, creditor: None, period: None };
-    read(reading, &known, || ())
+    read(reading, &known, || ()).map_err(|fault| fault.to_string())
 }
 
 /// A file with one more column than its layout knows, and one row for each of its cells.

@@ -5,11 +5,12 @@ use super::{PayFile, Purpose, Written, run_label};
 use crate::assets::AssetBook;
 use crate::calendar;
 use crate::clock::now;
+use crate::duplicates::secret;
 use crate::failure::Failure;
 use crate::feedback::{self, Progress};
 use crate::naming::{Directory, is_rounded};
 use crate::pay_file::accounts::{Accounts, payers_of};
-use crate::pay_file::columns::{Doubts, Fault};
+use crate::pay_file::columns::{CONTROL_TOTALS_DIFFER, Doubts, Fault};
 use crate::pay_file::input::{DECLARE_HINT, Declaration, Input, Pays, Reading, save_layout};
 use crate::pay_file::journal::Noted;
 use crate::pay_file::layout::LayoutError;
@@ -24,12 +25,12 @@ use crate::review;
 use crate::signing_key::SigningKey;
 use crate::tables::excerpt;
 use jiff::tz::TimeZone;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::client::Client;
 use syndic_rules::quoting;
 use syndic_types::account::AccountId;
 use syndic_types::codec::Text;
-use syndic_types::instruction::RUN_LABEL_BYTES_MAX;
+use syndic_types::instruction::{Instruction, RUN_LABEL_BYTES_MAX};
 use syndic_types::protocol::ProtocolConfig;
 
 /// The first protocol version with payouts and direct debits.
@@ -47,13 +48,22 @@ pub(super) struct Checked {
     pub(super) warnings: Vec<String>,
     /// The protocol version in force.
     pub(super) protocol: u32,
+    pub(super) traits: Traits,
+    /// The claims that record the secret of the source's identities, by their owner.
+    pub(super) secret_claims: BTreeMap<AccountId, Vec<Instruction>>,
+}
+
+/// What the duplicate check has to know about an undeclared source.
+#[derive(Clone, Copy)]
+pub(super) struct Traits {
     pub(super) may_have_generated_ids: bool,
+    pub(super) has_unread_invoices: bool,
 }
 
 /// The run of a declared source whose command names none. Identities protect its rows in any run.
 fn default_run(declaration: &Declaration, orders: &[Order], today: jiff::civil::Date) -> String {
     let periods = orders.iter().filter_map(|order| order.declared.as_ref()).filter(|own| own.invoice().is_none());
-    let period = periods.map(|own| own.subject.to_string()).max().unwrap_or_else(|| today.to_string());
+    let period = periods.map(|own| own.paid.subject.to_string()).max().unwrap_or_else(|| today.to_string());
     let name = declaration.source.as_deref().unwrap_or("invoices").chars().filter(char::is_ascii_alphanumeric);
     format!("{}-{period}", name.take(20).collect::<String>()).trim_start_matches('-').to_owned()
 }
@@ -130,7 +140,7 @@ impl PayFile {
         reading.today = (!self.early && self.stored.date.is_none()).then(|| calendar::local(now(), &zone).date());
         let protocol = client.status().await?.protocol.in_force;
         self.check_purpose(&reading, purpose, protocol)?;
-        self.check_proposal(&reading)?;
+        self.check_proposal(&mut reading)?;
         let declaration = reading.layout.identities();
         self.check_declaration(&reading, protocol, &mut warnings)?;
         let OrderFile { mut orders, mut faults, doubts, unused_columns, shared } =
@@ -205,8 +215,17 @@ impl PayFile {
             )?;
         }
         check_protocol(protocol, &run, &orders, input)?;
-        let may_have_generated_ids = reading.may_have_generated_ids();
-        Ok(Checked { may_have_generated_ids, run, written, orders, faults, doubts, accounts, keys, warnings, protocol })
+        let traits = Traits {
+            may_have_generated_ids: reading.may_have_generated_ids(),
+            has_unread_invoices: reading.has_unread_invoices(&unused_columns),
+        };
+        let sealed = orders.iter().filter(|order| order.is_deposit() && order.identity().is_some());
+        let mut secret_claims = BTreeMap::new();
+        for (payer, asset) in sealed.map(|order| (order.payer, order.asset)).collect::<BTreeMap<_, _>>() {
+            let own = declaration.and_then(|own| own.secret.as_deref()).unwrap_or_default();
+            secret_claims.insert(payer, secret::check(client, payer, asset, own).await?);
+        }
+        Ok(Checked { traits, secret_claims, run, written, orders, faults, doubts, accounts, keys, warnings, protocol })
     }
 
     fn check_purpose(&self, reading: &Reading<'_>, purpose: Purpose, protocol: u32) -> Result<(), Failure> {
@@ -260,7 +279,7 @@ impl PayFile {
     }
 
     /// Shows and saves a layout that was recognised. Only a dry run goes on with it.
-    fn check_proposal(&self, reading: &Reading<'_>) -> Result<(), Failure> {
+    fn check_proposal(&self, reading: &mut Reading<'_>) -> Result<(), Failure> {
         if !reading.is_proposed {
             return Ok(());
         }
@@ -277,6 +296,9 @@ impl PayFile {
             other => self.input.fault(other),
         })?;
         let path = beside(&self.input.file, ".layout.toml");
+        if !path.exists() {
+            self.clerk.declare(reading).map_err(|error| self.input.fault(error))?;
+        }
         let shown = path.display();
         let word = quoting::path(&path);
         let next = match save_layout(&reading.layout, &path)? {
@@ -315,7 +337,10 @@ impl PayFile {
             let progress = Progress::start(0, "rows read");
             let file = orders::read(reading, &known, || progress.advance(1));
             progress.finish();
-            file.map_err(|error| self.input.fault(error).code(INVALID_FILE))
+            file.map_err(|fault| {
+                let code = if fault.code == CONTROL_TOTALS_DIFFER { CONTROL_TOTALS_DIFFER } else { INVALID_FILE };
+                self.input.fault(fault).code(code)
+            })
         };
         let file = read(&directory);
         if !directory.fetch(client).await? {

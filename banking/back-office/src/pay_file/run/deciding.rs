@@ -1,5 +1,6 @@
 //! The duplicate check of a file: what its findings and the clerk's answers mean for each row, and recording those answers.
 
+use super::checking::Traits;
 use super::judging::EarlierRows;
 use super::stored::Plan;
 use super::{PayFile, identities};
@@ -13,7 +14,7 @@ use crate::pay_file::input::Input;
 use crate::pay_file::orders::Order;
 use crate::pay_file::outcome::{CANCELLED, Outcome};
 use crate::pay_file::paid::Payments;
-use crate::pay_file::questions::{self, Answer, Question};
+use crate::pay_file::questions::{self, Answer, Question, Topic};
 use crate::sending::send_all;
 use crate::signing_key::SigningKey;
 use futures::{StreamExt, TryStreamExt};
@@ -26,6 +27,7 @@ use syndic_client::api::duplicates::{
     PaymentChecksRequest,
 };
 use syndic_client::api::number::Whole;
+use syndic_client::api::payment_check::RECENT_PERIOD;
 use syndic_client::api::text::{AccountText, IdentityText};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
@@ -103,6 +105,13 @@ fn is_guess(check: &PaymentCheck) -> bool {
         || (check.reason == Some(Reason::Reference) && check.differs == ["remittance"])
 }
 
+/// Whether a row's reference may be a staff or customer number, and the row is due well after the payment that has it too.
+fn may_be_next_payday(row: &IntendedPayment, check: &PaymentCheck) -> bool {
+    let is_number = row.end_to_end_id.as_ref().is_some_and(|id| id.bytes().all(|byte| byte.is_ascii_digit()));
+    let times = row.due.zip(check.payment.as_ref().and_then(|other| other.due.or(other.time)));
+    is_number && times.is_some_and(|(due, earlier)| due.0 > earlier.0.saturating_add(RECENT_PERIOD))
+}
+
 fn has_other_money(check: &PaymentCheck) -> bool {
     check.differs.iter().any(|name| !matches!(name.as_str(), "remittance" | "due"))
 }
@@ -111,7 +120,12 @@ fn has_other_money(check: &PaymentCheck) -> bool {
 fn replacing<'a>(checks: impl Iterator<Item = &'a PaymentCheck>) -> Option<String> {
     let files: BTreeSet<&str> = checks.filter_map(|check| check.payment.as_ref()?.file()).collect();
     let options: Vec<String> = files.iter().take(super::FAULTS_SHOWN).map(|file| format!("--replace {file}")).collect();
-    (!files.is_empty()).then(|| format!("if this file corrects the waiting one as a whole, add {}", options.join(" ")))
+    (!files.is_empty()).then(|| {
+        format!(
+            "only if this file corrects the waiting one as a whole, so that all of its orders can be cancelled, add {}",
+            options.join(" ")
+        )
+    })
 }
 
 impl PayFile {
@@ -120,7 +134,8 @@ impl PayFile {
         payments: &Payments<'_>,
         orders: &[Order],
         (input, plan): (&Input<'_>, &Plan),
-        may_have_generated_ids: bool,
+        Traits { may_have_generated_ids, has_unread_invoices }: Traits,
+        revives: bool,
     ) -> Result<Findings, Failure> {
         let row = |place: usize| {
             let order = orders.get(place)?;
@@ -147,7 +162,7 @@ impl PayFile {
             patience: Duration::from_secs(self.timeout),
             accepts_gaps: self.allow_similar,
         };
-        let mut findings = checker.check_reviving(options.clone(), &row, self.revive).await?;
+        let mut findings = checker.check_reviving(options.clone(), &row, revives).await?;
         if orders.iter().any(Order::is_deposit) {
             let untagged = |place: usize| {
                 let mut row = row(place)?;
@@ -155,6 +170,13 @@ impl PayFile {
                 Some(row)
             };
             super::sealed::reconsider(orders, &mut findings, checker.check(&options, &untagged).await?);
+        }
+        for (place, check) in &mut findings.checks {
+            let is_asked = check.status == Status::Resembles && check.reason == Some(Reason::Reference);
+            if is_asked && (has_unread_invoices || row(*place).is_some_and(|row| may_be_next_payday(&row, check))) {
+                // Only a person can tell whether this is the same payment.
+                check.reason = Some(Reason::Amount);
+            }
         }
         Ok(findings)
     }
@@ -175,9 +197,11 @@ impl PayFile {
     }
 
     /// Applies the findings to the rows. A row whose id belongs to another payment may get another one.
-    pub(super) fn decide(
+    /// The questions are added to `all`, which has those about cancelled rows.
+    pub(super) fn decide<'a>(
         &self,
-        (payments, findings): (&Payments<'_>, &Findings),
+        (payments, findings): (&Payments<'_>, &'a Findings),
+        all: &mut Vec<Question<'a>>,
         orders: &mut [Order],
         (input, plan, file): (&Input<'_>, &Plan, &Path),
         (outcomes, earlier): (&mut BTreeMap<usize, Outcome>, &mut EarlierRows),
@@ -216,6 +240,7 @@ impl PayFile {
                         order: order.clone(),
                         check,
                         text,
+                        topic: Topic::Similar,
                         answer: self.answer_by_options(check, false),
                     });
                 }
@@ -232,7 +257,14 @@ impl PayFile {
                 }
                 Status::Resembles => {
                     let answer = self.answer_by_options(check, has_moved(check));
-                    asked.push(Question { place, order: order.clone(), check, text: text(), answer });
+                    asked.push(Question {
+                        place,
+                        order: order.clone(),
+                        check,
+                        text: text(),
+                        topic: Topic::Similar,
+                        answer,
+                    });
                 }
                 Status::Cancelled => {
                     outcomes.insert(
@@ -244,10 +276,11 @@ impl PayFile {
             }
         }
         let is_shifted = findings.checks.values().any(has_moved);
-        decided.stop = self.collect_answers(payments, &mut asked, file, is_shifted)?;
+        decided.stop = self.collect_answers(payments, (&mut asked, all), file, is_shifted)?;
         let answers: BTreeMap<usize, Answer> =
             asked.iter().filter_map(|each| Some((each.place, each.answer?))).collect();
-        decided.questions = asked.into_iter().map(|question| (question.place, question.text)).collect();
+        decided.questions = asked.iter().map(|question| (question.place, question.text.clone())).collect();
+        all.extend(asked);
         for (&place, check) in &findings.checks {
             let (Some(order), answer) = (orders.get_mut(place), answers.get(&place).copied()) else { continue };
             if check.reason == Some(Reason::Identity) && plan.stores_any() && identities::adopt_line(order, check, run)
@@ -306,21 +339,16 @@ impl PayFile {
     }
 
     /// Gets the clerk's answers. If some are missing, writes the questions to a file, and gives the reason to stop.
-    fn collect_answers(
+    fn collect_answers<'a>(
         &self,
-        Payments { run, assets, .. }: &Payments<'_>,
-        asked: &mut [Question<'_>],
+        payments: &Payments<'_>,
+        (asked, others): (&mut [Question<'a>], &[Question<'a>]),
         file: &Path,
         is_shifted: bool,
     ) -> Result<Option<Failure>, Failure> {
         let replacement = replacing(asked.iter().map(|question| question.check));
-        if let Some(path) = &self.decisions {
-            questions::read(path, run.as_str(), asked)?;
-        } else if !self.dry_run
-            && asked.iter().all(|question| replacement.is_none() || question.check.differs.is_empty())
-        {
-            self.clerk.ask(asked, assets);
-        }
+        let may_ask = asked.iter().all(|question| replacement.is_none() || question.check.differs.is_empty());
+        self.answer(payments, asked, may_ask)?;
         if let Some(wrong) = asked.iter().find(|each| each.answer == Some(Answer::Same) && each.check.payment.is_none())
         {
             let error = format!("line {}: {}, and there is no payment that it could be", wrong.order.line, wrong.text);
@@ -351,26 +379,25 @@ impl PayFile {
             true => "may already have been paid under another run or id",
             false => "have a mangled id, repeat another row, or were taken for a payment that was not made",
         };
-        // The answers that a clerk has entered in the file stay there.
-        let mut kept = asked.to_vec();
-        let is_readable = !file.exists() || questions::read(file, run.as_str(), &mut kept).is_ok();
-        let is_written = is_readable && questions::write(file, run.as_str(), &kept, assets).is_ok();
+        let is_saved = questions::save(file, payments.run.as_str(), [others, asked].concat(), payments.assets);
         let is_likely = |check: &&PaymentCheck| {
             is_matched(check) && !is_guess(check) && (replacement.is_none() || check.differs.is_empty())
         };
         let needs_person =
             open.iter().any(|check| matches!(check.reason, Some(Reason::Key | Reason::Returned | Reason::Identity)));
+        let are_changed = open.iter().all(|check| identities::is_changed(check));
         let hints = [
-            replacement.clone(),
-            (!needs_person && open.iter().all(is_likely))
-                .then(|| "if all are the same payments, add --only-new to pay only the other rows".to_owned()),
-            (is_written || !is_readable).then(|| {
-                let words = match open.iter().all(|check| identities::is_changed(check)) {
+            replacement.clone().filter(|_| are_changed),
+            is_saved.then(|| {
+                let words = match are_changed {
                     true => "to leave their payments as they are, write `same`",
                     false => "to decide each row, write `same` or `pay`",
                 };
                 format!("{words} in the first column of {0}, and add --decisions {0}", file.display())
             }),
+            replacement.clone().filter(|_| !are_changed),
+            (!needs_person && open.iter().all(is_likely))
+                .then(|| "if all are the same payments, add --only-new to pay only the other rows".to_owned()),
             (!is_shifted && !needs_person)
                 .then(|| "use --allow-similar only if all are additional payments".to_owned()),
         ];

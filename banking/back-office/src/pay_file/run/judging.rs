@@ -1,5 +1,7 @@
 //! Deciding, before anything is sent, which rows of a file were paid before, edited, moved or are new.
 
+use super::answering::{cancelled_among, claims_of, keep_cancelled};
+use super::checking::Traits;
 use super::deciding::Decided;
 use super::stored::Plan;
 use super::{FAULTS_SHOWN, PayFile};
@@ -14,12 +16,14 @@ use crate::pay_file::other_banks;
 use crate::pay_file::outcome::Outcome;
 use crate::pay_file::paid::{Found, Payments};
 use crate::pay_file::pulls::moved;
+use crate::pay_file::questions::{self, Answer, Topic};
 use crate::statuses::{self, Unreceived};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::time::Duration;
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::duplicates::{PaymentCheck, PaymentCheckStatus};
+use syndic_client::api::file_review::FileReview;
 use syndic_client::api::payment_status::PaymentStatus;
 use syndic_client::time_text::utc;
 use syndic_types::instruction::PaymentId;
@@ -33,6 +37,7 @@ pub(super) struct Judged {
     /// How many rows say something else than when they were sent or paid.
     pub(super) edited: usize,
     pub(super) decided: Decided,
+    pub(super) review: FileReview,
     /// Whether the other rows may be paid.
     pub(super) verdict: Result<(), Failure>,
 }
@@ -67,10 +72,17 @@ impl PayFile {
         &self,
         payments: &Payments<'_>,
         orders: &mut [Order],
-        context @ (input, plan, _): (&Input<'_>, &Plan, &Path),
-        may_have_generated_ids: bool,
+        context @ (input, plan, file): (&Input<'_>, &Plan, &Path),
+        traits: Traits,
     ) -> Result<Judged, Failure> {
-        let mut checked = self.find_duplicates(payments, orders, (input, plan), may_have_generated_ids).await;
+        let mut checked = self.find_duplicates(payments, orders, (input, plan), traits, self.revive).await;
+        let (cancelled, no_finding) =
+            (checked.as_ref().map(cancelled_among).unwrap_or_default(), PaymentCheck::default());
+        let about_cancelled = self.ask_about_cancelled(payments, orders, &cancelled)?;
+        if about_cancelled.iter().any(|question| question.answer == Some(Answer::Pay)) {
+            checked = self.find_duplicates(payments, orders, (input, plan), traits, true).await;
+            checked.iter_mut().for_each(|findings| keep_cancelled(findings, &about_cancelled));
+        }
         // A key says nothing about the invoice or period that it paid.
         if let Err(failure) = &checked
             && orders.iter().any(|order| order.identity().is_some())
@@ -105,8 +117,14 @@ impl PayFile {
         }
         let Found { mut outcomes, payments: paid, otherwise, pending_otherwise } = found;
         let mut earlier = EarlierRows { payments: paid, ..EarlierRows::default() };
-        let mut decided = self.decide((payments, &findings), orders, context, (&mut outcomes, &mut earlier))?;
+        let mut asked = about_cancelled;
+        let mut decided =
+            self.decide((payments, &findings), &mut asked, orders, context, (&mut outcomes, &mut earlier))?;
+        for (owner, claim) in claims_of(&asked) {
+            decided.claims.entry(owner).or_default().push(claim);
+        }
         let mut edited = self.edited_rows(payments, orders, &decided.rows, &mut outcomes);
+        edited.extend(self.contradicted_dates(orders, plan, &findings));
         let unreceived = Unreceived::among(payments.client, otherwise.values().copied().collect()).await;
         for (place, id) in otherwise {
             let (Some(own), Some(outcome)) = (unreceived.get(&id), outcomes.get_mut(&place)) else { continue };
@@ -125,12 +143,17 @@ impl PayFile {
             .collect();
         self.show(input, rows.iter().map(|(line, reason)| Fault::on_line(*line, "", reason)));
         super::note_warnings(&decided.warnings);
-        let undecided = edited.keys().filter(|place| !decided.rows.contains(place)).count();
-        let mut verdict = gap.or(decided.stop.take()).map_or_else(|| self.check_edited(undecided), Err);
+        let review = self.review((payments, plan.zone()), (orders, &outcomes), &findings, &asked).await?;
+        let mut verdict = gap.or(decided.stop.take()).map_or(Ok(()), Err);
+        if verdict.is_ok() {
+            let undecided = edited.iter().filter(|(place, _)| !decided.rows.contains(place));
+            asked.extend(self.ask_about_edited(payments, orders, undecided, &no_finding)?);
+            verdict = self.check_answered(payments, asked, file);
+        }
         if verdict.is_ok() {
             verdict = check_nothing_open(payments, orders, &outcomes).await;
         }
-        Ok(Judged { outcomes, earlier, edited: edited.len(), decided, verdict })
+        Ok(Judged { outcomes, earlier, edited: edited.len(), decided, review, verdict })
     }
 
     /// Fails if a paid order cannot be compared with its row.
@@ -194,15 +217,34 @@ impl PayFile {
         edited
     }
 
-    fn check_edited(&self, edited: usize) -> Result<(), Failure> {
-        if edited == 0 || self.accept_changes || self.only_new {
+    /// Saves the open questions about cancelled and edited rows, and fails if an edited row is not accepted.
+    fn check_answered(
+        &self,
+        payments: &Payments<'_>,
+        asked: Vec<questions::Question<'_>>,
+        file: &Path,
+    ) -> Result<(), Failure> {
+        let edited =
+            asked.iter().filter(|each| each.topic == Topic::Edited && each.answer != Some(Answer::Same)).count();
+        let has_cancelled = asked.iter().any(|each| each.topic == Topic::Cancelled && each.answer.is_none());
+        let is_saved =
+            (edited > 0 || has_cancelled) && questions::save(file, payments.run.as_str(), asked, payments.assets);
+        let answering =
+            |word: &str| format!("write `{word}` in the first column of {0}, and add --decisions {0}", file.display());
+        if has_cancelled && is_saved {
+            feedback::note(format_args!("note:  to pay a cancelled row after all, {}", answering("pay")));
+        }
+        if edited == 0 {
             return Ok(());
         }
-        let file = self.input.file.display();
-        let error = format!("{file}: {edited} rows were edited after they were sent; no new payment was made");
+        let error = format!(
+            "{}: {edited} rows were edited after they were sent; no new payment was made",
+            self.input.file.display()
+        );
+        let each = if is_saved { format!(" (for single rows, {})", answering("accept")) } else { String::new() };
         let hint = format!(
             "restore the rows, or add --accept-changes to leave completed payments unchanged and pay the rest as the file \
-             now specifies; unless an order was returned, {NEW_ID_HINT}"
+             now specifies{each}; unless an order was returned, {NEW_ID_HINT}"
         );
         Err(Failure::usage(error).hint(hint).code("edited_rows"))
     }

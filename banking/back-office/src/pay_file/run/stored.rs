@@ -30,6 +30,8 @@ use syndic_types::numbers::Timestamp;
 
 /// The first protocol version with stored files.
 const STORED_FILES_SINCE: u32 = 4;
+/// The first with stored files of direct debits.
+const STORED_DEBITS_SINCE: u32 = 6;
 /// How many dates a dry run lists.
 const DATES_SHOWN: usize = 20;
 
@@ -64,6 +66,7 @@ pub(super) struct Plan {
     zone: TimeZone,
     is_for_approval: bool,
     is_scheduled: bool,
+    mode: Mode,
     /// The rows that are due later although the command does not schedule, and its refusal of them.
     too_early: Option<(Vec<usize>, Failure)>,
 }
@@ -74,6 +77,10 @@ impl Plan {
         let is_unpaid = |place: &usize| outcomes.get(place).and_then(Outcome::paid).is_none();
         let refused = self.too_early.as_ref().filter(|(places, _)| places.iter().any(is_unpaid));
         refused.map_or(Ok(()), |(_, failure)| Err(failure.clone()))
+    }
+
+    pub(super) const fn zone(&self) -> &TimeZone {
+        &self.zone
     }
 
     /// Whether the command looks for stored files, and may store rows.
@@ -203,12 +210,18 @@ impl PayFile {
         warnings: &mut Vec<String>,
     ) -> Result<Plan, Failure> {
         let options = &self.stored;
-        let can_store = purpose == Purpose::Pay && protocol >= STORED_FILES_SINCE;
+        let can_store = protocol >= if purpose == Purpose::Pay { STORED_FILES_SINCE } else { STORED_DEBITS_SINCE };
+        // The approvers of a declared source see the date, so it needs no further option.
+        let is_declared = orders.iter().any(|order| order.declared.is_some());
+        let is_scheduled = options.schedule || (options.for_approval && is_declared && !self.early);
         if (options.for_approval || options.schedule) && !can_store {
             let option = if options.for_approval { "--for-approval" } else { "--schedule" };
             return Err(match purpose {
                 Purpose::Pay => needs_protocol_4(option).hint("the consortium has to activate protocol 4 first"),
-                Purpose::Collect(_) => Failure::usage(format!("{option} does not apply to direct debits")),
+                Purpose::Collect(_) => Failure::usage(format!(
+                    "{option} needs protocol {STORED_DEBITS_SINCE} for direct debits, but protocol {protocol} is in force"
+                ))
+                .hint("run the command on the collection date"),
             });
         }
         let zone = options.timezone.clone().unwrap_or_else(TimeZone::system);
@@ -217,7 +230,7 @@ impl PayFile {
             failure.hint("correct the date, or add its year to the calendar")
         })?;
         let mut too_early = None;
-        if let Some((place, due)) = later.first_key_value().filter(|_| !options.schedule && !self.early) {
+        if let Some((place, due)) = later.first_key_value().filter(|_| !is_scheduled && !self.early) {
             let line = orders.get(*place).map_or(0, |order| order.line);
             let due = local_text(*due, &zone);
             let reason = format!("{}: the file requests execution on {due}", input.place(line));
@@ -234,9 +247,9 @@ impl PayFile {
                 found.push(format!("{reason}, so it is refused before that day without {options}"));
             }
         }
-        if !options.schedule {
+        if !is_scheduled {
             later.clear();
-        } else if options.date.is_none() && orders.iter().all(|order| order.execution.is_none()) {
+        } else if options.schedule && options.date.is_none() && orders.iter().all(|order| order.execution.is_none()) {
             feedback::note("note:  no row has an execution date, so --schedule delays nothing; --date gives one");
         }
         let has_one_date = later.len() == orders.len() && later.values().min() == later.values().max();
@@ -245,7 +258,12 @@ impl PayFile {
         }
         found.iter().for_each(|warning| feedback::note(format_args!("warning: {warning}")));
         warnings.append(&mut found);
-        Ok(Plan { later, zone, is_for_approval: options.for_approval, is_scheduled: options.schedule, too_early })
+        let mode = match purpose {
+            Purpose::Collect(_) => Mode::Collect,
+            Purpose::Pay if self.all_or_nothing => Mode::AllOrNothing,
+            Purpose::Pay => Mode::LineByLine,
+        };
+        Ok(Plan { later, zone, is_for_approval: options.for_approval, is_scheduled, mode, too_early })
     }
 
     /// For a command that would pay every row now: fails if a row waits in a stored file for a later date, or with other
@@ -272,7 +290,8 @@ impl PayFile {
         let run = payments.run;
         let wanted = Wanted { run, mode: Mode::LineByLine, is_for_approval: false, now: now() };
         for (payer, rows) in pending {
-            let files = client.stored_files(payer, Some(RunText(run.clone()))).await?;
+            let mut files = client.directed_files(payer, Some(RunText(run.clone()))).await?;
+            files.retain(|file| file.collects == (plan.mode == Mode::Collect));
             for file in files.iter().filter(|file| file.status.is_live() && file.status != StoredFileStatus::Preparing)
             {
                 let lines = client.stored_lines(file.id()).await?;
@@ -305,11 +324,10 @@ impl PayFile {
             let local_day = self.stored.day_of(order, plan).filter(|_| is_local_day);
             rows.entry(order.payer).or_default().push(Row { place, order, due, local_day });
         }
-        let mode = if self.all_or_nothing { Mode::AllOrNothing } else { Mode::LineByLine };
         let storer = Storer {
             client: payments.client,
             book: payments.assets,
-            wanted: Wanted { run: payments.run, mode, is_for_approval: plan.is_for_approval, now: now() },
+            wanted: Wanted { run: payments.run, mode: plan.mode, is_for_approval: plan.is_for_approval, now: now() },
             zone: &plan.zone,
             keys,
             payers: &accounts.known,

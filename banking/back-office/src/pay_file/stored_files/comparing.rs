@@ -2,18 +2,20 @@
 //!
 //! A stored file cannot be edited. If it differs from the rows, the command stops unless it is told to replace that file.
 
-use super::{are_lines_of, cancel_command};
+use super::{Content, cancel_command};
 use crate::failure::Failure;
 use crate::pay_file::orders::Order;
 use crate::pay_file::outcome::Outcome;
 use std::collections::BTreeMap;
 use syndic_client::api::duplicates::spelling::text_digests;
-use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus, StoredLine, StoredLineStatus};
+use syndic_client::api::families::payout::stored::{
+    IdentifiedLinePage, StoredFile, StoredFileStatus, StoredLine, StoredLineStatus,
+};
 use syndic_client::time_text::utc;
 use syndic_types::account::AccountId;
 use syndic_types::codec::Text;
 use syndic_types::families::payment_order::remittance_digest;
-use syndic_types::families::payout::{Line, Mode};
+use syndic_types::families::payout::{Header, Line, Mode};
 use syndic_types::instruction::RUN_LABEL_BYTES_MAX;
 use syndic_types::numbers::Timestamp;
 
@@ -60,8 +62,15 @@ pub(super) struct Division<'a> {
     pub(super) warnings: Vec<String>,
 }
 
-pub(super) fn identities(rows: &[Row<'_>]) -> Vec<syndic_types::identity::Identity> {
-    rows.iter().filter_map(|row| row.order.identity()).collect()
+/// Fails if a row names another mandate than its pending line.
+pub(super) fn check_mandates(file: &StoredFile, page: &IdentifiedLinePage, rows: &[Row<'_>]) -> Result<(), Failure> {
+    let pending = page.lines.iter().zip(&page.mandates).filter(|(each, _)| each.status == StoredLineStatus::Pending);
+    let stored: BTreeMap<_, _> = pending.map(|(each, mandate)| (&each.line.order.0, &mandate.0)).collect();
+    let has_other = |order: &&Order| {
+        order.debit.as_ref().zip(stored.get(&order.id)).is_some_and(|(debit, mandate)| debit.mandate != **mandate)
+    };
+    let Some(order) = rows.iter().map(|row| row.order).find(has_other) else { return Ok(()) };
+    Err(differs(file, format!("order {} has another mandate in stored file {}", order.id, file.payout.0)))
 }
 
 fn differs(file: &StoredFile, reason: impl std::fmt::Display) -> Failure {
@@ -83,8 +92,18 @@ impl Wanted<'_> {
         self.effective(Timestamp::new(file.header.from.0))
     }
 
-    pub(super) fn lines(&self, rows: &[Row<'_>]) -> Vec<Line> {
-        rows.iter().map(|row| row.order.payout_line(self.run)).collect()
+    pub(super) fn content(&self, rows: &[Row<'_>]) -> Content {
+        Content {
+            lines: rows.iter().map(|row| row.order.payout_line(self.run)).collect(),
+            mandates: rows.iter().filter_map(|row| Some(row.order.debit.as_ref()?.mandate.clone())).collect(),
+            identities: rows.iter().filter_map(|row| row.order.identity()).collect(),
+        }
+    }
+
+    /// The header of a file that has this command's direction.
+    pub(super) fn header_of(&self, file: &StoredFile) -> Result<Header, Failure> {
+        let header = file.header.read().map_err(Failure::usage)?;
+        Ok(if self.mode == Mode::Collect { Header { mode: self.mode, ..header } } else { header })
     }
 
     /// Divides a payer's rows among its live files, which come with their lines, and new ones.
@@ -111,10 +130,8 @@ impl Wanted<'_> {
         }
         for (file, _) in live.iter().filter(|(file, _)| file.status == StoredFileStatus::Preparing) {
             let due = self.due_of(file);
-            let header = file.header.read().map_err(Failure::usage)?;
-            let is_same = |rows: &Vec<Row<'a>>| {
-                header.mode == self.mode && are_lines_of(&header, &self.lines(rows), &identities(rows))
-            };
+            let header = self.header_of(file)?;
+            let is_same = |rows: &Vec<Row<'a>>| header.mode == self.mode && self.content(rows).is_of(&header);
             let Some(rows) = by_date.remove(&due).filter(is_same) else {
                 let reason = format!("stored file {} of this run is incomplete, and has other rows", file.payout.0);
                 return Err(differs(file, reason));
@@ -208,7 +225,6 @@ mod tests {
     use syndic_client::api::text::{PaymentText, PublicKeyText};
     use syndic_client::tasks::chunk_roots;
     use syndic_rules::exceptions::is_abandoned;
-    use syndic_types::families::payout::Header;
     use syndic_types::numbers::Amount;
     use syndic_types::receipt_tree::receipts_root;
     use syndic_types::signature::SecretKey;

@@ -48,7 +48,10 @@ impl Storer<'_> {
         let mut files = Vec::new();
         'files: for &opened in self.replaced {
             for &payer in rows.keys().chain(self.payers.keys().filter(|payer| !rows.contains_key(payer))) {
-                let Some(file) = self.client.stored_file(payout::PayoutId { payer, opened }).await? else { continue };
+                let found = self.client.directed_file(payout::PayoutId { payer, opened }).await?;
+                let Some(file) = found.filter(|own| own.collects == self.collects()).map(|own| own.file) else {
+                    continue;
+                };
                 if file.paid > 0 {
                     return Err(has_paid(&file));
                 }

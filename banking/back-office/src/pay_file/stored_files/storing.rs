@@ -4,9 +4,9 @@
 //! - a file authorises nothing until it is released, and a repeated command continues after the last step that was done;
 //! - each line keeps its order key, so it is paid at most once, by whichever file or transfer.
 
-use super::comparing::{Division, Group, Row, Wanted};
+use super::comparing::{Division, Group, Row, Wanted, check_mandates};
 use super::replacing::{cancellation, is_released};
-use super::{FileSummary, approval_reference, cancel_command};
+use super::{FileSummary, approval_reference, by_chunk, cancel_command};
 use crate::approvals;
 use crate::approvals::{LIFETIME_DEFAULT, Request};
 use crate::assets::AssetBook;
@@ -23,19 +23,19 @@ use futures::{StreamExt, TryStreamExt, stream};
 use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
 use std::time::Duration;
-use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus};
+use syndic_client::api::families::payout::stored::{DirectedFile, StoredFile, StoredFileStatus};
 use syndic_client::api::text::RunText;
 use syndic_client::client::Client;
-use syndic_client::tasks::{bind_identities, payout_header};
+use syndic_client::tasks::payout_totals;
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::calendar::DAY;
 use syndic_types::codec::List;
 use syndic_types::families::payout::{
-    CHUNK_LINES, FileChunk, Header, Instruction, PayoutId, TOTALS_MAX, stored_lines_max,
+    CHUNK_LINES, FileChunk, Header, Instruction, Mode, PayoutId, TOTALS_MAX, stored_lines_max,
 };
 use syndic_types::instruction::{Actor, Instruction as AnyInstruction, PaymentId};
 use syndic_types::numbers::Timestamp;
-use syndic_types::receipt_tree::ReceiptPath;
+use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
 use syndic_types::signature::{PublicKey, SecretKey};
 
 /// How many questions or transactions are on their way at once.
@@ -100,7 +100,7 @@ impl Storer<'_> {
                     .hint("put such rows into a file of their own, and pay it on its date with the payer's keys"));
                 }
                 let header = match &group.found {
-                    Some(file) => file.header.read().map_err(Failure::usage)?,
+                    Some(file) => self.wanted.header_of(file)?,
                     None => self.header(group, stored_lines_max(parameters.state_entries_max.0), latest)?,
                 };
                 if !self.is_dry_run || (!self.keys.is_empty() && self.payers.contains_key(&group.payer)) {
@@ -142,7 +142,7 @@ impl Storer<'_> {
         let progress = Progress::start(jobs.iter().map(|job| job.group.rows.len() as u64).sum(), "orders stored");
         let chunks_at_once = (AT_ONCE / jobs.len().max(1)).max(2);
         let storing = stream::iter(&jobs).map(|job| self.complete(job, chunks_at_once, &progress));
-        let files: Result<Vec<StoredFile>, Failure> = storing.buffered(AT_ONCE).try_collect().await;
+        let files: Result<Vec<DirectedFile>, Failure> = storing.buffered(AT_ONCE).try_collect().await;
         progress.finish();
         for (job, file) in jobs.iter().zip(files.map_err(interrupted)?) {
             let summary = FileSummary::of(&file, self.book, self.zone);
@@ -154,8 +154,13 @@ impl Storer<'_> {
         Ok(stored)
     }
 
+    pub(super) fn collects(&self) -> bool {
+        self.wanted.mode == Mode::Collect
+    }
+
     async fn divide<'a>(&self, payer: AccountId, rows: &[Row<'a>]) -> Result<Division<'a>, Failure> {
-        let files = self.client.stored_files(payer, Some(RunText(self.wanted.run.clone()))).await?;
+        let all = self.client.directed_files(payer, Some(RunText(self.wanted.run.clone()))).await?.into_iter();
+        let files: Vec<StoredFile> = all.filter(|own| own.collects == self.collects()).map(|own| own.file).collect();
         let mut live = Vec::new();
         let is_wanted = |file: &&StoredFile| {
             file.status.is_live()
@@ -163,8 +168,12 @@ impl Storer<'_> {
                 && !syndic_rules::exceptions::is_abandoned(file, &files)
         };
         for file in files.iter().filter(is_wanted).cloned() {
-            let is_complete = file.status != StoredFileStatus::Preparing;
-            let lines = if is_complete { self.client.stored_lines(file.id()).await? } else { Vec::new() };
+            let mut lines = Vec::new();
+            if file.status != StoredFileStatus::Preparing {
+                let page = self.client.identified_lines(file.id()).await?;
+                check_mandates(&file, &page, rows)?;
+                lines = page.lines;
+            }
             live.push((file, lines));
         }
         self.wanted.divide(payer, rows, &live)
@@ -199,11 +208,10 @@ impl Storer<'_> {
             false => from.saturating_add(LATE_MAX),
         };
         let Wanted { run, mode, .. } = self.wanted;
-        let window = (from, until.min(latest));
-        let made = payout_header(&group.rows, |row| row.order.payout_line(run), random()?, window, mode);
-        let (mut header, mut roots) = made.ok_or_else(too_much)?;
-        bind_identities(&mut header, &mut roots, &group.rows, |row| row.order.identity());
-        Ok(header)
+        let (salt, content) = (random()?, self.wanted.content(&group.rows));
+        let totals = payout_totals(content.lines.iter().map(|line| (line.asset, line.amount))).ok_or_else(too_much)?;
+        let root = receipts_root(&content.leaves(&salt));
+        Ok(Header { payer, run: run.clone(), root, salt, count, totals, from, until: until.min(latest), mode })
     }
 
     /// The key that prepares a payer's files, and the given keys that are its own.
@@ -224,7 +232,12 @@ impl Storer<'_> {
     }
 
     /// Takes the steps that a file still needs, and gives it as it is then.
-    async fn complete(&self, job: &Job<'_>, chunks_at_once: usize, progress: &Progress) -> Result<StoredFile, Failure> {
+    async fn complete(
+        &self,
+        job: &Job<'_>,
+        chunks_at_once: usize,
+        progress: &Progress,
+    ) -> Result<DirectedFile, Failure> {
         let (id, status) = match &job.group.found {
             Some(file) => (file.id(), file.status),
             None => {
@@ -246,19 +259,25 @@ impl Storer<'_> {
             self.release(job, id).await?;
         }
         let missing = || Failure::new(Exit::Unknown, format!("the node does not list stored file {}", id.opened));
-        self.client.stored_file(id).await?.ok_or_else(missing)
+        self.client.directed_file(id).await?.ok_or_else(missing)
     }
 
     async fn upload(&self, job: &Job<'_>, id: PayoutId, at_once: usize, progress: &Progress) -> Result<(), Failure> {
-        let lines = self.wanted.lines(&job.group.rows);
-        let identities = super::comparing::identities(&job.group.rows);
-        let paths = ReceiptPath::all(&super::leaves_of(&job.header, &lines, &identities));
-        let mut of_chunks = identities.chunks(CHUNK_LINES);
+        let content = self.wanted.content(&job.group.rows);
+        let paths = ReceiptPath::all(&content.leaves(&job.header.salt));
+        let extras = by_chunk(&content.mandates).zip(by_chunk(&content.identities));
         let mut chunks = Vec::new();
-        for (path, lines) in paths.into_iter().zip(lines.chunks(CHUNK_LINES)) {
+        for ((path, lines), (mandates, identities)) in
+            paths.into_iter().zip(content.lines.chunks(CHUNK_LINES)).zip(extras)
+        {
             let chunk = FileChunk { payout: id, path, lines: List::try_from(lines.to_vec()).map_err(Failure::usage)? };
-            let own = List::try_from(of_chunks.next().unwrap_or_default().to_vec()).map_err(Failure::usage)?;
-            chunks.push((lines.len() as u64, Instruction::storing(chunk, own)));
+            let identities = List::try_from(identities.to_vec()).map_err(Failure::usage)?;
+            let mandates = List::try_from(mandates.to_vec()).map_err(Failure::usage)?;
+            let store = match self.collects() {
+                true => Instruction::StoreDebits { chunk, mandates, identities },
+                false => Instruction::storing(chunk, identities),
+            };
+            chunks.push((lines.len() as u64, store));
         }
         // The Merkle proof authorises a chunk, so a hardware key need not sign each one.
         let courier = [SigningKey::from(SecretKey::from_seed(&random()?))];

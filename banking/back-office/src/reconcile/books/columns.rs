@@ -4,9 +4,10 @@ use super::BooksArguments;
 use crate::tables::dates;
 use crate::tables::dictionary::{
     self, AMOUNT, BALANCE, BOOKED_ID, BOOKED_TEXT, BOOKING_DATE, COUNTERPARTY, CREDIT, CURRENCY, DEBIT, DIRECTION,
-    END_TO_END, ENTRY_ID, INVOICE, ORDER, OWN_ACCOUNT, PAYEE, PAYER, REMITTANCE, STATUS,
+    END_TO_END, ENTRY_ID, INVOICE, ORDER, OTHER_BOOKED_AMOUNT, OTHER_BOOKED_REFERENCE, OTHER_BOOKED_TEXT, OWN_ACCOUNT,
+    PAYEE, PAYER, REMITTANCE, STATUS,
 };
-use crate::tables::headings::{Headed, best, folded, is_among};
+use crate::tables::headings::{Headed, best, folded, has_values, is_among};
 use crate::tables::numbers::NumberFormat;
 use crate::tables::rows::Row;
 use crate::tables::{Table, excerpt};
@@ -147,17 +148,19 @@ impl BooksArguments {
                 || dictionary::place(&plain, &[PAYEE]).is_some()
         };
         Places {
-            amount: find("amount", &[AMOUNT]).filter(is_amount),
+            amount: find("amount", &[AMOUNT])
+                .filter(is_amount)
+                .or_else(|| find("amount", &[OTHER_BOOKED_AMOUNT]).filter(|_| debit.or(credit).is_none())),
             debit,
             credit,
             direction: find("direction", &[DIRECTION]),
             currency: find("currency", &[CURRENCY]),
             date: find("date", &[BOOKING_DATE]),
-            reference: find("reference", &[END_TO_END]),
+            reference: find("reference", &[END_TO_END, OTHER_BOOKED_REFERENCE]),
             order: find("order", &[BOOKED_ID, ORDER, INVOICE]),
             counterparty: find("counterparty", &[COUNTERPARTY, PAYEE, "payee"]),
             account: find("account", &[OWN_ACCOUNT, PAYER]).filter(is_account),
-            text: find("text", &[BOOKED_TEXT, REMITTANCE]),
+            text: find("text", &[BOOKED_TEXT, REMITTANCE, OTHER_BOOKED_TEXT]),
             balance: find("balance", &[BALANCE]),
             status: find("status", &[STATUS]),
             payment: find("payment", &[ENTRY_ID]),
@@ -171,28 +174,43 @@ impl BooksArguments {
         &self,
         tables: impl Fn() -> Result<Vec<Box<dyn Table + 'a>>, String>,
     ) -> Result<(Headed<'a>, Places), String> {
-        let headed = best(tables()?, 2 * MAIN_WEIGHT, |row| {
+        let score = |row: &Row| {
             // A summary of a period also has debits and credits, but gives way to any table of entries.
             let places = self.places(row);
             let is_summary = places.date.is_none() && dictionary::place(row, &["openingbalance"]).is_some();
             if is_summary { places.score().min(1) } else { places.score() }
-        })?;
-        let found =
-            || Vec::from_iter(headed.headings.cells.iter().take(40).map(|cell| excerpt(cell.trim()))).join(", ");
+        };
+        let mut headed = best(tables()?, 2 * MAIN_WEIGHT, score)?;
+        let is_data = headed.is_data_row(&self.places(&headed.headings).amounts())?;
+        if is_data {
+            headed = best(tables()?, 2 * MAIN_WEIGHT, |row| if has_values(row) { 0 } else { score(row) })?;
+        }
+        let listed = |row: &Row| Vec::from_iter(row.cells.iter().take(40).map(|cell| excerpt(cell.trim()))).join(", ");
         let is_missing = |heading: &String| headed.headings.cells.iter().all(|cell| cell.trim() != heading);
         if let Some((_, heading)) = self.column.iter().find(|(_, heading)| !heading.is_empty() && is_missing(heading)) {
-            return Err(format!("there is no column {heading:?}; the file has {}", found()));
+            return Err(format!("there is no column {heading:?}; the file has {}", listed(&headed.headings)));
         }
         let places = self.places(&headed.headings);
-        if places.score() > 0 {
+        if places.score() > 0 && !(is_data && has_values(&headed.headings)) {
             return Ok((headed, places));
         }
         let mut bare = best(tables()?, 1, |row| usize::from(implied_headings(row).is_some()))?;
         let Some(headings) = implied_headings(&bare.headings).filter(|_| bare.titles == 0) else {
-            return Err(format!(
-                "no amount column was recognised among {}: name it with --column amount=HEADING",
-                found()
-            ));
+            let width = |row: &Row| row.cells.iter().filter(|cell| !cell.trim().is_empty()).count();
+            let widest = best(tables()?, usize::MAX, width)?.headings;
+            return Err(if has_values(&widest) {
+                format!(
+                    "no header row was recognised (line {} has {}): add one that names the columns, such as Date, \
+                     Reference and Amount, or name the amounts with --column amount=HEADING",
+                    widest.line,
+                    listed(&widest)
+                )
+            } else {
+                format!(
+                    "no amount column was recognised among {}: name it with --column amount=HEADING",
+                    listed(&widest)
+                )
+            });
         };
         bare.headings.line = 0;
         bare.headings.cells = headings.iter().map(ToString::to_string).collect();

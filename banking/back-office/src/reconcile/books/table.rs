@@ -11,14 +11,14 @@ use crate::feedback::Progress;
 use crate::reconcile::balances::{Balance, Moment};
 use crate::reconcile::ledger::Side;
 use crate::reconcile::references::{References, Texts};
-use crate::reconcile::{Origin, Record};
+use crate::reconcile::{Origin, Record, states};
 use crate::tables::dates::{self, DateOrder};
 use crate::tables::denomination::scaled;
 use crate::tables::excerpt;
 use crate::tables::headings::{Headed, Totals, folded};
 use crate::tables::numbers::{NumberFormat, currency_code};
 use crate::tables::rows::Row;
-use crate::tables::unused::{Unused, is_outgoing, is_stopped};
+use crate::tables::unused::{Unused, is_outgoing};
 use jiff::civil::Date;
 use std::collections::{BTreeMap, HashMap};
 use syndic_iso20022::Decimal;
@@ -27,8 +27,6 @@ use syndic_types::asset::AssetCode;
 // Folded words, separated by spaces.
 /// Wallets give these to refunds, to closed orders and to movements between the holder's own accounts.
 const NEUTRAL_WORDS: &str = "不计收支 中性交易 其他";
-/// These statuses stop an order, but a payment that has them was made.
-const MADE_WORDS: &str = "disputed held frozen withdrawn 冻结";
 const NOTE_WORDS: &str = "note notes disclaimer 注 说明 备注 提示 温馨提示 重要提示";
 const OPENING_WORDS: &str = "openingbalance beginningbalance startingbalance previousbalance balancebroughtforward \
                              broughtforward balanceforward balancebf anfangssaldo 期初余额 上期余额 上期结转 上年结转 承前页";
@@ -383,7 +381,7 @@ impl Reader<'_> {
         self.sums = self.sums.map(|sums| sums.map(|sum| sum + stated));
         let status = cell(row, places.status);
         let fee = self.number(row, places.fee)?.filter(|fee| *fee != Decimal::ZERO);
-        let is_unpaid = !status.is_empty() && is_stopped(status) && !is_among(MADE_WORDS, status);
+        let is_unpaid = states::is_unmade(status) || self.extras.is_memo(row);
         let Some(amount) = amount.filter(|amount| (*amount != Decimal::ZERO || fee.is_some()) && !is_unpaid) else {
             self.left_out += 1;
             return Ok(());
@@ -409,6 +407,9 @@ impl Reader<'_> {
         match self.number(row, places.balance) {
             Ok(balance) => self.running.extend(balance.map(|balance| (books.records.len(), balance))),
             Err(_) => self.unreadable_balances += 1,
+        }
+        if states::is_undone(status) || self.extras.statuses.iter().any(|place| states::is_undone(row.cell(*place))) {
+            books.undone.push(line);
         }
         self.fees.extend(fee.map(|fee| (books.records.len(), fee)));
         books.add_record(record)
@@ -464,8 +465,9 @@ impl Reader<'_> {
             || self.bill.is_some()
             || books.records.iter().any(|record| record.amount < Decimal::ZERO);
         self.charge_fees(books)?;
+        let reference = folded(&cell(self.headings, places.reference).replace('(', " "));
         books.has_end_to_end_ids =
-            ["endtoend", "e2e"].iter().any(|name| folded(cell(self.headings, places.reference)).starts_with(name));
+            ["endtoend", "e2e", "endezuende", "kundenreferenzendtoend"].iter().any(|name| reference.starts_with(name));
         books.has_roles = places.has_roles(self.headings);
         // Some books show the money in an account as a negative balance. On the ledger it is never negative.
         let mut stated =

@@ -150,6 +150,47 @@ fn a_table_without_a_header_row_is_read_with_a_warning() {
 }
 
 #[test]
+fn a_data_row_with_a_word_such_as_deposit_is_no_header() {
+    check("2026-12-01,Deposit,7.00\n2026-12-02,Withdrawal,-2.00\n", &["1 7  - -", "2 -2  - -"]);
+    check("2026-12-01,Shop,-2.00\n2026-12-02,Deposit,7.00\n", &["1 -2  - -", "2 7  - -"]);
+    check("Date,Amount,2026\n2026-12-01,7.00,x\n", &["1 7  - -"]);
+    for (text, expected) in [
+        ("2026-12-01,7.00,CREDIT,A\n2026-12-02,-2.00,DEBIT,B\n", "no header row was recognised (line 1 has"),
+        ("Tag;Wert;Seite\n01.12.2026;7,00;Haben\n02.12.2026;-2,00;Soll\n", "among Tag, Wert, Seite: name it"),
+    ] {
+        let error = read(text).unwrap_err();
+        assert!(error.contains(expected) && !error.contains("--skip-bad"), "{error}");
+    }
+}
+
+#[test]
+fn the_german_export_of_paypal_is_read_without_its_memo_rows() {
+    let text = "Datum;Name;Status;Währung;Brutto;Gebühr;Netto;Rechnungsnummer;Betreff;Auswirkung auf Guthaben\n\
+        01.12.2026;Ann;Abgeschlossen;EUR;1.200,00;-10,50;1.189,50;A;Bild;Haben\n\
+        02.12.2026;Ben;Abgeschlossen;EUR;-6,99;0,00;-6,99;B;;Memo\n\
+        02.12.2026;Ben;Abgeschlossen;EUR;-6,99;0,00;-6,99;B;;Soll\n\
+        03.12.2026;Ben;Entfernt;EUR;-1,00;0,00;-1,00;C;;Soll\n";
+    check(text, &["1 1200 A - -", "2 -6.99 B - -"]);
+}
+
+#[test]
+fn the_references_and_texts_of_banks_are_read_unless_a_better_column_has_them() {
+    for heading in ["Buchungstext", "Transaction Description", "Kundenreferenz (End-to-End)"] {
+        check(&format!("Datum;Betrag;{heading}\n01.12.2026;5,00;INV-7\n"), &["1 5 INV-7 - -"]);
+    }
+    assert!(read("Betrag;Kundenreferenz (End-to-End)\n5,00;INV-7\n").unwrap().has_end_to_end_ids);
+    check("Betrag;Buchungstext;Verwendungszweck\n5,00;X-1;INV-7\n", &["0 5 INV-7 - -"]);
+}
+
+#[test]
+fn a_payment_that_was_not_made_is_left_out_and_one_that_came_back_is_noted() {
+    let books = read("Amount,State\n1,COMPLETED\n2,REVERTED\n3,Expired\n4,REVERSED\n").unwrap();
+    assert_eq!(summary(&books), ["0 1  - -", "0 4  - -"]);
+    assert_eq!(books.undone, [5]);
+    assert!(read("Amount,Status,State\n1,Booked,Expired\n").unwrap_err().starts_with("line 2, column State"));
+}
+
+#[test]
 fn a_bad_row_stops_the_reading_unless_it_is_to_be_skipped() {
     let text = "Date,Reference,Amount\n2026-12-01,A,five\n2026-12-01,B,-5.00\n2026-13-01,C,1.00\n";
     assert!(read(text).unwrap_err().starts_with("line 2, column Amount: invalid amount \"five\""));

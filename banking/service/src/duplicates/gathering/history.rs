@@ -322,14 +322,23 @@ impl Gathering<'_> {
         Ok(())
     }
 
+    /// Marks the payments of which the payer is known to have everything back. If in doubt, a payment stays paid.
     fn mark_returned(&mut self, indexed: Range<Height>) -> Result<(), Failure> {
+        let end = indexed.end;
         let mut tracker = Tracker::within(self.service, self.scope, indexed)?;
         for transaction in self.paid.keys().map(|id| id.instruction.transaction).collect::<BTreeSet<_>>() {
-            for Tracked { payment: tracked, changes, .. } in tracker.payments(transaction, true)? {
+            tracker.missing_through = None;
+            let reversed = tracker.payments(transaction, true)?;
+            // A transaction that this node lacks may have returned a return.
+            if let Some(&(first, _)) = reversed.iter().flat_map(|each| &each.changes).min() {
+                tracker.note_lacking(first..end)?;
+            }
+            if tracker.missing_through.is_some() {
+                continue;
+            }
+            for Tracked { payment: tracked, .. } in reversed {
                 let id = tracked.id.as_ref().filter(|_| tracked.returned.is_some_and(|sum| sum.0 >= tracked.amount.0));
-                if let Some(payment) = id.and_then(|id| self.paid.get_mut(&id.parse().ok()?))
-                    && !tracker.has_returned_return(transaction, &changes)?
-                {
+                if let Some(payment) = id.and_then(|id| self.paid.get_mut(&id.parse().ok()?)) {
                     payment.state = ExistingState::Returned;
                 }
             }

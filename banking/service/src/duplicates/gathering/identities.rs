@@ -6,6 +6,7 @@ use crate::failure::Failure;
 use crate::history::content::BatchReader;
 use crate::statuses::stored_files;
 use syndic_api_schema::duplicates::IntendedPayment;
+use syndic_api_schema::duplicates::identities::is_period;
 use syndic_api_schema::text::IdentityText;
 use syndic_ledger::outstanding::Outstanding;
 use syndic_types::families::payment_order::OrderKind;
@@ -26,6 +27,8 @@ pub(super) enum Pending {
     None,
     /// One for each line of a chunk.
     Lines(Vec<Identity>),
+    /// One for each line of a stored file, by its position.
+    File(std::collections::BTreeMap<u32, Identity>),
     /// That of an approval request's payment.
     Single(Identity),
 }
@@ -35,6 +38,7 @@ impl Pending {
         match self {
             Self::None => None,
             Self::Lines(all) => all.get(payment.position as usize % CHUNK_LINES).copied(),
+            Self::File(all) => all.get(&payment.position).copied(),
             Self::Single(identity) => Some(*identity),
         }
     }
@@ -45,7 +49,8 @@ impl Gathering<'_> {
         self.request.payments.iter().any(|row| row.identity.is_some() || row.invoice.is_some())
     }
 
-    /// Reads each attempt to pay a row's identity. If there is none, an invoice may have been paid under another name of its supplier.
+    /// Reads each attempt to pay a row's identity. If there is none, an invoice may have been paid under another name of its supplier,
+    /// and a salary to another account.
     pub(super) fn read_identities(&mut self) -> Result<(), Failure> {
         for row in &self.request.payments {
             let (Some(identity), (owner, _)) = (row.declared_identity(), row.owner()) else { continue };
@@ -60,11 +65,11 @@ impl Gathering<'_> {
                 }
                 is_paid = true;
             }
-            if !is_paid && row.invoice.is_some() {
+            if !is_paid && (row.invoice.is_some() || is_period(identity)) {
                 let prefix = used_keys::paid_prefix(owner).then(&SLOT_PREFIX).then(&identity.subject);
                 let other = if row.creditor.is_some() { Some(&row.payer) } else { row.payee.as_ref() };
                 self.read_orders(owner, prefix, NAMESAKES_MAX, &|paid| {
-                    other.is_some_and(|own| own.0 == paid.details.counterparty)
+                    is_period(identity) || other.is_some_and(|own| own.0 == paid.details.counterparty)
                 })?;
             }
         }
@@ -84,7 +89,8 @@ impl Gathering<'_> {
     pub(super) fn identities_of(&self, entry: StateKey) -> Result<Pending, Failure> {
         Ok(match entry {
             _ if !self.is_declared() => Pending::None,
-            StateKey::Payout(payout::Key::Stored(opened, index) | payout::Key::Chunk(opened, index)) => {
+            StateKey::Payout(payout::Key::File(id)) => Pending::File(stored_files::all_identities(self.snapshot, id)?),
+            StateKey::Payout(payout::Key::Chunk(opened, index)) => {
                 Pending::Lines(stored_files::identities(self.snapshot, opened, index)?)
             }
             StateKey::Approvals(_) => {

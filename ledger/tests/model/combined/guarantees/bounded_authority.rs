@@ -243,6 +243,9 @@ fn invoked(id: PaymentId, up_to: &[Any]) -> Vec<Subject> {
             vec![Subject::Instruction(chunk.payout.opened)]
         }
         (_, Family::Payout(payout::Instruction::Line(_))) => return invoked(id, &up_to[..up_to.len() - 1]),
+        (_, Family::Payout(payout::Instruction::Debit(debit))) => {
+            vec![Subject::Entry(StateKey::Mandate(debit.collection().0.key()))]
+        }
         (_, Family::Fx(fx::Instruction::Pay { asset, route, .. })) => {
             let taken = [*asset].into_iter().chain(route.iter().map(|hop| hop.asset));
             taken.zip(route).map(|(from, hop)| Subject::Quote(from, hop.asset)).collect()

@@ -77,7 +77,7 @@ impl Sent {
 
     pub(super) fn lines(&self) -> Vec<&payout::Line> {
         let lines = self.all.iter().filter_map(|any| match any.family() {
-            Family::Payout(payout::Instruction::Line(line)) => Some(line),
+            Family::Payout(own) => own.line(),
             _ => None,
         });
         lines.collect()

@@ -21,17 +21,32 @@ fn identities(header: &Header, chunk: usize, lines: usize) -> Vec<Identity> {
     places.map(|place| Identity::new([place; 12], [chunk as u8; 8], 1)).collect()
 }
 
+/// The lines of a file. Its direct debits are its payments in the other direction, all from one debtor.
+fn lines_in(header: &Header) -> Vec<payout::Line> {
+    let mut lines = lines_of(header.payer, header.salt, header.count);
+    if header.mode == payout::Mode::Collect {
+        let debtor = if header.payer == account(0) { account(1) } else { account(0) };
+        lines.iter_mut().for_each(|line| (line.payer, line.payee) = (debtor, header.payer));
+    }
+    lines
+}
+
+fn mandates(header: &Header, lines: usize) -> Vec<payout::MandateReference> {
+    vec![text("file"); if header.mode == payout::Mode::Collect { lines } else { 0 }]
+}
+
 fn chunk_leaves(header: &Header) -> Vec<Digest> {
-    let lines = lines_of(header.payer, header.salt, header.count);
+    let lines = lines_in(header);
     let roots = chunk_roots(&header.salt, &lines).into_iter().zip(lines.chunks(payout::CHUNK_LINES));
     roots
+        .map(|(root, lines)| (payout::debits_root(root, &mandates(header, lines.len())), lines))
         .enumerate()
         .map(|(chunk, (root, lines))| payout::chunk_leaf(root, &identities(header, chunk, lines.len())))
         .collect()
 }
 
 fn chunks(id: PayoutId, header: &Header) -> Vec<(FileChunk, Vec<Identity>)> {
-    let lines = lines_of(header.payer, header.salt, header.count);
+    let lines = lines_in(header);
     let parts = ReceiptPath::all(&chunk_leaves(header)).into_iter().zip(lines.chunks(payout::CHUNK_LINES));
     let chunk = |(number, (path, lines)): (usize, (ReceiptPath, &[payout::Line]))| {
         (FileChunk { payout: id, path, lines: list(lines.iter().cloned()) }, identities(header, number, lines.len()))
@@ -40,8 +55,12 @@ fn chunks(id: PayoutId, header: &Header) -> Vec<(FileChunk, Vec<Identity>)> {
 }
 
 pub(super) fn store(_: &Dice, ledger: &Ledger) -> Vec<Any> {
-    let all = newest(ledger).into_iter().flat_map(|(id, header)| chunks(id, &header));
-    all.map(|(chunk, identities)| Any::from(Instruction::storing(chunk, list(identities)))).collect()
+    let Some((id, header)) = newest(ledger) else { return vec![] };
+    let instruction = |(chunk, identities): (FileChunk, Vec<Identity>)| match mandates(&header, chunk.lines.len()) {
+        none if none.is_empty() => Instruction::storing(chunk, list(identities)),
+        all => Instruction::StoreDebits { chunk, mandates: list(all), identities: list(identities) },
+    };
+    chunks(id, &header).into_iter().map(instruction).map(Any::from).collect()
 }
 
 pub(super) fn release(_: &Dice, ledger: &Ledger) -> Vec<Any> {
@@ -56,14 +75,44 @@ pub(super) fn cancel(_: &Dice, ledger: &Ledger) -> Vec<Any> {
 pub(super) fn run_chunk(dice: &Dice, ledger: &Ledger) -> Vec<Any> {
     let Some((id, header)) = newest(ledger) else { return vec![] };
     let (FileChunk { path, lines, .. }, identities) = dice.pick(&chunks(id, &header));
-    let step = if header.mode == payout::Mode::LineByLine { payout::Step::Pay } else { payout::Step::Stage };
+    let step = if header.mode == payout::Mode::AllOrNothing { payout::Step::Stage } else { payout::Step::Pay };
     let first = Instruction::running(Chunk { payout: id, path, step }, list(identities));
-    [first].into_iter().chain(lines.into_vec().into_iter().map(Instruction::Line)).map(Any::from).collect()
+    let instruction = |line| match mandates(&header, 1).pop() {
+        Some(mandate) => Instruction::Debit(payout::Debit::new(id.payer, mandate, line)),
+        None => Instruction::Line(line),
+    };
+    [first].into_iter().chain(lines.into_vec().into_iter().map(instruction)).map(Any::from).collect()
 }
 
 /// One key prepares a file. Something happens before or after its release, and its chunks are tried at every stage.
 pub(super) fn stored_file(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
-    let mut header = any_header(dice, ledger.now);
+    file_of(dice, ledger, any_header(dice, ledger.now))
+}
+
+/// The same for direct debits, under a mandate that allows only some of them.
+pub(super) fn debit_file(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
+    use families::mandate::{Action, Instruction::Mandate, Limits, MandateId, Scheme, Terms};
+    let header = Header { mode: payout::Mode::Collect, ..any_header(dice, ledger.now) };
+    let Some(line) = lines_in(&header).pop() else { return vec![] };
+    let terms = Terms {
+        asset: line.asset,
+        payees: list([]),
+        purpose: text(""),
+        scheme: dice.pick(&[Scheme::Core, Scheme::Business, Scheme::Once]),
+        from: Timestamp::ZERO,
+        until: Timestamp::MAX,
+        utc_offset: 0,
+        notice: 0,
+        interval: 0,
+        dormant_after: 1_000 * DAY,
+        kyc_level: 0,
+    };
+    let id = MandateId { payer: line.payer, creditor: header.payer, reference: text("file") };
+    let grant = send(Mandate(id, Action::Grant(terms, Limits { each: line.amount, periodic: list([]) })));
+    [grant].into_iter().chain(file_of(dice, ledger, header)).collect()
+}
+
+fn file_of(dice: &Dice, ledger: &Ledger, mut header: Header) -> Vec<Cue> {
     header.root = receipts_root(&chunk_leaves(&header));
     let (owner, until) = (Actor::Account(header.payer), header.until);
     let clerk = restricted_key::Key { owner, key: delegation::key_for(Permission::Transfer) };

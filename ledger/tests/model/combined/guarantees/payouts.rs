@@ -35,12 +35,13 @@ impl Signed {
         let leaves = payout::leaves(&salt, path.position, sent.lines().into_iter());
         let is_accepted = *step == payout::Step::Settle
             || (from.get()..until.get()).contains(&after.now) && self.accepted.insert(path.position);
-        let may_pay = mode == payout::Mode::LineByLine || self.is_committed();
+        let may_pay = mode != payout::Mode::AllOrNothing || self.is_committed();
         let is_as_written = sent.payments.iter().all(|each| {
-            matches!(sent.instruction_of(each).family(), Family::Payout(Instruction::Line(line))
+            matches!(sent.instruction_of(each).family(), Family::Payout(Instruction::Line(line) | Instruction::Debit(payout::Debit { line, .. }))
                 if (Some(line.payee), line.asset, line.amount) == (each.beneficiary, each.asset, each.amount))
         });
-        path.root(payout::chunk_leaf(receipts_root(&leaves), identities)) == Some(root)
+        let mandates: Vec<_> = sent.all.iter().filter_map(Any::collection).map(|(id, _)| id.reference).collect();
+        path.root(payout::chunk_leaf(payout::debits_root(receipts_root(&leaves), &mandates), identities)) == Some(root)
             && is_accepted
             && is_as_written
             && (sent.payments.is_empty() || may_pay && self.paid.insert(path.position))
@@ -51,6 +52,8 @@ impl Signed {
 pub(super) struct Checker {
     prepared: BTreeSet<PayoutId>,
     signed: BTreeMap<PayoutId, Signed>,
+    /// The identities with which chunks were stored or staged. Nodes do not state them again.
+    identities: BTreeMap<(PayoutId, u32), Vec<Identity>>,
 }
 
 impl Checker {
@@ -60,6 +63,11 @@ impl Checker {
             let Family::Payout(own) = any.family() else { continue };
             let opened = PaymentId { transaction: sent.receipt.transaction, instruction };
             let report = |kind: &str| after.report(Guarantee::BoundedAuthority, kind, &format!("{own:?}"));
+            let stored = own.stored().map(|(chunk, _)| (chunk.payout, chunk.path.position));
+            let place = stored.or(own.chunk().map(|chunk| (chunk.payout, chunk.path.position)));
+            let identities = place
+                .map(|place| self.identities.entry(place).or_insert_with(|| own.identities().to_vec()).clone())
+                .unwrap_or_default();
             match own {
                 Instruction::Open(header) => {
                     self.signed.insert(PayoutId { payer: header.payer, opened }, Signed::new(header, false));
@@ -82,17 +90,17 @@ impl Checker {
                 | Instruction::IdentifiedChunk { chunk: Chunk { step: payout::Step::Settle, .. }, .. }
                     if sent.payments.is_empty() => {}
                 Instruction::Chunk(chunk) | Instruction::IdentifiedChunk { chunk, .. } => {
-                    if !self
-                        .signed
-                        .get_mut(&chunk.payout)
-                        .is_some_and(|signed| signed.take(step, chunk, own.identities()))
-                    {
+                    if !self.signed.get_mut(&chunk.payout).is_some_and(|signed| signed.take(step, chunk, &identities)) {
                         report("a chunk ran without its payer's consent");
                     } else if self.signed[&chunk.payout].is_file && !sent.payments.is_empty() {
                         coverage.add(FILE_PAID);
                     }
                 }
-                Instruction::Line(_) | Instruction::Store(_) | Instruction::IdentifiedStore { .. } => {}
+                Instruction::Line(_)
+                | Instruction::Debit(_)
+                | Instruction::Store(_)
+                | Instruction::IdentifiedStore { .. }
+                | Instruction::StoreDebits { .. } => {}
             }
         }
         self.prepared.retain(|id| !step.changes_keys_of(Actor::Account(id.payer)));

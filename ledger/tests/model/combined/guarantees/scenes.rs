@@ -28,7 +28,7 @@ const SCENES: [Scene; 10] =
     [dividend, dividend, pledged_redemption, long_pause, new_keys, escrow, escrow, stale_offer, departure, bank_codes];
 
 /// These bring their own [`interference`], so their cues are played without a break.
-pub(super) const UNBROKEN: [Scene; 19] = [
+pub(super) const UNBROKEN: [Scene; 20] = [
     delegation::shop,
     delegation::recovery,
     delegation::teller,
@@ -41,6 +41,7 @@ pub(super) const UNBROKEN: [Scene; 19] = [
     members::directory,
     orders::dated_order,
     orders::dated_order,
+    orders::debit_file,
     orders::stored_file,
     orders::stored_file,
     orders::stored_file,

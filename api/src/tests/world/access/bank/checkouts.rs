@@ -5,14 +5,9 @@ use syndic_types::families::checkout::{self, Kind};
 use syndic_types::numbers::Timestamp;
 use syndic_types::request::PaymentRequest;
 
-/// Account 3 asks for a payment with a key that can only request and read. Gives the request's id.
-async fn create(doors: &mut Doors, lasts: u64) -> (String, Timestamp) {
-    let (payee, owner) = (account(3), Actor::Account(account(3)));
-    let permissions = List::try_from(vec![Permission::Read, Permission::Request]).unwrap();
-    apply(&mut doors.world, &[9], vec![grant(owner, SHOP, Terms { permissions, ..terms(Permission::Read, "") })]).await;
-    let until = clock::now().saturating_add(lasts);
-    let request = Instruction::RequestCreate(Box::new(PaymentRequest {
-        to: payee,
+fn request_until(until: Timestamp) -> Instruction {
+    Instruction::RequestCreate(Box::new(PaymentRequest {
+        to: account(3),
         asset: "CZK".parse().unwrap(),
         amount: Some(Amount::new(5)),
         from: None,
@@ -20,7 +15,16 @@ async fn create(doors: &mut Doors, lasts: u64) -> (String, Timestamp) {
         until,
         reference: Default::default(),
         note: Default::default(),
-    }));
+    }))
+}
+
+/// Account 3 asks for a payment with a key that can only request and read. Gives the request's id.
+async fn create(doors: &mut Doors, lasts: u64) -> (String, Timestamp) {
+    let (payee, owner) = (account(3), Actor::Account(account(3)));
+    let permissions = List::try_from(vec![Permission::Read, Permission::Request]).unwrap();
+    apply(&mut doors.world, &[9], vec![grant(owner, SHOP, Terms { permissions, ..terms(Permission::Read, "") })]).await;
+    let until = clock::now().saturating_add(lasts);
+    let request = request_until(until);
     let offer = checkout::Instruction::Offer {
         payee,
         kind: Kind::Payment,
@@ -48,6 +52,25 @@ async fn only_the_parties_learn_the_payer_of_a_checkout() {
         let (_, request) = read(&doors, reader, &format!("/v1/requests/{id}")).await;
         assert_eq!([found["payer"] == payer, found["payment"].is_string(), request["paid_by"] == payer], [is_party; 3]);
     }
+}
+
+#[tokio::test]
+async fn the_pages_of_a_list_have_each_checkout_once() {
+    let mut doors = Doors::new("").await;
+    create(&mut doors, 60_000).await;
+    for lasts in [61_000, 62_000] {
+        apply(&mut doors.world, &[SHOP], vec![request_until(clock::now().saturating_add(lasts))]).await;
+    }
+    let shop = account(3).to_string();
+    let (reader, path) = (Some((shop.as_str(), SHOP)), format!("/v1/checkouts?account={shop}"));
+    let (_, all) = read(&doors, reader, &path).await;
+    let (_, first) = read(&doors, reader, &format!("{path}&limit=2")).await;
+    let (_, last) = read(&doors, reader, &format!("{path}&limit=1&after={}", first["next"].as_str().unwrap())).await;
+    let paged: Vec<_> =
+        [&first, &last].into_iter().flat_map(|page| page["checkouts"].as_array().unwrap().clone()).collect();
+    assert_eq!((paged.len(), &paged), (3, all["checkouts"].as_array().unwrap()));
+    assert!(all["next"].is_null() && last["next"].is_null());
+    assert_eq!(read(&doors, reader, &format!("{path}&after=7")).await.1["field"], "after");
 }
 
 #[tokio::test]

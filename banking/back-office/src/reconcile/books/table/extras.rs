@@ -4,9 +4,11 @@
 use super::{Books, BooksArguments, Places, Reader, cell, line_number};
 use crate::bookings::Entry;
 use crate::reconcile::claims::{Claim, Fact, options};
+use crate::reconcile::states;
 use crate::tables::dates::{self, DateOrder};
 use crate::tables::denomination::{Denomination, scaled};
 use crate::tables::dictionary;
+use crate::tables::excerpt;
 use crate::tables::headings::{Headed, folded, is_among};
 use crate::tables::rows::Row;
 use crate::tables::unused::{Side, Subject, Understood, Unused, is_outgoing};
@@ -22,6 +24,9 @@ const CLEARING_DAYS: i32 = 7;
 const NOT_BOOKING_DATES: [&str; 12] =
     ["due", "fällig", "invoice", "rechnung", "expir", "birth", "period", "deliver", "ship", "order", "到期", "发票"];
 
+/// Statuses that stop an order, but by which banks name kinds of bookings.
+const BOOKING_KINDS: &str = "storno 撤销 withdrawn";
+
 pub(super) struct Extras {
     unused: Unused,
     headings: Vec<Arc<str>>,
@@ -29,11 +34,18 @@ pub(super) struct Extras {
     bank_dates: Vec<usize>,
     /// A column of fees, whether or not it is read.
     pub(super) fee: Option<usize>,
+    /// Further columns with the status of the payment, such as `State` beside `Status`.
+    pub(super) statuses: Vec<usize>,
+    impact: Option<usize>,
 }
 
 fn says(heading: &str, words: &[&str]) -> bool {
     let heading = folded(heading);
     words.iter().any(|word| heading.contains(word))
+}
+
+fn says_unmade(text: &str) -> bool {
+    states::is_unmade(text) && !super::is_among(BOOKING_KINDS, text)
 }
 
 /// Whether `Debit` and `Credit` under a heading are kinds of cards.
@@ -72,7 +84,17 @@ impl Extras {
                 .filter(|place| !is_settled(*place) && is_bank_date(row.cell(*place)))
                 .collect(),
             fee: places.fee.or_else(|| dictionary::place(row, &[dictionary::FEE])),
+            statuses: (0..row.cells.len())
+                .filter(|place| !is_settled(*place) && is_among(row.cell(*place), dictionary::STATUS))
+                .filter(|_| arguments.named("status").is_none())
+                .collect(),
+            impact: dictionary::place(row, &[dictionary::BALANCE_IMPACT]).filter(|place| !is_settled(*place)),
         }
+    }
+
+    /// Whether a row only notes something, such as an authorisation, that moved no money.
+    pub(super) fn is_memo(&self, row: &Row) -> bool {
+        cell(row, self.impact).eq_ignore_ascii_case("memo")
     }
 
     /// Takes the only column of dates for the bank's. Gives a warning if there are several.
@@ -196,8 +218,7 @@ impl Reader<'_> {
                 }
                 Subject::Amount if !self.differs_by_fee(row, place, amount) => "amount",
                 Subject::Currency if !text.trim_matches(['-', '/']).is_empty() => "currency",
-                // Banks name kinds of bookings so.
-                Subject::Status if !super::is_among("storno 撤销 withdrawn", text) => "status",
+                Subject::Status if !super::is_among(BOOKING_KINDS, text) => "status",
                 Subject::Unit => {
                     let reason = format!(
                         "{}: state the unit in the amounts' heading, or pass --ignore-column {heading:?}",
@@ -216,6 +237,11 @@ impl Reader<'_> {
             let currency = Denomination::of(text).currency.unwrap_or_else(|| text.to_uppercase());
             let stated = Denomination { currency: Some(currency), unit: None };
             books.add_currency_sign(&format!("line {}, column {heading}: {text:?}", row.line), &stated);
+        }
+        if let Some(&place) = self.extras.statuses.iter().find(|place| says_unmade(row.cell(**place))) {
+            let cure = options("status", self.headings.cell(place));
+            let reason = format!("{:?} marks a payment that was not made: {cure}", excerpt(row.cell(place)));
+            return Err(self.fault(row, Some(place), reason));
         }
         for place in self.extras.stating(row, true) {
             self.claim(row, place, Subject::Direction, books);

@@ -53,6 +53,7 @@ const BODIES: &[(&str, &str)] = &[
         "/v1/payment-checks/keys",
         r#"{"keys":[{"kind":"order","owner":"$PAYER","run":"rent","id":"1","details":{"counterparty":"$PAYEE","asset":"PTS","amount":"1"}}]}"#,
     ),
+    ("/v1/payment-identities", r#"{"rows":[{"account":"$PAYEE","subject":"INV-1"}]}"#),
     ("/v1/payment-checks/payers", r#"{"payers":[{"account":"$PAYER"}]}"#),
     ("/v1/payment-checks/recent/query", ACCOUNTS),
     ("/v1/payment-details", r#"{"payments":[]}"#),

@@ -8080,6 +8080,7 @@ public final class Wire {
                 case 5 -> new OrderPending(Digest.CODEC.read(in));
                 case 6 -> new NotAllowed();
                 case 7 -> new IdentityPaid(Digest.CODEC.read(in));
+                case 8 -> new Mandate(MandateRefusal.CODEC.read(in));
                 default -> throw Decoder.unknownTag("Failure", tag);
             };
         }
@@ -8178,6 +8179,19 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(7);
                 Digest.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The mandate of a direct debit does not allow it. */
+        record Mandate(MandateRefusal value) implements Failure {
+            public Mandate {
+                value = MandateRefusal.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(8);
+                MandateRefusal.CODEC.write(out, this.value);
             }
         }
     }
@@ -16906,6 +16920,34 @@ public final class Wire {
     }
 
     /**
+     * One direct debit of a payout.
+     *
+     * @param creditor The account that collects, which is that of the header. The line's order key is its own.
+     * @param mandate The reference of the mandate.
+     * @param line The payment, from the debtor to the creditor or its sub-merchant.
+     */
+    public record PayoutDebit(AccountId creditor, String mandate, PayoutLine line) implements Encodable {
+        public static final Codec<PayoutDebit> CODEC = Codec.of(PayoutDebit::read);
+
+        private static PayoutDebit read(Decoder in) {
+            return new PayoutDebit(AccountId.CODEC.read(in), Codecs.text(36).read(in), PayoutLine.CODEC.read(in));
+        }
+
+        public PayoutDebit {
+            creditor = AccountId.CODEC.check("creditor", creditor);
+            mandate = Codecs.text(36).check("mandate", mandate);
+            line = PayoutLine.CODEC.check("line", line);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            AccountId.CODEC.write(out, this.creditor);
+            Codecs.text(36).write(out, this.mandate);
+            PayoutLine.CODEC.write(out, this.line);
+        }
+    }
+
+    /**
      * A chunk that was run.
      *
      * @param transaction The transaction that ran it.
@@ -17139,7 +17181,7 @@ public final class Wire {
     /**
      * What the payer signs.
      *
-     * @param payer The account that pays.
+     * @param payer The account that pays, or that collects.
      * @param run The run of every line's order key.
      * @param root The Merkle root over the roots of the chunks.
      * @param salt Random bytes from which each line's salt is derived.
@@ -17241,6 +17283,11 @@ public final class Wire {
                 case 6 -> new Release(PayoutId.CODEC.read(in), PayoutHeader.CODEC.read(in));
                 case 7 -> new IdentifiedChunk(PayoutChunk.CODEC.read(in), Codecs.list(63, Identity.CODEC).read(in));
                 case 8 -> new IdentifiedStore(PayoutFileChunk.CODEC.read(in), Codecs.list(63, Identity.CODEC).read(in));
+                case 9 -> new StoreDebits(
+                        PayoutFileChunk.CODEC.read(in),
+                        Codecs.list(63, Codecs.text(36)).read(in),
+                        Codecs.list(63, Identity.CODEC).read(in));
+                case 10 -> new Debit(PayoutDebit.CODEC.read(in));
                 default -> throw Decoder.unknownTag("PayoutInstruction", tag);
             };
         }
@@ -17375,6 +17422,41 @@ public final class Wire {
                 Codecs.list(63, Identity.CODEC).write(out, this.identities);
             }
         }
+
+        /**
+         * <code>Store</code> for direct debits. Each line has the reference of its mandate, and may claim an identity.
+         */
+        record StoreDebits(
+                PayoutFileChunk chunk,
+                List<String> mandates,
+                List<Identity> identities) implements PayoutInstruction {
+            public StoreDebits {
+                chunk = PayoutFileChunk.CODEC.check("chunk", chunk);
+                mandates = Codecs.list(63, Codecs.text(36)).check("mandates", mandates);
+                identities = Codecs.list(63, Identity.CODEC).check("identities", identities);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(9);
+                PayoutFileChunk.CODEC.write(out, this.chunk);
+                Codecs.list(63, Codecs.text(36)).write(out, this.mandates);
+                Codecs.list(63, Identity.CODEC).write(out, this.identities);
+            }
+        }
+
+        /** A direct debit of the chunk with which its transaction begins. */
+        record Debit(PayoutDebit value) implements PayoutInstruction {
+            public Debit {
+                value = PayoutDebit.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(10);
+                PayoutDebit.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /** The state keys. */
@@ -17498,7 +17580,7 @@ public final class Wire {
     /**
      * One payment of a payout.
      *
-     * @param payer The payer of the header.
+     * @param payer The payer of the header; for a direct debit, the debtor.
      * @param payee The payee.
      * @param asset What is paid.
      * @param amount How much.
@@ -17554,7 +17636,9 @@ public final class Wire {
         /** That line is refused, and the others are paid. */
         LINE_BY_LINE(0),
         /** No line is paid. The totals are reserved at once, and every chunk is staged before any is paid. */
-        ALL_OR_NOTHING(1);
+        ALL_OR_NOTHING(1),
+        /** Line by line, and each line is a direct debit that the header's account collects under a mandate. */
+        COLLECT(2);
 
         public static final Codec<PayoutMode> CODEC = Codec.of(PayoutMode::read);
 
@@ -17563,6 +17647,7 @@ public final class Wire {
             return switch (tag) {
                 case 0 -> LINE_BY_LINE;
                 case 1 -> ALL_OR_NOTHING;
+                case 2 -> COLLECT;
                 default -> throw Decoder.unknownTag("PayoutMode", tag);
             };
         }
@@ -17915,6 +18000,7 @@ public final class Wire {
                 case 5 -> new File(PayoutFile.CODEC.read(in));
                 case 6 -> new Stored(PayoutStored.CODEC.read(in));
                 case 7 -> new Identities(PayoutChunkIdentities.CODEC.read(in));
+                case 8 -> new StoredDebits(PayoutStored.CODEC.read(in), Codecs.list(63, Codecs.text(36)).read(in));
                 default -> throw Decoder.unknownTag("PayoutState", tag);
             };
         }
@@ -18020,6 +18106,21 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(7);
                 PayoutChunkIdentities.CODEC.write(out, this.value);
+            }
+        }
+
+        /** A chunk of a stored file of direct debits, with the mandate of each line. */
+        record StoredDebits(PayoutStored stored, List<String> items) implements PayoutState {
+            public StoredDebits {
+                stored = PayoutStored.CODEC.check("stored", stored);
+                items = Codecs.list(63, Codecs.text(36)).check("items", items);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(8);
+                PayoutStored.CODEC.write(out, this.stored);
+                Codecs.list(63, Codecs.text(36)).write(out, this.items);
             }
         }
     }

@@ -1,0 +1,299 @@
+//! The review of a payment file: which rows are new, changed, removed, paid or in question. Clerks and approvers get the same.
+
+use crate::duplicates::{ExistingPayment, IntendedPayment, PaymentCheck, PaymentCheckStatus as Status};
+use crate::families::approvals::ApprovalReferenceText;
+use crate::number::Whole;
+use crate::text::{AccountText, AssetText, PaymentText};
+use std::collections::BTreeMap;
+use syndic_api_schema_derive::json;
+use syndic_types::account::AccountId;
+use syndic_types::families::payout::PayoutId;
+use syndic_types::identity::Identity;
+
+/// Reviews the unpaid lines of a stored file ([`FileReviewQuery`], [`FileReview`]).
+pub const STORED_REVIEW: &str = "/v1/stored-files/review";
+/// The most rows of each state that a page lists.
+pub const LISTED_MAX: u32 = 5_000;
+
+/// The file to review.
+#[json(query)]
+#[non_exhaustive]
+pub struct FileReviewQuery {
+    /// The account that pays or collects.
+    pub payer: AccountText,
+    /// The instruction that prepared the file.
+    pub payout: PaymentText,
+    /// The reference of the approval request that is to be signed. The rows are compared with the released files that it cancels.
+    pub request: Option<ApprovalReferenceText>,
+    /// The `next` of the page before.
+    pub after: Option<String>,
+}
+
+impl FileReviewQuery {
+    /// The query for the first page.
+    pub const fn new(file: PayoutId, request: Option<ApprovalReferenceText>) -> Self {
+        Self { payer: AccountText(file.payer), payout: PaymentText(file.opened), request, after: None }
+    }
+}
+
+/// The state of a row in a review.
+#[json]
+#[derive(Copy, PartialOrd, Ord)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum RowState {
+    /// It may be another payment, or was cancelled. A person has to decide.
+    InQuestion,
+    /// It differs from its line in the replaced file, or from its payment.
+    Changed,
+    /// The replaced file has it, and this one does not.
+    Removed,
+    /// No other payment stands for it.
+    New,
+    /// It was paid, and is not paid again.
+    Paid,
+    /// It already waits in a stored file or an approval request.
+    Waiting,
+    /// The replaced file has the same line.
+    Unchanged,
+}
+
+impl RowState {
+    /// The state that follows from the duplicate check alone.
+    pub const fn of(check: &PaymentCheck) -> Self {
+        match check.status {
+            Status::New => Self::New,
+            Status::Paid => Self::Paid,
+            Status::Pending => Self::Waiting,
+            Status::KeyConflict => Self::Changed,
+            Status::Cancelled | Status::Resembles => Self::InQuestion,
+        }
+    }
+}
+
+/// The details of a row or of its earlier version.
+#[json]
+#[non_exhaustive]
+pub struct RowValues {
+    /// The order id.
+    pub order: String,
+    /// The payee; for a direct debit, the debtor.
+    pub account: AccountText,
+    /// The asset.
+    pub asset: AssetText,
+    /// The amount, in minor units.
+    pub amount: Whole,
+    /// The remittance information. Absent for a payment, of which the ledger keeps only a digest.
+    pub remittance: Option<String>,
+    /// For a direct debit: the account that is credited.
+    pub payee: Option<AccountText>,
+    /// For a direct debit: the reference of its mandate. Absent for a payment.
+    pub mandate: Option<String>,
+}
+
+/// A row with the reference of its mandate. Internal to Syndic's crates.
+#[doc(hidden)]
+pub type Line = (IntendedPayment, Option<String>);
+
+impl RowValues {
+    fn of((row, mandate): &Line) -> Self {
+        Self {
+            payee: row.creditor.as_ref().and(row.payee.clone()),
+            mandate: mandate.clone(),
+            order: row.order.as_ref().map(|id| id.0.to_string()).unwrap_or_default(),
+            account: row.payee.as_ref().filter(|_| row.creditor.is_none()).unwrap_or(&row.payer).clone(),
+            asset: row.asset.clone(),
+            amount: row.amount.unwrap_or_default(),
+            remittance: Some(row.remittance.as_ref().map(|text| text.0.to_string()).unwrap_or_default()),
+        }
+    }
+
+    fn of_payment(payment: &ExistingPayment) -> Self {
+        Self {
+            order: payment.order.clone().unwrap_or_default(),
+            account: payment.payee.as_ref().filter(|_| payment.creditor.is_none()).unwrap_or(&payment.payer).clone(),
+            asset: payment.asset.clone(),
+            amount: payment.amount.unwrap_or_default(),
+            remittance: None,
+            payee: payment.creditor.as_ref().and(payment.payee.clone()),
+            mandate: None,
+        }
+    }
+
+    fn is_same_payment(&self, other: &Self) -> bool {
+        *self == Self { order: self.order.clone(), ..other.clone() }
+    }
+}
+
+/// One row of a review.
+#[json]
+#[non_exhaustive]
+pub struct ReviewedRow {
+    /// Its state.
+    pub state: RowState,
+    /// Its index among the file's rows, from 0. Absent if it is removed.
+    pub index: Option<u32>,
+    /// Its details.
+    pub values: RowValues,
+    /// If it is changed: the details that it had.
+    pub before: Option<RowValues>,
+    /// What the duplicate check found, with the other payment and its time.
+    pub check: Option<PaymentCheck>,
+}
+
+/// How many rows have each state.
+#[json]
+#[derive(Copy, Default)]
+#[non_exhaustive]
+pub struct ReviewCounts {
+    /// The rows in question.
+    pub in_question: u32,
+    /// The changed rows.
+    pub changed: u32,
+    /// The removed rows.
+    pub removed: u32,
+    /// The new rows.
+    pub new: u32,
+    /// The rows that were paid before.
+    pub paid: u32,
+    /// The rows that already wait.
+    pub waiting: u32,
+    /// The unchanged rows.
+    pub unchanged: u32,
+}
+
+impl ReviewCounts {
+    const fn of(&mut self, state: RowState) -> &mut u32 {
+        match state {
+            RowState::InQuestion => &mut self.in_question,
+            RowState::Changed => &mut self.changed,
+            RowState::Removed => &mut self.removed,
+            RowState::New => &mut self.new,
+            RowState::Paid => &mut self.paid,
+            RowState::Waiting => &mut self.waiting,
+            RowState::Unchanged => &mut self.unchanged,
+        }
+    }
+
+    /// Each state with its count, the most urgent first.
+    pub fn all(mut self) -> [(RowState, u32); 7] {
+        use RowState::{Changed, InQuestion, New, Paid, Removed, Unchanged, Waiting};
+        [InQuestion, Changed, Removed, New, Paid, Waiting, Unchanged].map(|state| (state, *self.of(state)))
+    }
+}
+
+/// A stored file that the reviewed one replaces.
+#[json]
+#[non_exhaustive]
+pub struct ReplacedFile {
+    /// The instruction that prepared it.
+    pub payout: PaymentText,
+    /// When it is or was due, in milliseconds since 1970; zero for "on approval".
+    pub due: Whole,
+}
+
+/// A page of a review. The counts are those of the page, and the last page has the removed rows.
+#[json]
+#[derive(Default)]
+#[non_exhaustive]
+pub struct FileReview {
+    /// The files with which the rows are compared.
+    pub replaces: Vec<ReplacedFile>,
+    /// How many rows have each state.
+    pub counts: ReviewCounts,
+    /// Up to 5000 rows of each state. Unchanged rows are left out, and so are new ones unless a file is replaced or the duplicate
+    /// check has a warning.
+    pub rows: Vec<ReviewedRow>,
+    /// Pass it as `after` for the next page. Absent on the last page.
+    pub next: Option<String>,
+}
+
+impl FileReview {
+    /// Adds the following page.
+    pub fn append(&mut self, following: Self) {
+        for (state, count) in following.counts.all() {
+            *self.counts.of(state) += count;
+        }
+        self.rows.extend(following.rows);
+        self.next = following.next;
+    }
+}
+
+/// The name under which a row is found in another version of its file.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Name {
+    Identity(Identity),
+    Order(String),
+}
+
+fn name_of(row: &IntendedPayment) -> (AccountId, Name) {
+    let by_id = || Name::Order(row.order.as_ref().map(|id| id.0.to_string()).unwrap_or_default());
+    (row.owner().0, row.identity.as_ref().map_or_else(by_id, |own| Name::Identity(own.0.with_attempt(0))))
+}
+
+/// Builds a review row by row. Internal to Syndic's crates.
+#[doc(hidden)]
+#[derive(Default)]
+pub struct Reviewer {
+    review: FileReview,
+    /// The lines of the replaced files that no row has been compared with.
+    earlier: BTreeMap<(AccountId, Name), RowValues>,
+}
+
+impl Reviewer {
+    /// Names a replaced file with its unpaid lines, before any row is added.
+    pub fn replace(&mut self, payout: PaymentText, due: Whole, lines: impl Iterator<Item = Line>) {
+        self.review.replaces.push(ReplacedFile { payout, due });
+        self.earlier.extend(lines.map(|line| (name_of(&line.0), RowValues::of(&line))));
+    }
+
+    /// Whether a row in this state would only be counted.
+    pub fn only_counts(&mut self, state: RowState, has_check: bool) -> bool {
+        self.review.replaces.is_empty() && (!has_check || *self.review.counts.of(state) >= LISTED_MAX)
+    }
+
+    /// Counts a row without listing it.
+    pub const fn count(&mut self, state: RowState) {
+        *self.review.counts.of(state) += 1;
+    }
+
+    /// Passes over a row that another page reviews.
+    pub fn skip(&mut self, row: &IntendedPayment) {
+        self.earlier.remove(&name_of(row));
+    }
+
+    /// Adds a row in the state that it has if no file is replaced.
+    pub fn add(&mut self, index: u32, row: &Line, state: RowState, check: Option<&PaymentCheck>) {
+        let (values, earlier) = (RowValues::of(row), self.earlier.remove(&name_of(&row.0)));
+        let check = check.filter(|check| check.reason.is_some());
+        let (state, before) = match (state, earlier) {
+            (RowState::New, Some(line)) if line.is_same_payment(&values) => (RowState::Unchanged, None),
+            // Whatever else waits under this name, the replaced line is what was approved.
+            (RowState::New | RowState::Waiting | RowState::Changed, Some(line)) if !line.is_same_payment(&values) => {
+                (RowState::Changed, Some(line))
+            }
+            (RowState::Changed, _) => (state, check.and_then(|own| own.payment.as_deref()).map(RowValues::of_payment)),
+            _ => (state, None),
+        };
+        let is_plain = state == RowState::Unchanged || (state == RowState::New && self.review.replaces.is_empty());
+        if is_plain && check.is_none() {
+            return self.count(state);
+        }
+        self.list(ReviewedRow { state, index: Some(index), values, before, check: check.cloned() });
+    }
+
+    fn list(&mut self, row: ReviewedRow) {
+        self.count(row.state);
+        if *self.review.counts.of(row.state) <= LISTED_MAX {
+            self.review.rows.push(row);
+        }
+    }
+
+    /// The page. Only the last one has the removed rows.
+    pub fn finish(mut self, next: Option<String>) -> FileReview {
+        for values in std::mem::take(&mut self.earlier).into_values().filter(|_| next.is_none()) {
+            self.list(ReviewedRow { state: RowState::Removed, index: None, values, before: None, check: None });
+        }
+        FileReview { next, ..self.review }
+    }
+}

@@ -1,0 +1,102 @@
+//! The questions about cancelled and edited rows. Their answers do for one row what `--revive` and `--accept-changes` do for all.
+
+use super::PayFile;
+use crate::duplicates::finding;
+use crate::duplicates::rows::Findings;
+use crate::failure::Failure;
+use crate::pay_file::orders::Order;
+use crate::pay_file::paid::Payments;
+use crate::pay_file::questions::{self, Answer, Question, Topic};
+use std::collections::{BTreeMap, BTreeSet};
+use syndic_client::api::duplicates::decisions::replacement_key;
+use syndic_client::api::duplicates::{PaymentCheck, PaymentCheckStatus as Status};
+use syndic_types::account::AccountId;
+use syndic_types::families::idempotency::Instruction::Claim;
+use syndic_types::instruction::{Actor, Instruction, PaymentId};
+
+/// The checks of the rows that a person has cancelled.
+pub(super) fn cancelled_among(findings: &Findings) -> BTreeMap<usize, PaymentCheck> {
+    let cancelled = findings.checks.iter().filter(|(_, check)| check.status == Status::Cancelled);
+    cancelled.map(|(place, check)| (*place, check.clone())).collect()
+}
+
+/// Leaves the rows cancelled that the clerk has not asked to pay, in findings for which all were revived.
+pub(super) fn keep_cancelled(findings: &mut Findings, asked: &[Question<'_>]) {
+    for question in asked.iter().filter(|question| question.answer != Some(Answer::Pay)) {
+        findings.checks.insert(question.place, question.check.clone());
+    }
+}
+
+/// Records that the cancelled files of which only some rows are revived were replaced. Otherwise a repeat of the command could
+/// be taken for their correction, and pay the other rows.
+pub(super) fn claims_of(asked: &[Question<'_>]) -> Vec<(AccountId, Instruction)> {
+    let files = |is_revived: bool| -> BTreeSet<(AccountId, PaymentId)> {
+        let own = asked
+            .iter()
+            .filter(|each| each.topic == Topic::Cancelled && (each.answer == Some(Answer::Pay)) == is_revived);
+        own.filter_map(|each| {
+            let line = each.check.payment.as_ref().filter(|line| line.replaced_by.is_none())?;
+            Some((each.order.payer, line.file()?.parse().ok()?))
+        })
+        .collect()
+    };
+    let claim = |&(owner, file): &(AccountId, PaymentId)| {
+        (owner, Claim { by: Actor::Account(owner), key: replacement_key(file) }.into())
+    };
+    files(true).intersection(&files(false)).map(claim).collect()
+}
+
+impl PayFile {
+    /// Takes answers from the `--decisions` file, or else from a person at a terminal.
+    pub(super) fn answer(
+        &self,
+        payments: &Payments<'_>,
+        asked: &mut [Question<'_>],
+        may_ask: bool,
+    ) -> Result<(), Failure> {
+        match &self.decisions {
+            Some(path) => questions::read(path, payments.run.as_str(), asked)?,
+            None if may_ask && !self.dry_run => self.clerk.ask(asked, payments.assets),
+            None => {}
+        }
+        Ok(())
+    }
+
+    pub(super) fn ask_about_cancelled<'a>(
+        &self,
+        payments: &Payments<'_>,
+        orders: &[Order],
+        cancelled: &'a BTreeMap<usize, PaymentCheck>,
+    ) -> Result<Vec<Question<'a>>, Failure> {
+        let question = |(&place, check): (&usize, &'a PaymentCheck)| {
+            let order = orders.get(place)?.clone();
+            let text = finding(&order.name(), check, "", payments.assets);
+            Some(Question { place, order, check, text, topic: Topic::Cancelled, answer: None })
+        };
+        let mut asked: Vec<Question<'a>> = cancelled.iter().filter_map(question).collect();
+        if !asked.is_empty() {
+            self.answer(payments, &mut asked, true)?;
+        }
+        Ok(asked)
+    }
+
+    /// `edited` has the reason for each row, and `check` stands for the findings that such a row lacks.
+    pub(super) fn ask_about_edited<'a, 'e>(
+        &self,
+        payments: &Payments<'_>,
+        orders: &[Order],
+        edited: impl Iterator<Item = (&'e usize, &'e String)>,
+        check: &'a PaymentCheck,
+    ) -> Result<Vec<Question<'a>>, Failure> {
+        let question = |(&place, text): (&usize, &String)| {
+            let order = orders.get(place)?.clone();
+            Some(Question { place, order, check, text: text.clone(), topic: Topic::Edited, answer: None })
+        };
+        let is_accepted = self.accept_changes || self.only_new;
+        let mut asked: Vec<Question<'a>> = edited.filter(|_| !is_accepted).filter_map(question).collect();
+        if !asked.is_empty() {
+            self.answer(payments, &mut asked, true)?;
+        }
+        Ok(asked)
+    }
+}
