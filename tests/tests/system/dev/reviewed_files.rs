@@ -173,3 +173,28 @@ fn a_date_that_contradicts_the_payment_of_an_identity_stops_the_file() {
     office.refused(&format!("$PAY rows.csv --period 2027-02 --run later {in_a_month}"), "to move that whole file");
     assert_eq!(office.received(), [3000, 0]);
 }
+
+#[test]
+fn a_corrected_period_replaces_the_file_of_the_mistyped_one() {
+    let office = Office::open();
+    write(&office, &["Staff no,Account,Amount", "101,@0,30.00"]);
+    declare(&office, "--payer $EMPLOYER --pays periods");
+    let submit = |period| format!("$PAY rows.csv --period {period} --schedule {IN_FIVE_DAYS}");
+    let mistyped = office.json(&submit("2027-02"))["stored_files"][0]["file"].clone();
+    office.refused(&submit("2027-01"), "stored for the same payday");
+    office.run(&format!("{} --replace {mistyped}", submit("2027-01"))).done();
+    office.refused(&submit("2027-03"), "stored for the same payday");
+    office.run(&format!("{} --allow-similar", submit("2027-03"))).done();
+    office.run(&submit("2027-03")).done();
+}
+
+#[test]
+fn an_invoice_number_that_is_due_again_a_year_later_is_a_question() {
+    let office = Office::open();
+    write(&office, &["Invoice no,Account,Amount", "12,@0,30.00"]);
+    declare(&office, "--payer $EMPLOYER --pays invoices");
+    office.run("$PAY rows.csv").done();
+    let after = |days| format!("$PAY rows.csv --schedule --date $(date -d '+{days} days' +%F)");
+    assert_eq!(office.json(&after(30))["paid_before"], 1);
+    office.refused(&after(330), "another year's invoice");
+}

@@ -153,6 +153,9 @@ impl PayFile {
         if verdict.is_ok() {
             verdict = check_nothing_open(payments, orders, &outcomes).await;
         }
+        if verdict.is_ok() {
+            verdict = self.check_other_periods(payments, orders, plan, &findings).await;
+        }
         Ok(Judged { outcomes, earlier, edited: edited.len(), decided, review, verdict })
     }
 
