@@ -8,7 +8,7 @@ use syndic_types::identity::Identity;
 use syndic_types::instruction::Order;
 use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
 
-/// B collects 10, 40 and 20 CZK from A under the mandate of the mandates' tests. The third transaction of a program is
+/// B collects 10, 40 and 20 CZK from A, who starts with 100, under the mandate of the mandates' tests. The third transaction is
 /// `debits prepare` or `debits open`; then follow `debits store`, `debits release`, `debits chunk` and `debit NUMBER`.
 /// With `twins`, the first and the last line have one identity.
 const SCRIPT: Script = Script { protocol: 6, verbs };
@@ -75,7 +75,7 @@ fn verbs(words: &[&str]) -> Option<AnyInstruction> {
 fn a_released_file_collects_what_the_mandate_allows_once_it_is_due() {
     SCRIPT.play(&format!("{GRANTED} | {RELEASED} | {RUN} => payout_not_yet_valid | wait 20000")).play(&format!(
         "{RUN} => applied but 2 mandate_collection_limit | {RUN} => payout_chunk_repeated
-         by B collect 0 10 => order_repeated | by B collect 1 30 | show CZK of A => 40"
+         by B collect 0 10 => order_repeated | by B collect 1 30 | show CZK of A => 140"
     ));
     Script { protocol: 5, ..SCRIPT }.check("by B debits prepare", "refused 0 protocol_not_active");
 }
@@ -84,15 +84,15 @@ fn a_released_file_collects_what_the_mandate_allows_once_it_is_due() {
 fn the_debtor_keeps_every_right_of_the_mandate() {
     SCRIPT.play(&format!(
         "{GRANTED} | {RELEASED} | revoke | wait 20000
-         {RUN} => applied but 1 mandate_revoked but 2 mandate_revoked but 3 mandate_revoked | show CZK of A => 100"
+         {RUN} => applied but 1 mandate_revoked but 2 mandate_revoked but 3 mandate_revoked | show CZK of A => 200"
     ));
 }
 
 #[test]
 fn only_the_signed_debits_run_and_a_refused_one_leaves_nothing() {
     SCRIPT.play(&format!(
-        "mint 15 CZK A | grant 50 month | by B debits prepare | debits store forged => payout_lines_not_signed
-         debits store | debits release => unauthorised | by B debits release | wait 20000
+        "burn 85 CZK A | grant 50 month | by B debits prepare | debits store forged => payout_lines_not_signed
+         debits store | by E debits release => unauthorised | by B debits release | wait 20000
          debits chunk; debit 0; debit 1; debit 2 forged => payout_lines_not_signed
          debits chunk; debit 0; debit 1; debit 2 stranger => payout_chunk_malformed
          debits chunk; debit 0 plain; debit 1 plain; debit 2 plain => payout_chunk_malformed
@@ -106,14 +106,14 @@ fn only_the_signed_debits_run_and_a_refused_one_leaves_nothing() {
 fn a_debit_claims_its_identity() {
     SCRIPT.play(&format!(
         "{GRANTED} | by B debits prepare twins | debits store twins | by B debits release twins | wait 20000
-         {RUN} => applied but 2 mandate_collection_limit but 3 identity_paid | show CZK of A => 90"
+         {RUN} => applied but 2 mandate_collection_limit but 3 identity_paid | show CZK of A => 190"
     ));
 }
 
 #[test]
 fn the_effects_are_those_recorded_in_the_reference() {
-    let stored = format!("{GRANTED} | {RELEASED} | wait 20000 | {RUN}");
-    let opened = format!("{GRANTED} | by B debits open | wait 20000 | {RUN}");
+    let stored = format!("{GRANTED} | {RELEASED} | at +20000 {RUN}");
+    let opened = format!("{GRANTED} | by B debits open | at +20000 {RUN}");
     let page = include_str!("../../../../docs/reference/ledger/effect-digests.md");
     check_recorded(
         SCRIPT,
