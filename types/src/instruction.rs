@@ -5,6 +5,7 @@
 
 mod admission;
 mod awaiting;
+mod collection;
 mod declarations;
 mod identity;
 

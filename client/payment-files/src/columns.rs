@@ -2,6 +2,7 @@
 
 mod contradictions;
 mod control_totals;
+mod declared;
 
 use self::control_totals::ControlTotals;
 use super::inferring::is_header;
@@ -24,6 +25,7 @@ use syndic_iso20022::initiation::electronic_reference;
 pub use crate::fault::Fault;
 pub use contradictions::{Doubt, Doubts};
 pub use control_totals::CONTROL_TOTALS_DIFFER;
+pub use declared::{Checks, Paid};
 
 /// The longest cell that can be part of an order, in bytes.
 const CELL_BYTES_MAX: usize = 1_024;

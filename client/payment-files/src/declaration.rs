@@ -1,11 +1,9 @@
-//! What a source pays: the `[pays]` section of a layout, and what it finds in each row.
+//! What a source pays: the `[pays]` section of a layout.
 
 mod periods;
 pub mod proposing;
-mod reading;
 
 pub use periods::period_of;
-pub use reading::{Checks, Paid};
 
 use serde::{Deserialize, Serialize};
 

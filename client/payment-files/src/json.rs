@@ -4,8 +4,8 @@
 
 mod details;
 
-use crate::columns::{Columns, Doubt, Fault, shared_id};
-use crate::declaration::{Checks, Declaration, Paid, Pays, period_of};
+use crate::columns::{Checks, Columns, Doubt, Fault, Paid, shared_id};
+use crate::declaration::{Declaration, Pays, period_of};
 use crate::inferring::add_reference;
 use crate::input::{Input, Options, Reading};
 use crate::layout::{ColumnLayout, DECLARED_VERSION, Layout};

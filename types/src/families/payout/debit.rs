@@ -1,11 +1,10 @@
 //! The lines of a payout that are direct debits. Each is a collection under its mandate, by the rules of `mandate`.
 
-use super::{CHUNK_LINES, Instruction, Line};
+use super::{CHUNK_LINES, Line};
 use crate::account::AccountId;
 use crate::codec::{Decode, Encode, List, Text};
-use crate::families::mandate::{self, Collect, MANDATE_REFERENCE_BYTES_MAX, MandateId};
+use crate::families::mandate::{Collect, MANDATE_REFERENCE_BYTES_MAX, MandateId};
 use crate::hash::{self, Context, Digest};
-use crate::instruction::Instruction as AnyInstruction;
 use crate::schema::Schema;
 
 /// The reference that a debtor and a creditor have for their mandate.
@@ -42,17 +41,4 @@ impl Debit {
 /// The root of a chunk's lines, bound to their mandates if they have any.
 pub fn debits_root(root: Digest, mandates: &[MandateReference]) -> Digest {
     if mandates.is_empty() { root } else { hash::hash_of(Context::Name, &("payout mandates", root, mandates)) }
-}
-
-impl AnyInstruction {
-    /// The collection that it asks for, by itself or as a line of a payout. Internal to Syndic's crates.
-    #[doc(hidden)]
-    pub fn collection(&self) -> Option<(MandateId, Collect)> {
-        if let Self::Payout(own) = self {
-            return if let Instruction::Debit(debit) = &**own { Some(debit.collection()) } else { None };
-        }
-        let Self::Mandate(own) = self else { return None };
-        let mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)) = &**own else { return None };
-        Some((id.clone(), collect.clone()))
-    }
 }

@@ -1,7 +1,7 @@
 //! What one row of a declared source says that it pays.
 
-use super::{Declaration, Field, Pays, period_of};
-use crate::columns::{Columns, Fault};
+use super::{Columns, Fault};
+use crate::declaration::{Declaration, Field, Pays, period_of};
 use crate::tables::rows::Row;
 
 /// The invoice or period of a row.
