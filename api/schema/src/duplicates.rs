@@ -73,6 +73,8 @@ pub struct IntendedPayment {
     pub part: Option<u16>,
     /// Its identity, if the caller derives that itself. Otherwise it follows from `invoice`.
     pub identity: Option<IdentityText>,
+    /// With the `identity` of a period: that period, such as `2027-01`. The node compares it with the payment's date.
+    pub period: Option<String>,
 }
 
 impl IntendedPayment {
@@ -94,6 +96,7 @@ impl IntendedPayment {
             supplier: None,
             part: None,
             identity: None,
+            period: None,
         }
     }
 
@@ -107,9 +110,46 @@ impl IntendedPayment {
         })
     }
 
+    /// The numbers in its reference and its text, in their canonical forms.
+    #[doc(hidden)]
+    pub fn mentions(&self) -> Vec<String> {
+        let order = self.order.as_ref().map(|id| id.0.as_str());
+        let order = order.filter(|id| spelling::invoice_reference(None, id).is_some());
+        let texts = [self.end_to_end_id.as_deref(), self.remittance.as_ref().map(|text| text.0.as_str()), order];
+        texts.into_iter().flatten().flat_map(identities::mentions).collect()
+    }
+
+    /// The subject that the identity of an invoice with this number has for its owner.
+    #[doc(hidden)]
+    pub fn subject_of(&self, invoice: &str) -> [u8; 12] {
+        Namespace { kind: self.owner().1, secret: "" }.subject(invoice)
+    }
+
+    /// The canonical number of its invoice. A stored line has only an identity, which tells the number from the others in its texts.
+    #[doc(hidden)]
+    pub fn canonical_invoice(&self) -> Option<String> {
+        self.invoice.as_deref().map(identities::canonical_invoice).or_else(|| {
+            let own = self.identity.as_ref().map(|own| own.0).filter(|own| !identities::is_period(*own))?;
+            self.mentions().into_iter().find(|number| self.subject_of(number) == own.subject)
+        })
+    }
+
+    /// The invoices that it may pay although it does not declare them.
+    #[doc(hidden)]
+    pub fn undeclared_invoices(&self) -> Vec<String> {
+        match &self.invoice {
+            Some(invoice) => identities::equal_decimals(invoice),
+            None if self.identity.is_some() => Vec::new(),
+            None => self.mentions(),
+        }
+    }
+
     /// The field of its declaration that is invalid, and why.
     #[doc(hidden)]
     pub fn declaration_fault(&self) -> Option<(&'static str, &'static str)> {
+        if self.period.as_deref().is_some_and(|own| self.identity.is_none() || !declared_rows::is_period(own)) {
+            return Some(("period", "expected a period such as 2027-01 or 2027-W05, and its `identity`"));
+        }
         let Some(invoice) = &self.invoice else {
             return (self.supplier.is_some() || self.part.is_some())
                 .then_some(("invoice", "`supplier` and `part` need it"));
@@ -259,7 +299,7 @@ pub struct ExistingPayment {
     pub replaced_by: Option<DigestText>,
     /// The identity that it has claimed, or will claim.
     pub identity: Option<IdentityText>,
-    /// Internal: the numbers in the text of a payment without an order key.
+    /// Internal: the numbers in its text, as far as they are known.
     #[doc(hidden)]
     #[serde(skip)]
     pub mentions: Vec<String>,
@@ -396,6 +436,7 @@ pub enum PaymentCheckReason {
     /// Its order id looks mangled by a spreadsheet, so it cannot be compared.
     MangledId,
     /// They have the same identity, which the ledger pays once. Only for a payment that states an invoice or an identity.
+    /// With `resembles`, their dates contradict that.
     Identity,
     /// The same, and the other payment was returned in full. A person can decide to pay it again, with `identity`.
     Returned,

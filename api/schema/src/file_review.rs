@@ -1,6 +1,6 @@
 //! The review of a payment file: which rows are new, changed, removed, paid or in question. Clerks and approvers get the same.
 
-use crate::duplicates::{ExistingPayment, IntendedPayment, PaymentCheck, PaymentCheckStatus as Status};
+use crate::duplicates::{ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckStatus as Status};
 use crate::families::approvals::ApprovalReferenceText;
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, PaymentText};
@@ -60,9 +60,11 @@ pub enum RowState {
 
 impl RowState {
     /// The state that follows from the duplicate check alone.
-    pub const fn of(check: &PaymentCheck) -> Self {
+    pub fn of(check: &PaymentCheck) -> Self {
         match check.status {
             Status::New => Self::New,
+            // Nobody has been asked to approve a draft, so it waits for nothing.
+            Status::Pending if check.payment.as_ref().is_some_and(|own| own.state == ExistingState::Draft) => Self::New,
             Status::Paid => Self::Paid,
             Status::Pending => Self::Waiting,
             Status::KeyConflict => Self::Changed,

@@ -13,6 +13,7 @@ use crate::feedback;
 use std::time::{Duration, Instant};
 use syndic_client::api::coverage::{MISSING_HISTORY_HINT, NO_INDEXES_STATUS};
 use syndic_client::api::duplicates::decisions::KeyText;
+use syndic_client::api::duplicates::identities::is_period;
 use syndic_client::api::duplicates::{
     ExistingPayment, ExistingState, IntendedPayment, LACKS_HISTORY_STATUS, PAYMENT_CHECKS_MAX, PaymentCheck,
     PaymentCheckReason as Reason, PaymentCheckStatus as Status, PaymentChecksRequest,
@@ -212,6 +213,16 @@ pub fn finding(name: &str, check: &PaymentCheck, other: &str, assets: &AssetBook
             format!("{name} has the key of {text}, but may be for a later payday")
         }
         _ if check.reason == Some(Reason::Returned) => format!("{name} was paid as {text}, which was returned in full"),
+        Status::Resembles if check.reason == Some(Reason::Identity) && check.differs == ["due"] => {
+            let advice = match payment.identity.as_ref().is_some_and(|own| is_period(own.0)) {
+                _ if !payment.was_paid() => {
+                    return format!("{name} is already waiting as {text}, but for another date");
+                }
+                true => "if it is for a later payday, correct the period",
+                false => "if it is another year's invoice, add the year to its number",
+            };
+            format!("{name} was paid long ago as {text}: {advice}")
+        }
         _ if check.reason == Some(Reason::Identity) => {
             let changes =
                 (!check.differs.is_empty()).then(|| format!(", with another {}", check.differs.join(" and ")));

@@ -109,6 +109,9 @@ pub(super) async fn check(
     match (check.status, check.reason) {
         (Status::New, None) => {}
         (Status::New, _) => global.warn(text),
+        (Status::Resembles, Some(Reason::Identity)) => {
+            return Err(refusal(&text, "if it is the same invoice, nothing is left to do"));
+        }
         (Status::Resembles, _) if signing.allow_similar => {}
         (Status::Resembles, Some(Reason::Returned)) => {
             return Err(refusal(&text, "add --allow-similar to pay it once more"));

@@ -1,6 +1,6 @@
 //! The duplicate check of the payments in one transaction or approval request.
 //!
-//! A payment with neither an order key nor an invoice reference has nothing to be recognised by, and is never stopped.
+//! A payment with neither an order key nor an invoice reference is stopped only if its text names a declared invoice.
 
 use crate::context::GlobalArguments;
 use crate::submission::acting::SigningArguments;
@@ -66,11 +66,13 @@ pub(crate) async fn check(
     signing: &SigningArguments,
     instructions: &[Instruction],
 ) -> Result<(), Failure> {
-    if !signing.allow_similar && signing.sealed_payee.is_none() {
-        warn_of_waiting_lines(global, client, assets, instructions).await;
-    }
+    let named = match signing.allow_similar || signing.sealed_payee.is_some() {
+        true => Vec::new(),
+        false => check_texts(global, client, assets, instructions).await,
+    };
     let all = instructions.iter().flat_map(Instruction::intended).chain(signing.pays.clone());
-    let payments: Vec<Intended> = all.filter(|payment| !signing.allow_similar && is_recognisable(payment)).collect();
+    let payments: Vec<Intended> =
+        all.filter(|payment| !signing.allow_similar && is_recognisable(payment)).chain(named).collect();
     let Some(first) = payments.first() else { return Ok(()) };
     if is_retry(client, signing, first.sender(), instructions).await? {
         return Ok(());
@@ -126,28 +128,37 @@ pub(crate) async fn check(
     Ok(())
 }
 
-/// Warns of the transfers that have only a text, if a stored file will pay the same. They need no check, so a node that cannot
-/// make one stops nothing.
-async fn warn_of_waiting_lines(
+/// Checks the transfers that have only a text. Gives those that may repeat a declared invoice, and warns of others that a stored
+/// file may pay too. They need no check, so a node that cannot make one stops nothing.
+async fn check_texts(
     global: &GlobalArguments,
     client: &Client,
     assets: &AssetBook,
     instructions: &[Instruction],
-) {
+) -> Vec<Intended> {
     let has_only_text =
         |each: &Intended| each.kind == PaymentKind::Transfer && each.remittance.is_some() && !is_recognisable(each);
-    let transfers = instructions.iter().flat_map(Instruction::intended).filter(has_only_text);
-    let mut request = PaymentChecksRequest::default();
-    request.payments.extend(transfers.map(|each| IntendedPayment::from(&each)));
-    if request.payments.is_empty() {
-        return;
+    let transfers: Vec<Intended> = instructions.iter().flat_map(Instruction::intended).filter(has_only_text).collect();
+    let (mut request, mut named) = (PaymentChecksRequest::default(), Vec::new());
+    request.payments.extend(transfers.iter().map(IntendedPayment::from));
+    if transfers.is_empty() {
+        return named;
     }
-    let Ok(Ok(answer)) = tokio::time::timeout(WARNING_PATIENCE, client.check_payments(&request)).await else { return };
-    for check in &answer.checks {
-        if check.status == Status::New && check.payment.as_ref().is_some_and(|other| other.file().is_some()) {
-            global.warn(format!("this payment has {}, which stays payable", finding("", check, "", assets)));
+    let Ok(Ok(answer)) = tokio::time::timeout(WARNING_PATIENCE, client.check_payments(&request)).await else {
+        return named;
+    };
+    for (transfer, check) in transfers.into_iter().zip(&answer.checks) {
+        let Some(other) = check.payment.as_ref().filter(|own| own.file().is_some() || own.identity.is_some()) else {
+            continue;
+        };
+        if check.status == Status::New {
+            let remark = if other.is_pending() { ", which stays payable" } else { "" };
+            global.warn(format!("this payment has {}{remark}", finding("", check, "", assets)));
+        } else {
+            named.push(transfer);
         }
     }
+    named
 }
 
 /// Whether the command's idempotency key, approval reference or order key is used, so that it cannot pay again.

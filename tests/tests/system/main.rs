@@ -55,6 +55,7 @@ mod dev {
     mod debits;
     mod declared;
     mod declared_back_office;
+    mod declared_doubts;
     mod dev_network;
     mod earlier_nodes;
     mod events;

@@ -117,6 +117,7 @@ export interface Outgoing {
   asset: string;
   amount: bigint;
   endToEndId: string | undefined;
+  remittance?: string | undefined;
   /** For a deposit, the reference for which `endToEndId` stands. */
   sealedReference?: string | undefined;
   /** Earlier refunds that were subtracted from what is left to refund, which therefore are not duplicates. */
@@ -144,8 +145,8 @@ export async function checkSimilar(
 ): Promise<string | undefined> {
   const counted = outgoing.flatMap((each) => each.counted ?? []);
   // An answer names one payment, so each counted refund gets a row of its own and cannot hide an equal payment.
-  const payments = outgoing.flatMap(({ from: payer, to: payee, asset, amount, endToEndId }) => {
-    const payment = { payer, payee, asset, amount: String(amount), end_to_end_id: endToEndId };
+  const payments = outgoing.flatMap(({ from: payer, to: payee, asset, amount, endToEndId, remittance }) => {
+    const payment = { payer, payee, asset, amount: String(amount), end_to_end_id: endToEndId, remittance };
     return endToEndId ? [payment, ...counted.map(() => payment)] : [];
   });
   try {

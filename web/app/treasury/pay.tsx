@@ -74,7 +74,7 @@ async function askToSubmit(treasury: Treasury, draft: Draft, decimals: number): 
   if (!amount) throw new UserError(t.badAmount);
   if (endToEndId === '' || !fits(endToEndId, 36)) throw new UserError(t.badReference);
   if (!fits(message, 560)) throw new UserError(t.badMessage);
-  const payment = { from, to, asset: draft.asset, amount, endToEndId };
+  const payment = { from, to, asset: draft.asset, amount, endToEndId, remittance: message || undefined };
   const found = await checkSimilar(client, [payment]).catch(asStop);
   const similar = found instanceof Error ? found : undefined;
   const payees = await locatePayees(client, [{ payee: to, payeeName: '', asset: draft.asset }]);
@@ -82,7 +82,7 @@ async function askToSubmit(treasury: Treasury, draft: Draft, decimals: number): 
   const [disputed] = await openPayees(treasury, payees);
   if (disputed) throw new UserError(fileWords.disputed(to));
   const labels = await loadLabels([draft.asset], [to]);
-  const instructions = [transfer({ ...payment, remittance: message || undefined })];
+  const instructions = [transfer(payment)];
   treasury.ask({
     title: words.submit,
     confirm: words.submit,

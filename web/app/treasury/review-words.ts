@@ -23,6 +23,10 @@ export const reviewWords = defineMessages(
     paidOn: (time: string) => `Paid on ${time}.`,
     waitsAs: (name: string) => `It waits as ${name}.`,
     wasReturned: 'Its invoice or period was paid, and returned in full.',
+    paidLongAgo:
+      'Its invoice or period was paid long ago. If this is a new payment, correct the period, or add the year to the ' +
+      'invoice number.',
+    waitsForOtherDate: 'Its invoice or period already waits for another date.',
     unlisted: (count: string) => `${count} more rows are counted, but not listed.`,
     failed: 'The file could not be compared with earlier payments and files.',
   },
@@ -47,6 +51,8 @@ export const reviewWords = defineMessages(
     paidOn: (time) => `已于 ${time} 支付。`,
     waitsAs: (name) => `正在等待：${name}。`,
     wasReturned: '该发票或期间此前已支付，并被全额退回。',
+    paidLongAgo: '该发票或期间很早以前已支付。如属新款项，请更正期间，或在发票号中加上年份。',
+    waitsForOtherDate: '该发票或期间已在等待于另一日期支付。',
     unlisted: (count) => `另有 ${count} 行已计入，但未列出。`,
     failed: '未能将本批次与此前的付款和批次比对。',
   },

@@ -92,6 +92,9 @@ export function remarkOf(check: Check | undefined, { labels, twin, showsChanges 
   const comparison = creditor
     ? fileWords.resemblesDebit(name, sum, payer, state)
     : fileWords.resembles(name, sum, payee, state);
+  if (reason === 'identity' && check.differs?.includes('due')) {
+    return `${wasPaid(check) ? t.paidLongAgo : t.waitsForOtherDate} ${comparison}`;
+  }
   if (reason === 'returned') return `${t.wasReturned} ${comparison}`;
   return reason === 'key' && status === 'resembles' ? `${fileWords.reusedKey} ${comparison}` : comparison;
 }

@@ -120,10 +120,23 @@ impl Row<'_> {
     }
 }
 
-/// Whether a text has the shape of a period. Another spelling of one would be another identity.
-fn is_period(text: &str) -> bool {
+/// Whether a text is a period in its ISO 8601 form. Another spelling of one would be another identity.
+pub(super) fn is_period(text: &str) -> bool {
     let shape: String = text.chars().map(|each| if each.is_ascii_digit() { '0' } else { each }).collect();
-    ["0000", "0000-00", "0000-00-00", "0000-W00", "0000-Q0"].contains(&shape.as_str())
+    let ends_within = |most: u8| {
+        text.rsplit(['-', 'W', 'Q'])
+            .next()
+            .and_then(|last| last.parse().ok())
+            .is_some_and(|last| (1..=most).contains(&last))
+    };
+    match shape.as_str() {
+        "0000" => true,
+        "0000-Q0" => ends_within(4),
+        "0000-00" => ends_within(12),
+        "0000-W00" => ends_within(53),
+        "0000-00-00" => text.parse::<jiff::civil::Date>().is_ok(),
+        _ => false,
+    }
 }
 
 /// Identifies all rows of one payer. Internal to Syndic's crates.
@@ -194,6 +207,8 @@ mod tests {
         let rows = answer(json!({"rows": [row("INV-7"), row("inv 007"), row("Rent")]}));
         assert_eq!((rows[0].repeats, rows[1].repeats), (None, Some(0)));
         assert_eq!((&rows[2].identity, rows[2].invalid.as_deref()), (&None, Some("subject")));
-        assert!(answer(json!({"source": "wages", "rows": [row("2027-1")]}))[0].identity.is_none());
+        for period in ["2027-1", "2027-13", "2027-W00", "2027-Q5", "2027-02-30"] {
+            assert!(answer(json!({"source": "wages", "rows": [row(period)]}))[0].identity.is_none(), "{period}");
+        }
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! Ledgers remember the results, so nothing here may ever change. `docs/reference/ledger/payment-identities.md` specifies it.
 
-use super::spelling::{fold, is_mangled};
+use super::spelling::{fold, is_digits, is_mangled};
 use syndic_types::account::AccountId;
 use syndic_types::codec::Encode;
 use syndic_types::families::payment_order::OrderKind;
@@ -44,10 +44,14 @@ impl Party<'_> {
 }
 
 impl Namespace<'_> {
+    /// The part of an invoice's identity that depends only on its number.
+    pub fn subject(self, invoice: &str) -> [u8; 12] {
+        start(("invoice", self.kind == OrderKind::Collection, self.secret, canonical_invoice(invoice).as_str()))
+    }
+
     /// The identity of a part of an invoice.
     pub fn invoice(self, supplier: Party<'_>, invoice: &str, part: u16) -> Identity {
-        let is_collection = self.kind == OrderKind::Collection;
-        let subject: [u8; 12] = start(("invoice", is_collection, self.secret, canonical(invoice).as_str()));
+        let subject = self.subject(invoice);
         let (is_number, name) = supplier.name();
         Identity::new(subject, start(("supplier", subject, self.secret, is_number, name.as_str())), part)
     }
@@ -89,6 +93,29 @@ pub fn canonical(number: &str) -> String {
         is_separated = !character.is_alphanumeric();
     }
     kept
+}
+
+/// The digits before and after the separator of a number that a spreadsheet may take for a decimal fraction.
+fn decimal_parts(number: &str) -> Option<(&str, &str)> {
+    let parts = number.trim().trim_start_matches('\'').split_once(['.', ',']);
+    parts.filter(|(whole, fraction)| is_digits(whole) && is_digits(fraction))
+}
+
+/// The same for an invoice number, which keeps the zeros at its end: `27.10` is the tenth invoice after `27.1`.
+pub fn canonical_invoice(invoice: &str) -> String {
+    let form = canonical(invoice);
+    match decimal_parts(invoice).filter(|_| form.contains('-')) {
+        Some((whole, fraction)) => canonical(&format!("{whole}-{fraction}")),
+        None => form,
+    }
+}
+
+/// The other invoice numbers that a spreadsheet shows as the same decimal fraction.
+pub fn equal_decimals(invoice: &str) -> Vec<String> {
+    let Some((whole, fraction)) = decimal_parts(invoice) else { return Vec::new() };
+    let (own, fraction) = (canonical_invoice(invoice), fraction.trim_end_matches('0'));
+    let all = ["", "0", "00", "000"].map(|zeros| format!("{whole}.{fraction}{zeros}"));
+    all.into_iter().filter(|other| !fraction.is_empty() && canonical_invoice(other) != own).collect()
 }
 
 /// Refuses a text that cannot identify a supplier or an employee.
@@ -134,16 +161,20 @@ pub fn check_invoice(invoice: &str) -> Result<(), &'static str> {
 /// The canonical forms of the words of a text that may be invoice numbers, and of the whole text.
 pub fn mentions(text: &str) -> Vec<String> {
     /// Each costs an entry of the search index.
-    const MENTIONS_MAX: usize = 8;
-    let words = text.split(|character: char| character.is_whitespace() || matches!(character, ',' | ';' | ':' | '#'));
-    let candidates = std::iter::once(text).chain(words);
-    let mut all: Vec<String> = candidates
-        .filter(|word| word.len() <= NUMBER_BYTES_MAX && word.contains(char::is_numeric))
-        .take(MENTIONS_MAX)
-        .map(canonical)
-        .collect();
+    const MENTIONS_MAX: usize = 12;
+    /// The longest prefix that can be a word of its own, as in `INV 1001`.
+    const PREFIX_BYTES_MAX: usize = 4;
+    let mut all = vec![text.to_owned()];
+    let mut prefix = "";
+    for word in text.split(|each: char| each.is_whitespace() || matches!(each, ',' | ';' | ':' | '#' | '(' | ')')) {
+        let word = word.trim_end_matches('.');
+        all.push(word.to_owned());
+        all.extend((!prefix.is_empty() && word.starts_with(char::is_numeric)).then(|| format!("{prefix}{word}")));
+        prefix = if word.len() <= PREFIX_BYTES_MAX && word.chars().all(char::is_alphabetic) { word } else { "" };
+    }
+    all.retain(|word| word.len() <= NUMBER_BYTES_MAX && word.contains(char::is_numeric));
     all.dedup();
-    all
+    all.iter().take(MENTIONS_MAX).map(|word| canonical_invoice(word)).collect()
 }
 
 #[cfg(test)]
@@ -165,6 +196,14 @@ mod tests {
         for (group, form) in groups.iter().zip(&forms) {
             assert!(group.iter().all(|spelling| canonical(spelling) == *form), "{group:?}");
         }
+    }
+
+    #[test]
+    fn an_invoice_number_keeps_the_zeros_at_its_end() {
+        let forms = ["27.1", "27.10", "27,10", "27.0", "27.100"].map(canonical_invoice);
+        assert_eq!(forms, ["27-1", "27-10", "27-10", "27", "27100"]);
+        assert_eq!(equal_decimals("27.10"), ["27.1", "27.100", "27.1000"]);
+        assert!(equal_decimals("27.0").is_empty() && equal_decimals("RE-27.10").is_empty());
     }
 
     #[test]

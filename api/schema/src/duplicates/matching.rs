@@ -5,6 +5,7 @@
 //! - pairs are made from the strongest evidence to the weakest.
 
 mod copies;
+mod dates;
 mod declared;
 pub(super) mod rows;
 
@@ -56,7 +57,7 @@ pub fn check(request: &PaymentChecksRequest, evidence: &Evidence) -> Vec<Payment
     // A line that is being replaced also supersedes the cancelled lines before it.
     let replaced = evidence.payments.iter().filter(|each| each.is_pending() && is_ignored(each));
     let replaced: HashSet<_> = replaced.map(|each| (each.payer.0, &each.run, &each.order)).collect();
-    let is_declared = request.payments.iter().any(|row| row.invoice.is_some());
+    let is_declared = request.payments.iter().any(|row| row.invoice.is_some() || row.identity.is_some());
     let mut existing: Vec<Existing<'_>> = (evidence.payments.iter())
         .filter(|each| !(each.is_pending() && is_ignored(each)))
         .map(|payment| Existing {
@@ -78,6 +79,7 @@ pub fn check(request: &PaymentChecksRequest, evidence: &Evidence) -> Vec<Payment
     let mut matcher = Matcher { request, now: evidence.now, existing: &existing, rows, claimed: HashSet::new() };
     matcher.answer_by_identities();
     matcher.answer_by_keys();
+    matcher.answer_by_cancellations();
     for (place, row) in matcher.rows.iter_mut().enumerate() {
         row.unpaid_since = row.unpaid_since.iter().chain(evidence.refusals.get(&place)).min().copied();
     }
@@ -359,6 +361,8 @@ impl<'a> Matcher<'a> {
         let by_key = self.request.paid_since.is_none();
 
         self.find_undeclared_payments();
+        self.find_declared_invoices(Shares);
+        self.find_other_periods();
         self.round((Reason::Reference, Claims), names, &|pair| pair.has_same_money() && pair.repeats_invoice());
         if self.request.file {
             self.round((Reason::Details, Claims), money, &|pair| pair.has_same_run() && is_copy(pair));
@@ -390,14 +394,15 @@ impl<'a> Matcher<'a> {
                 is_alike && pair.other.key.is_some() && pair.has_same_text() && pair.is_current()
             });
         }
+        self.find_declared_invoices(Warns);
         self.round((Reason::Reference, Warns), names, &Pair::has_same_reference);
         self.round((Reason::Details, Warns), money, &|pair| {
             let is_returned = pair.payment.state == ExistingState::Returned && !pair.references_differ();
             let has_other_id = pair.has_same_text() && pair.references_differ() && !pair.dates_differ();
             // A salary that is paid early by hand has the text of its waiting line, but not its id.
-            let is_line = !pair.request.file && pair.payment.file().is_some() && pair.has_same_text();
+            let is_line = !pair.request.file && pair.payment.file().is_some();
             let has_other_date = pair.payment.is_pending()
-                && (pair.has_same_id() || is_line)
+                && (pair.has_same_id() || (is_line && pair.has_same_text()))
                 && !pair.texts_differ()
                 && !pair.references_differ();
             // Daily wages look like this, and so does yesterday's export under today's run.
@@ -406,6 +411,8 @@ impl<'a> Matcher<'a> {
                 || (is_repeated && !pair.references_differ() && pair.is_current())
                 || (has_other_id && pair.is_current())
                 || has_other_date
+                // A payment by hand cannot name a period.
+                || (is_line && pair.other.identity.is_some_and(super::identities::is_period))
                 || ((pair.request.file || pair.has_same_run() || pair.has_same_id()) && is_copy(pair))
         });
     }

@@ -1,6 +1,6 @@
 //! When two payments may be the same one: the rules for references, texts and dates.
 
-use super::identities::canonical;
+use super::identities::{canonical, canonical_invoice};
 use super::spelling::{fold, invoice_reference, is_converted, named_day, names_month, text_digests};
 use super::{ExistingPayment, ExistingState, IntendedPayment, PaymentChecksRequest};
 use crate::payment_check::RECENT_PERIOD;
@@ -38,6 +38,8 @@ pub(super) struct Terms<'a> {
     text: &'a str,
     pub(super) due: Option<u64>,
     pub(super) identity: Option<Identity>,
+    /// The period that a row states.
+    pub(super) period: Option<&'a str>,
     /// The canonical invoice number that a row declares, or those that an existing payment may have paid.
     pub(super) invoices: Vec<String>,
     /// The digests of the texts with which a row's invoice may have been paid.
@@ -61,7 +63,8 @@ impl<'a> Terms<'a> {
             text: row.remittance.as_ref().map_or("", |text| text.0.as_str()),
             due: row.due.map(|due| due.0),
             identity: row.declared_identity(),
-            invoices: row.invoice.iter().map(|invoice| canonical(invoice)).collect(),
+            period: row.period.as_deref(),
+            invoices: row.canonical_invoice().into_iter().collect(),
             invoice_texts: invoice_texts(row),
         }
     }
@@ -82,6 +85,7 @@ impl<'a> Terms<'a> {
             text: "",
             due: payment.due.map(|due| due.0),
             identity: payment.identity.as_ref().map(|identity| identity.0),
+            period: None,
             invoices: Vec::new(),
             invoice_texts: Vec::new(),
         }
@@ -92,7 +96,7 @@ impl<'a> Terms<'a> {
         if self.identity.is_some() {
             return self;
         }
-        let names = payment.end_to_end_id.iter().chain(&payment.order).map(|name| canonical(name));
+        let names = payment.end_to_end_id.iter().chain(&payment.order).map(|name| canonical_invoice(name));
         Self {
             invoices: names.chain(payment.mentions.iter().cloned()).collect(),
             invoice_texts: self.texts.clone(),

@@ -25,7 +25,7 @@ const MONTHS: [&str; 12] = [
 /// The letters with which invoice numbers commonly begin.
 const INVOICE_PREFIXES: [&str; 9] = ["inv", "invoice", "bill", "re", "rg", "rechnung", "fact", "facture", "发票"];
 
-fn is_digits(text: &str) -> bool {
+pub(super) fn is_digits(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 

@@ -2,7 +2,6 @@
 
 mod answering;
 mod checking;
-mod dates;
 mod deciding;
 mod identities;
 mod judging;

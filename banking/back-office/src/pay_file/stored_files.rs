@@ -126,6 +126,7 @@ impl FileSummary {
     pub fn description(&self) -> String {
         let mode = if self.all_or_nothing { ", all or nothing" } else { "" };
         let kind = if self.collects { "direct debits" } else { "payments" };
+        let kind = if self.collects && self.count == 1 { "direct debit" } else { kind };
         let mut lines = vec![
             format!("stored file {} of {}: {}", self.file.0, self.payer.0, self.status()),
             format!(

@@ -84,6 +84,9 @@ impl Service {
         if request.recorded_only {
             found.open.retain(|(place, _)| found.decisions.contains_key(place));
         }
+        if !request.recorded_only {
+            found.read_named_invoices()?;
+        }
         found.read_runs()?;
         let gap = if request.recorded_only && found.open.is_empty() { None } else { found.read_history().err() };
         found.add_identities_of_history()?;
@@ -291,6 +294,9 @@ impl<'a> Gathering<'a> {
             let runs = Vec::from_iter(runs);
             let mut all =
                 self.service.outstanding(self.snapshot, account, Filter { incoming: true, ..Filter::sent(&runs) })?;
+            if self.request.file && !runs.is_empty() && self.is_declared() {
+                all.extend(self.cancelled_files(account, &runs)?);
+            }
             all.retain(|Outstanding { payment, source, entry, position, .. }| {
                 let is_private = matches!(source, Source::File | Source::Payout | Source::Approval);
                 let mut parties = [Some(payment.payer), payment.payee].into_iter().flatten().filter(|_| !is_private);
@@ -314,18 +320,23 @@ impl<'a> Gathering<'a> {
     /// Adds the payments of one state entry. `waiting` has the order keys that the account will still pay.
     fn add_unpaid(&mut self, all: &[Outstanding], waiting: &BTreeSet<&Order>) -> Result<(), Failure> {
         let is_cancelled = |each: &&Outstanding| matches!(each.state, Stage::Cancelled | Stage::Rejected);
+        let identities = all.first().map(|first| self.identities_of(first.entry)).transpose()?.unwrap_or_default();
         let mut lines = None;
         let mut replaced_by = None;
         if let Some(Outstanding { source: Source::File, id: Some(file), payment, .. }) = all.iter().find(is_cancelled) {
             let (owner, kind) = IntendedPayment::from(payment).owner();
             replaced_by =
                 self.claim(owner, &decisions::replacement_key(*file))?.map(|claim| DigestText(claim.transaction.0));
-            for order in all.iter().filter(is_cancelled).filter_map(|each| each.payment.order.as_ref()) {
-                let is_unpaid = !waiting.contains(order) && paid_order(self.snapshot, owner, kind, order)?.is_none();
+            for (line, order) in
+                all.iter().filter(is_cancelled).filter_map(|each| Some((each, each.payment.order.as_ref()?)))
+            {
+                let is_unpaid = !waiting.contains(order)
+                    && paid_order(self.snapshot, owner, kind, order)?.is_none()
+                    && !self.has_paid(owner, identities.of(line))?;
                 *lines.get_or_insert(0) += u32::from(is_unpaid);
             }
         }
-        let identities = all.first().map(|first| self.identities_of(first.entry)).transpose()?.unwrap_or_default();
+        let is_declared = self.is_declared();
         for each in all {
             let state = match each.state {
                 Stage::Draft => ExistingState::Draft,
@@ -335,13 +346,17 @@ impl<'a> Gathering<'a> {
                 _ if is_cancelled(&each) && each.source != Source::Payout => ExistingState::Cancelled,
                 _ => ExistingState::Failed,
             };
-            let mut payment = ExistingPayment::of_intended(state, &IntendedPayment::from(&each.payment));
+            let row = IntendedPayment::from(&each.payment);
+            let mut payment = ExistingPayment::of_intended(state, &row);
             payment.kind = PaymentRecordKind::of(each.payment.kind);
             payment.time = each.created.map(|time| Whole(time.get()));
             payment.source =
                 each.id.filter(|_| each.source == Source::File).map(|file| file.to_string()).or(each.approval.clone());
             payment.source_lines = lines;
             payment.identity = identities.of(each).map(IdentityText);
+            if is_declared && payment.identity.is_none() && payment.is_pending() {
+                payment.mentions = row.mentions();
+            }
             payment.replaced_by = replaced_by.clone();
             self.unpaid.push(payment);
         }

@@ -9,7 +9,8 @@ use std::collections::BTreeMap;
 /// How many rows are looked at.
 const SAMPLE_ROWS: usize = 2_000;
 /// Words that precede an invoice number in a text.
-const INVOICE_WORDS: &str = "invoice inv inv. bill rechnung rechnungsnr. rg rg. facture factura 发票";
+const INVOICE_WORDS: &str =
+    "invoice inv inv. bill rechnung rechnungsnr. rg rg. re-nr. rg-nr. rg.-nr. facture factura 发票";
 /// Letters with which an end-to-end id is taken for an invoice number.
 const INVOICE_PREFIXES: &str = "inv invoice bill re rg";
 
@@ -26,6 +27,13 @@ pub struct Known<'a> {
 struct Sample<'a> {
     headings: &'a Row,
     rows: Vec<Row>,
+}
+
+/// Whether the number that a field reads in a cell goes on after a space, or is followed by a second invoice number.
+fn has_further_number(field: &Field, cell: &str) -> bool {
+    let rest = field.read(cell).ok().and_then(|number| cell.split_once(number)).map_or("", |(_, rest)| rest);
+    let next = rest.split_whitespace().next().unwrap_or_default().to_lowercase();
+    next.contains(char::is_numeric) || ["and", "und", "et", "y", "&", "+", "/"].contains(&next.as_str())
 }
 
 impl Sample<'_> {
@@ -61,7 +69,14 @@ impl Sample<'_> {
             let patterns = self.patterns(known.text?).into_iter();
             let mut named = patterns
                 .filter(|(start, _)| start.split(' ').next_back().is_some_and(|word| is_listed(INVOICE_WORDS, word)));
-            named.find_map(|(_, field)| self.fitting(field, |text| is_number(text) && !text.contains(' ')))
+            named.find_map(|(_, field)| {
+                // Other words may follow the number, such as its date.
+                let open = Field { pattern: field.pattern.as_ref().map(|own| format!("{own} *")), ..field.clone() };
+                let is_one = |text: &str| is_number(text) && !text.contains(' ') && !text.ends_with([',', ';']);
+                let has_one_number =
+                    |field: &Field| self.cells(&field.column).all(|cell| !has_further_number(field, cell));
+                self.fitting(field, is_one).or_else(|| self.fitting(open, is_one).filter(has_one_number))
+            })
         };
         let is_prefixed = |text: &str| {
             let letters = text.split(|character: char| !character.is_alphabetic()).next().unwrap_or_default();

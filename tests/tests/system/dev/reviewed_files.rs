@@ -4,16 +4,16 @@
 use super::office::{EMPLOYER, Office, STAFF};
 use serde_json::{Value, json};
 
-const IN_FIVE_DAYS: &str = "--date $(date -d '+5 days' +%F)";
-const COLLECT: &str = "syndic mandate collect-file rows.csv --layout layout.toml $BOB --json";
+pub(super) const IN_FIVE_DAYS: &str = "--date $(date -d '+5 days' +%F)";
+pub(super) const COLLECT: &str = "syndic mandate collect-file rows.csv --layout layout.toml $BOB --json";
 
 /// Writes `rows.csv`. `@E`, `@0` and `@1` stand for the accounts of the employer and the staff.
-fn write(office: &Office, rows: &[&str]) {
+pub(super) fn write(office: &Office, rows: &[&str]) {
     let text = rows.join("\n").replace("@E", EMPLOYER).replace("@0", STAFF[0]).replace("@1", STAFF[1]);
     office.write("rows.csv", &format!("{text}\n"));
 }
 
-fn declare(office: &Office, options: &str) {
+pub(super) fn declare(office: &Office, options: &str) {
     office
         .run(&format!("rm layout.toml; syndic file inspect rows.csv --asset EUR --save-layout layout.toml {options}"))
         .done();
@@ -37,7 +37,7 @@ fn debits(office: &Office, first_amount: &str) {
 }
 
 /// The option that gives this answer to the first question, and none to the others.
-fn answering_first(word: &str) -> String {
+pub(super) fn answering_first(word: &str) -> String {
     format!("--decisions $(sed '2s/^/{word}/' rows.csv*questions.csv > answers.csv; echo answers.csv)")
 }
 
@@ -159,42 +159,4 @@ fn answers_revive_a_cancelled_row_and_accept_an_edited_one() {
     let accepted = office.run(&format!("$PAY rows.csv --run may {}", answering_first("accept")));
     assert_eq!([&accepted.json()["paid"], &accepted.json()["paid_otherwise"]], [1, 1]);
     assert_eq!(office.received(), [3000, 400]);
-}
-
-#[test]
-fn a_date_that_contradicts_the_payment_of_an_identity_stops_the_file() {
-    let office = Office::open();
-    write(&office, &["Staff no,Account,Amount", "101,@0,30.00"]);
-    declare(&office, "--payer $EMPLOYER --pays periods");
-    let in_a_month = "--schedule --date $(date -d '+30 days' +%F)";
-    office.run("$PAY rows.csv --period 2027-01").done();
-    office.refused(&format!("$PAY rows.csv --period 2027-01 {in_a_month}"), "check the period");
-    office.run(&format!("$PAY rows.csv --period 2027-02 --schedule {IN_FIVE_DAYS}")).done();
-    office.refused(&format!("$PAY rows.csv --period 2027-02 --run later {in_a_month}"), "to move that whole file");
-    assert_eq!(office.received(), [3000, 0]);
-}
-
-#[test]
-fn a_corrected_period_replaces_the_file_of_the_mistyped_one() {
-    let office = Office::open();
-    write(&office, &["Staff no,Account,Amount", "101,@0,30.00"]);
-    declare(&office, "--payer $EMPLOYER --pays periods");
-    let submit = |period| format!("$PAY rows.csv --period {period} --schedule {IN_FIVE_DAYS}");
-    let mistyped = office.json(&submit("2027-02"))["stored_files"][0]["file"].clone();
-    office.refused(&submit("2027-01"), "stored for the same payday");
-    office.run(&format!("{} --replace {mistyped}", submit("2027-01"))).done();
-    office.refused(&submit("2027-03"), "stored for the same payday");
-    office.run(&format!("{} --allow-similar", submit("2027-03"))).done();
-    office.run(&submit("2027-03")).done();
-}
-
-#[test]
-fn an_invoice_number_that_is_due_again_a_year_later_is_a_question() {
-    let office = Office::open();
-    write(&office, &["Invoice no,Account,Amount", "12,@0,30.00"]);
-    declare(&office, "--payer $EMPLOYER --pays invoices");
-    office.run("$PAY rows.csv").done();
-    let after = |days| format!("$PAY rows.csv --schedule --date $(date -d '+{days} days' +%F)");
-    assert_eq!(office.json(&after(30))["paid_before"], 1);
-    office.refused(&after(330), "another year's invoice");
 }

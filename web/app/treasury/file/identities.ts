@@ -47,7 +47,7 @@ async function identify(client: Client, pays: Declaration, orders: readonly Orde
       const reason = invalid === 'party' ? faults.party(party.slice(0, 70)) : faults.invoice(subject.slice(0, 70));
       found.faults.push({ line, reason });
     } else if (first) found.faults.push({ line, reason: faults.repeatedIdentity(first.line) });
-    else found.orders.push({ ...order, id, identity, invoice: pays.kind === 'invoices' ? subject : undefined });
+    else found.orders.push({ ...order, id, identity, [pays.kind === 'invoices' ? 'invoice' : 'period']: subject });
   }
   return found;
 }

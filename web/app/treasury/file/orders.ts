@@ -24,6 +24,8 @@ export interface Payment {
   identity?: string | undefined;
   /** The number of that invoice, by which the duplicate check finds payments without an identity. */
   invoice?: string | undefined;
+  /** That period, which the duplicate check compares with the dates. */
+  period?: string | undefined;
   /** Only for a direct debit, which the account collects. */
   debit?: Debit | undefined;
   /** The time that its file asks for, in milliseconds, even if that has passed. */
@@ -132,9 +134,9 @@ export function paymentOfLine({ line, identity, debit }: StoredLine, from: bigin
 }
 
 export function intendedOf(account: string, payment: Payment): Api['IntendedPayment'] {
-  const { payee, asset, amount, run, id, endToEndId, remittance, identity, invoice, debit, requested } = payment;
+  const { payee, asset, amount, run, id, endToEndId, remittance, identity, invoice, period, debit, requested } = payment;
   const due = requested ? String(new Date(requested).setHours(0, 0, 0, 0)) : undefined;
-  const names = { run, order: id, end_to_end_id: endToEndId, identity, invoice };
+  const names = { run, order: id, end_to_end_id: endToEndId, identity, invoice, period };
   const parties = debit ? { payer: debit.debtor, creditor: account } : { payer: account };
   return { ...parties, payee, asset, amount: String(amount), ...names, remittance, due };
 }

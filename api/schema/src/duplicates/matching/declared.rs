@@ -27,15 +27,28 @@ fn changes(pair: &Pair<'_>) -> Vec<String> {
     differs
 }
 
+/// An approver is asked only about what the clerk could not know.
+fn may_stand_for_row(pair: &Pair<'_>) -> bool {
+    pair.payment.state != ExistingState::Returned && (pair.request.paid_since.is_none() || pair.is_current())
+}
+
+/// A shorter number may be a row's or an employee's.
+const DISTINCT_BYTES_MIN: usize = 4;
+
 impl<'a> Matcher<'a> {
+    /// The first attempts of the rows' identities.
+    pub(super) fn stated_identities(&self) -> HashSet<(Owner, Identity)> {
+        self.rows.iter().filter_map(|row| Some((row.terms.owner, row.identity?.with_attempt(0)))).collect()
+    }
+
     pub(super) fn answer_by_identities(&mut self) {
         let index = self.index(|each| {
             let counts = each.payment.was_paid() || (each.payment.is_pending() && !each.is_ignored);
             each.terms.identity.filter(|_| counts).map(|identity| (each.terms.owner, identity.subject, identity.part))
         });
+        let stated = self.stated_identities();
+        let latest = self.rows.iter().filter_map(|row| row.terms.period).max();
         let mut rows = std::mem::take(&mut self.rows);
-        let stated: HashSet<_> =
-            rows.iter().filter_map(|row| Some((row.terms.owner, row.identity?.with_attempt(0)))).collect();
         for row in &mut rows {
             let Some(own) = row.identity else { continue };
             let numbers = index.get(&(row.terms.owner, own.subject, own.part)).into_iter().flatten();
@@ -46,7 +59,7 @@ impl<'a> Matcher<'a> {
                 .partition(|(.., other)| other.party == own.party);
             // Of equal attempts, a paid one comes first.
             if let Some((number, pair, last)) = same.into_iter().rev().max_by_key(|(.., other)| other.attempt) {
-                self.answer_by_identity(row, number, &pair, last);
+                self.answer_by_identity(row, (number, &pair), last, latest);
             } else if is_period(own) {
                 // A share of this salary that no row has may be this row's, before its account was corrected.
                 let is_unstated = |other: &Identity| !stated.contains(&(row.terms.owner, other.with_attempt(0)));
@@ -64,9 +77,16 @@ impl<'a> Matcher<'a> {
         self.rows = rows;
     }
 
-    /// `last` is the identity of the newest attempt to pay the row.
-    fn answer_by_identity(&mut self, row: &mut Row<'a>, number: usize, pair: &Pair<'a>, last: Identity) {
+    /// `last` is the identity of the newest attempt to pay the row, and `latest` the latest period of the request.
+    fn answer_by_identity(
+        &mut self,
+        row: &mut Row<'a>,
+        (number, pair): (usize, &Pair<'a>),
+        last: Identity,
+        latest: Option<&str>,
+    ) {
         let is_later_attempt = row.terms.identity.is_some_and(|own| own.attempt > last.attempt);
+        let mut differs = changes(pair);
         let (status, reason) = match pair.payment.state {
             ExistingState::Returned if is_later_attempt => return,
             // The ledger would pay it once more.
@@ -88,15 +108,39 @@ impl<'a> Matcher<'a> {
             state => {
                 row.identity = Some(last);
                 let is_own = pair.has_same_key() && pair.differences().is_empty();
-                // Its key answers for a retry, and a draft is not authorised.
-                if is_own || state == ExistingState::Draft {
-                    return;
-                }
-                (if changes(pair).is_empty() { status_of(pair.payment) } else { Status::KeyConflict }, Reason::Identity)
+                let status = match state {
+                    // A draft is not authorised.
+                    ExistingState::Draft => return,
+                    _ if !differs.is_empty() => Status::KeyConflict,
+                    _ if pair.has_contradicting_dates(latest) => {
+                        differs.push("due".to_owned());
+                        Status::Resembles
+                    }
+                    // Its key answers for a retry.
+                    _ if is_own => return,
+                    _ => status_of(pair.payment),
+                };
+                (status, Reason::Identity)
             }
         };
         self.claimed.insert(number);
-        row.check = Some(PaymentCheck { differs: changes(pair), ..verdict(status, reason, pair) });
+        row.check = Some(PaymentCheck { differs, ..verdict(status, reason, pair) });
+    }
+
+    /// Finds the rows of a file whose last attempt a person has cancelled in another run.
+    pub(super) fn answer_by_cancellations(&mut self) {
+        let index = self.index(|each| Some((each.terms.owner, each.terms.identity.filter(|_| self.request.file)?)));
+        let mut rows = std::mem::take(&mut self.rows);
+        for row in rows.iter_mut().filter(|row| row.check.is_none() && row.found.is_none() && row.own.is_none()) {
+            let last = row.identity.and_then(|own| index.get(&(row.terms.owner, own))?.front().copied());
+            let last = last.filter(|number| self.existing.get(*number).is_some_and(|each| !each.is_ignored));
+            let is_unchanged = |pair: &Pair<'_>| pair.differences().is_empty() && !pair.dates_differ();
+            row.check = last
+                .and_then(|number| self.pair(row, number))
+                .filter(|pair| pair.payment.state == ExistingState::Cancelled && is_unchanged(pair))
+                .map(|pair| verdict(Status::Cancelled, Reason::Identity, &pair));
+        }
+        self.rows = rows;
     }
 
     /// Whether a row's key was used for something else, or may have been. `own` is the payment that has the key.
@@ -132,14 +176,46 @@ impl<'a> Matcher<'a> {
     /// Finds the payments without identities, of any age, whose reference or text names a row's invoice.
     pub(super) fn find_undeclared_payments(&mut self) {
         let accepts = |pair: &Pair<'_>| {
-            // A short number may be a row's or an employee's, and a further instalment has an amount of its own.
-            let is_distinct = pair.row.invoices.iter().any(|invoice| invoice.len() > 3);
+            let is_distinct = pair.row.invoices.iter().any(|invoice| invoice.len() >= DISTINCT_BYTES_MIN);
+            // A further instalment has an amount of its own.
             let is_first = pair.row.identity.is_some_and(|own| own.part == 1);
-            pair.payment.state != ExistingState::Returned && (pair.has_same_money() || (is_distinct && is_first))
+            may_stand_for_row(pair) && (pair.has_same_money() || (is_distinct && is_first))
         };
         let names = |each: &'a Terms<'a>| each.invoices.iter().map(move |invoice| (each.parties, invoice));
         self.round((Reason::Reference, Effect::Shares), names, &accepts);
         let texts = |each: &'a Terms<'a>| each.invoice_texts.iter().map(move |text| (each.parties, text));
         self.round((Reason::Reference, Effect::Shares), texts, &accepts);
+    }
+
+    /// Finds the declared invoices that a row names without declaring them. Only an equal amount makes that a question.
+    pub(super) fn find_declared_invoices(&mut self, effect: Effect) {
+        let index = self.index(|each| {
+            let is_live = each.payment.was_paid() || each.payment.is_pending();
+            Some((each.terms.parties, each.terms.identity.filter(|own| is_live && !is_period(*own))?.subject))
+        });
+        if index.is_empty() {
+            return;
+        }
+        let mut rows = std::mem::take(&mut self.rows);
+        for (row, intended) in rows.iter_mut().zip(&self.request.payments) {
+            let is_declared = row.identity.is_some();
+            if row.check.is_some() || row.found.is_some() || (is_declared && effect == Effect::Warns) {
+                continue;
+            }
+            let found = intended.undeclared_invoices().into_iter().find_map(|invoice| {
+                let is_distinct = is_declared || invoice.len() >= DISTINCT_BYTES_MIN;
+                let accepts = |pair: Pair<'_>| {
+                    let has_grounds = match effect {
+                        Effect::Warns => is_distinct || pair.has_same_money(),
+                        _ => is_distinct && pair.has_same_money(),
+                    };
+                    has_grounds && may_stand_for_row(&pair) && !pair.has_same_key()
+                };
+                let mut numbers = index.get(&(row.terms.parties, intended.subject_of(&invoice)))?.iter().copied();
+                numbers.find(|number| self.pair(row, *number).is_some_and(accepts))
+            });
+            row.found = found.map(|number| (number, Reason::Reference, effect));
+        }
+        self.rows = rows;
     }
 }

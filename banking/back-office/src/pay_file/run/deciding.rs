@@ -22,9 +22,10 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::Path;
 use std::time::Duration;
 use syndic_client::api::duplicates::decisions::refusal_key;
+use syndic_client::api::duplicates::identities::is_period;
 use syndic_client::api::duplicates::{
-    ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status,
-    PaymentChecksRequest,
+    ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason,
+    PaymentCheckStatus as Status, PaymentChecksRequest,
 };
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_check::RECENT_PERIOD;
@@ -65,8 +66,9 @@ pub(super) struct Decided {
 pub(super) fn row_of(order: &Order, run: &Text<RUN_LABEL_BYTES_MAX>) -> IntendedPayment {
     let mut row = IntendedPayment::from(&Intended::of_line(&order.public_line(run)));
     row.creditor = order.debit.as_ref().map(|_| AccountText(order.payer));
-    if let Some(own) = &order.declared {
+    if let Some(own) = order.declared.as_ref().filter(|own| own.identity.is_some()) {
         row.identity = own.identity.map(IdentityText);
+        row.period = own.invoice().is_none().then(|| own.paid.subject.to_string());
         // The node must not learn what is sealed.
         row.invoice = own.invoice().filter(|_| !order.is_deposit()).map(str::to_owned);
     }
@@ -101,8 +103,16 @@ pub(super) fn outcome_of(order: &Order, check: &PaymentCheck, assets: &AssetBook
 /// Whether there is too little evidence to call a row paid unseen: only the amount agrees, or the texts disagree.
 fn is_guess(check: &PaymentCheck) -> bool {
     check.reason == Some(Reason::Amount)
+        || is_other_period(check)
         || check.settles_another_row.is_some()
         || (check.reason == Some(Reason::Reference) && check.differs == ["remittance"])
+}
+
+/// Whether a row may correct the period of a waiting line.
+fn is_other_period(check: &PaymentCheck) -> bool {
+    let is_declared =
+        |line: &ExistingPayment| line.is_pending() && line.identity.as_ref().is_some_and(|own| is_period(own.0));
+    check.reason == Some(Reason::Correction) && check.payment.as_deref().is_some_and(is_declared)
 }
 
 /// Whether a row's reference may be a staff or customer number, and the row is due well after the payment that has it too.
@@ -319,7 +329,10 @@ impl PayFile {
             if is_paid_anew || (is_own_key && (outcomes.contains_key(&place) || resumes || is_interrupted)) {
                 continue;
             }
-            if is_pending && !is_own_key && check.differs.iter().any(|name| name != "remittance") {
+            // An identity waits for its stored date, whatever the row's is.
+            let matters =
+                |name: &String| name != "remittance" && (name != "due" || check.reason != Some(Reason::Identity));
+            if is_pending && !is_own_key && check.differs.iter().any(matters) {
                 let error =
                     format!("{}; nothing was paid or stored", finding(&input.place(order.line), check, "", assets));
                 let hint = replacing([check].into_iter())
@@ -360,7 +373,10 @@ impl PayFile {
             let error = format!("line {}: {}, and the ledger pays it only once", wrong.order.line, wrong.text);
             return Err(refusal(
                 &error,
-                "answer `same`, and pay what is still owed in a row with the next part number",
+                match has_other_money(wrong.check) {
+                    true => "answer `same`, and pay what is still owed in a row with the next part number",
+                    false => "correct the period or the invoice number, or answer `same`",
+                },
             ));
         }
         let open: Vec<&PaymentCheck> =
@@ -374,6 +390,9 @@ impl PayFile {
             true if open.iter().all(|check| check.reason == Some(Reason::Returned)) => "were paid and returned",
             true if open.iter().all(|check| check.reason == Some(Reason::Key)) => {
                 "were paid for an earlier payday in this run"
+            }
+            true if open.iter().all(|check| is_other_period(check)) => {
+                "have a payment that waits for the same payday under another period or account"
             }
             true if is_shifted => "were already sent under another id, because rows have moved",
             true => "may already have been paid under another run or id",

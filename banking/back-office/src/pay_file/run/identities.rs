@@ -20,7 +20,7 @@ pub(super) fn ignores_own_key(order: &Order, check: &PaymentCheck) -> bool {
 
 /// Whether a row says something else than the payment that has its identity. Nothing can pay it as it stands.
 pub(super) fn is_changed(check: &PaymentCheck) -> bool {
-    check.status == Status::KeyConflict && check.reason == Some(Reason::Identity)
+    check.reason == Some(Reason::Identity) && !check.differs.is_empty()
 }
 
 /// Gives a row the attempt that it would claim, and a free order id if it is new and its own is taken.

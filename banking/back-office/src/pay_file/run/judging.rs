@@ -124,7 +124,6 @@ impl PayFile {
             decided.claims.entry(owner).or_default().push(claim);
         }
         let mut edited = self.edited_rows(payments, orders, &decided.rows, &mut outcomes);
-        edited.extend(self.contradicted_dates(orders, plan, &findings));
         let unreceived = Unreceived::among(payments.client, otherwise.values().copied().collect()).await;
         for (place, id) in otherwise {
             let (Some(own), Some(outcome)) = (unreceived.get(&id), outcomes.get_mut(&place)) else { continue };
@@ -152,9 +151,6 @@ impl PayFile {
         }
         if verdict.is_ok() {
             verdict = check_nothing_open(payments, orders, &outcomes).await;
-        }
-        if verdict.is_ok() {
-            verdict = self.check_other_periods(payments, orders, plan, &findings).await;
         }
         Ok(Judged { outcomes, earlier, edited: edited.len(), decided, review, verdict })
     }

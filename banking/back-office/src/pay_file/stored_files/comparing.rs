@@ -198,8 +198,13 @@ impl Wanted<'_> {
                 None => rows.push(row),
             }
         }
-        let lacks =
-            format!("stored file {name} of this run would still pay {lacking} orders that this file does not have");
+        let lacks = if file.status == StoredFileStatus::AwaitingApproval {
+            format!(
+                "stored file {name} of this run is not approved, and has {lacking} orders that were paid since or removed"
+            )
+        } else {
+            format!("stored file {name} of this run would still pay {lacking} orders that this file does not have")
+        };
         if rows.is_empty() {
             division
                 .warnings
@@ -323,9 +328,9 @@ mod tests {
         let live = [stored(StoredFileStatus::AwaitingApproval, &[("a", 1, 20), ("b", 2, 20)])];
         assert!(check(&[("a", 1, 20), ("b", 9, 20)], &live, true).starts_with("order b was edited"));
         assert!(check(&[("a", 1, 20), ("b", 2, 0)], &live, true).starts_with("order b is due now, but at 1970"));
-        assert!(check(&[("a", 1, 20)], &live, true).contains("would still pay 1 orders that this file does not have;"));
+        assert!(check(&[("a", 1, 20)], &live, true).contains("has 1 orders that were paid since or removed;"));
         let other = check(&[("z", 1, 20)], &live, true);
-        assert!(other.starts_with("new z at 20, ") && other.contains("would still pay 2 orders"), "{other}");
+        assert!(other.starts_with("new z at 20, ") && other.contains("has 2 orders"), "{other}");
     }
 
     #[test]

@@ -13,7 +13,6 @@ use http::StatusCode;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ops::Range;
 use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
-use syndic_api_schema::duplicates::identities::canonical;
 use syndic_api_schema::duplicates::matching::invoice_texts;
 use syndic_api_schema::duplicates::spelling::{fold, invoice_reference, may_be_converted, text_digests};
 use syndic_api_schema::duplicates::{ExistingPayment, ExistingState, IntendedPayment, LACKS_HISTORY_STATUS, decisions};
@@ -157,11 +156,13 @@ impl Gathering<'_> {
                 lookups.references.insert(between.named(reference));
             }
             lookups.add(between.named(&fold(id)), since, 1);
-            if let Some(invoice) = &row.invoice {
-                let names = [fold(invoice), canonical(invoice)].map(|name| between.named(&name));
+            if let Some(invoice) = row.canonical_invoice() {
+                // For a stored line, the clerk's check has looked further back.
+                since = if row.invoice.is_some() { retained } else { since };
+                let names =
+                    row.invoice.as_deref().map(fold).into_iter().chain([invoice]).map(|name| between.named(&name));
                 let texts = invoice_texts(row).into_iter().map(|text| between.described(text));
-                names.into_iter().chain(texts).for_each(|term| lookups.add(term, retained, 1));
-                since = retained;
+                names.chain(texts).for_each(|term| lookups.add(term, since, 1));
             }
             if let Some((decision, payee)) = decision.zip(row.payee.as_ref()) {
                 let start = decision.time.saturating_sub(RECENT_PERIOD);

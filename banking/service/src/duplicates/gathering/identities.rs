@@ -4,13 +4,18 @@ use super::Gathering;
 use crate::duplicates::order_keys::{UsedKey, paid_order};
 use crate::failure::Failure;
 use crate::history::content::BatchReader;
+use crate::statuses::outstanding::Filter;
 use crate::statuses::stored_files;
+use std::collections::HashMap;
+use std::collections::hash_map::Entry;
 use syndic_api_schema::duplicates::IntendedPayment;
 use syndic_api_schema::duplicates::identities::is_period;
 use syndic_api_schema::text::IdentityText;
 use syndic_ledger::outstanding::Outstanding;
-use syndic_types::families::payment_order::OrderKind;
-use syndic_types::families::payout::{self, CHUNK_LINES};
+use syndic_storage::StatePrefix;
+use syndic_types::account::AccountId;
+use syndic_types::families::payment_order::{OrderKind, Paid};
+use syndic_types::families::payout::{self, CHUNK_LINES, FileStatus};
 use syndic_types::identity::{Identity, SLOT_PREFIX};
 use syndic_types::instruction::Order;
 use syndic_types::state::{StateKey, StateValue};
@@ -44,8 +49,13 @@ impl Pending {
     }
 }
 
+fn is_counterparty(row: &IntendedPayment, paid: &Paid) -> bool {
+    let other = if row.creditor.is_some() { Some(&row.payer) } else { row.payee.as_ref() };
+    other.is_some_and(|own| own.0 == paid.details.counterparty)
+}
+
 impl Gathering<'_> {
-    fn is_declared(&self) -> bool {
+    pub(super) fn is_declared(&self) -> bool {
         self.request.payments.iter().any(|row| row.identity.is_some() || row.invoice.is_some())
     }
 
@@ -67,10 +77,29 @@ impl Gathering<'_> {
             }
             if !is_paid && (row.invoice.is_some() || is_period(identity)) {
                 let prefix = used_keys::paid_prefix(owner).then(&SLOT_PREFIX).then(&identity.subject);
-                let other = if row.creditor.is_some() { Some(&row.payer) } else { row.payee.as_ref() };
                 self.read_orders(owner, prefix, NAMESAKES_MAX, &|paid| {
-                    is_period(identity) || other.is_some_and(|own| own.0 == paid.details.counterparty)
+                    is_period(identity) || is_counterparty(row, paid)
                 })?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Reads the declared payments of the invoices that the open rows name without declaring them.
+    pub(super) fn read_named_invoices(&mut self) -> Result<(), Failure> {
+        let mut declares = HashMap::new();
+        for (_, row) in self.open.clone() {
+            let (owner, _) = row.owner();
+            let identities = used_keys::paid_prefix(owner).then(&SLOT_PREFIX);
+            let has_any = match declares.entry(owner) {
+                Entry::Occupied(known) => *known.get(),
+                Entry::Vacant(unknown) => {
+                    *unknown.insert(self.snapshot.scan(StatePrefix::Of(identities), None)?.next().is_some())
+                }
+            };
+            for invoice in has_any.then(|| row.undeclared_invoices()).into_iter().flatten() {
+                let prefix = identities.then(&row.subject_of(&invoice));
+                self.read_orders(owner, prefix, NAMESAKES_MAX, &|paid| is_counterparty(row, paid))?;
             }
         }
         Ok(())
@@ -88,7 +117,6 @@ impl Gathering<'_> {
 
     pub(super) fn identities_of(&self, entry: StateKey) -> Result<Pending, Failure> {
         Ok(match entry {
-            _ if !self.is_declared() => Pending::None,
             StateKey::Payout(payout::Key::File(id)) => Pending::File(stored_files::all_identities(self.snapshot, id)?),
             StateKey::Payout(payout::Key::Chunk(opened, index)) => {
                 Pending::Lines(stored_files::identities(self.snapshot, opened, index)?)
@@ -100,6 +128,30 @@ impl Gathering<'_> {
             }
             _ => Pending::None,
         })
+    }
+
+    /// The lines that were cancelled or rejected outside the rows' runs. A declared file has another run every day.
+    pub(super) fn cancelled_files(&self, account: AccountId, runs: &[&str]) -> Result<Vec<Outstanding>, Failure> {
+        let mut all = Vec::new();
+        let (known, any) = (Filter::sent(runs), Filter { ended: true, ..Filter::sent(&[]) });
+        for key in self.service.outstanding_entries(self.snapshot, account, any)? {
+            let StateKey::Payout(payout::Key::File(id)) = key else { continue };
+            let was_released = |file: payout::File| {
+                matches!(file.status, FileStatus::Released | FileStatus::Committed | FileStatus::Completed)
+            };
+            if !stored_files::file(self.snapshot, id)?.is_none_or(was_released) {
+                let lines = self.service.outstanding_of(self.snapshot, key)?.into_iter();
+                all.extend(lines.filter(|line| !line.state.is_live() && !known.matches(account, line)));
+            }
+        }
+        Ok(all)
+    }
+
+    /// Whether an account has paid an identity.
+    pub(super) fn has_paid(&self, owner: AccountId, identity: Option<Identity>) -> Result<bool, Failure> {
+        let Some(identity) = identity else { return Ok(false) };
+        let stored = self.snapshot.get(&used_keys::paid(owner, identity.slot()))?;
+        Ok(stored.and_then(|value| UsedKey::of(value, self.now)).is_some())
     }
 
     /// A line of a stored file names no identity when it is paid, so the record of its order key has to tell.

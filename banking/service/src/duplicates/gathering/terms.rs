@@ -64,11 +64,12 @@ pub(super) fn parties(payment: &Payment) -> Option<(AccountId, Option<AccountId>
     Some((payer, (payment.kind != PaymentKind::Distribution).then_some(payee)))
 }
 
-/// The invoice numbers that a payment by hand may name. Those of a file's orders are found by their ids and whole texts.
+/// The invoice numbers that a single payment may name. The lines of a payout are found by their ids and whole texts.
 pub(super) fn mentions_of(payment: &Payment) -> Vec<String> {
     let references = &payment.references;
-    let texts = [&references.end_to_end_id, &references.remittance].into_iter().flatten();
-    texts.filter(|_| references.order.is_none()).flat_map(|text| mentions(text)).collect()
+    let id = references.end_to_end_id.as_ref().filter(|_| references.order.is_none());
+    let text = references.remittance.as_ref().filter(|_| payment.kind != PaymentKind::Payout);
+    id.into_iter().chain(text).flat_map(|text| mentions(text)).collect()
 }
 
 pub(crate) fn of(payment: &Payment) -> Vec<Term> {

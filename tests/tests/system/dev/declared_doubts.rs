@@ -1,0 +1,122 @@
+//! What an identity alone cannot settle: contradicting dates, other spellings, cancellations, and payments that declare nothing.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
+
+use super::office::{Office, STAFF};
+use super::reviewed_files::{COLLECT, IN_FIVE_DAYS, answering_first, declare, write};
+
+fn paying(kind: &str, rows: &[&str]) -> Office {
+    let office = Office::open();
+    write(&office, rows);
+    declare(&office, &format!("--payer $EMPLOYER --pays {kind}"));
+    office
+}
+
+fn wages() -> Office {
+    paying("periods", &["Staff no,Account,Amount", "101,@0,30.00"])
+}
+
+fn by_hand(amount: &str, text: &str) -> String {
+    format!("syndic transfer {amount} EUR --from $EMPLOYER --to {} --remittance '{text}' $ALICE --json", STAFF[0])
+}
+
+#[test]
+fn a_date_that_contradicts_the_payment_of_an_identity_stops_the_file() {
+    let office = wages();
+    let in_a_month = "--schedule --date $(date -d '+30 days' +%F)";
+    office.run("$PAY rows.csv --period 2027-01").done();
+    office.refused(&format!("$PAY rows.csv --period 2027-01 {in_a_month}"), "correct the period");
+    office.run(&format!("$PAY rows.csv --period 2027-02 --schedule {IN_FIVE_DAYS}")).done();
+    let moved = format!("$PAY rows.csv --period 2027-02 --run later {in_a_month}");
+    office.refused(&moved, "but for another date");
+    assert_eq!(office.json(&format!("{moved} --only-new"))["pending"], 1);
+    assert_eq!(office.received(), [3000, 0]);
+}
+
+#[test]
+fn a_file_without_dates_is_due_now_for_its_latest_period() {
+    let office = paying("periods", &["Staff no,Period,Account,Amount", "101,2027-01,@0,30.00"]);
+    office.run("$PAY rows.csv").done();
+    office.advance_days(28);
+    office.refused("$PAY rows.csv", "correct the period");
+    write(&office, &["Staff no,Period,Account,Amount", "101,2027-01,@0,30.00", "101,2027-02,@0,30.00"]);
+    let grown = office.json("$PAY rows.csv");
+    assert_eq!([&grown["paid_before"], &grown["paid"]], [1, 1]);
+}
+
+#[test]
+fn a_corrected_period_replaces_the_file_of_the_mistyped_one() {
+    let office = wages();
+    let submit = |period| format!("$PAY rows.csv --period {period} --schedule {IN_FIVE_DAYS}");
+    let mistyped = office.json(&submit("2027-02"))["stored_files"][0]["file"].clone();
+    for options in ["", "--run january", "--only-new"] {
+        office.refused(&format!("{} {options}", submit("2027-01")), "waits for the same payday");
+    }
+    office.run(&format!("{} --replace {mistyped}", submit("2027-01"))).done();
+    office.refused(&submit("2027-03"), "waits for the same payday");
+    office.run(&format!("{} --allow-similar", submit("2027-03"))).done();
+    office.run(&submit("2027-03")).done();
+    declare(&office, "--payer $EMPLOYER --pays periods --source bonus");
+    office.run(&submit("2027-01")).done();
+}
+
+#[test]
+fn an_invoice_number_that_is_due_again_a_year_later_is_a_question() {
+    let office = paying("invoices", &["Invoice no,Account,Amount", "12,@0,30.00"]);
+    office.run("$PAY rows.csv").done();
+    let after = |days| format!("$PAY rows.csv --schedule --date $(date -d '+{days} days' +%F)");
+    assert_eq!(office.json(&after(30))["paid_before"], 1);
+    office.refused(&after(330), "another year's invoice");
+}
+
+#[test]
+fn numbers_that_differ_in_a_final_zero_are_two_invoices_and_a_question_if_the_amounts_are_equal() {
+    let office = paying("invoices", &["Invoice no,Account,Amount", "27.1,@0,10.00", "28.10,@0,3.00"]);
+    office.run("$PAY rows.csv").done();
+    write(&office, &["Invoice no,Account,Amount", "27.10,@0,7.00"]);
+    office.run("$PAY rows.csv --run second").done();
+    write(&office, &["Invoice no,Account,Amount", "28.1,@0,3.00"]);
+    office.refused("$PAY rows.csv --run third", "similar_order");
+    assert_eq!(office.received(), [2000, 0]);
+}
+
+#[test]
+fn a_payment_that_names_a_declared_invoice_only_in_its_text_is_a_question() {
+    let office = paying("invoices", &["Invoice no,Account,Amount", "RE-1001,@0,7.00"]);
+    office.run("$PAY rows.csv").done();
+    write(&office, &["Invoice no,Account,Amount", "RE-1002,@0,5.00"]);
+    office.run(&format!("$PAY rows.csv --schedule {IN_FIVE_DAYS}")).done();
+    office.refused(&by_hand("7.00", "Invoice RE-1001, thank you"), "nothing is left to do");
+    office.refused(&by_hand("5.00", "Your invoice RE 1002"), "let the stored file pay it");
+    assert_eq!(office.json(&by_hand("1.00", "Rest of RE-1001"))["warnings"].as_array().unwrap().len(), 1);
+    office.run(&by_hand("7.00", "Invoice RE-1003")).done();
+    write(&office, &["Id,Account,Amount,Text", "1,@0,7.00,Rechnung RE-1001 vom 2. Januar"]);
+    declare(&office, "--payer $EMPLOYER");
+    office.refused("$PAY rows.csv --run undeclared", "similar_order");
+    declare(&office, "--payer $EMPLOYER --pays invoices");
+    assert_eq!(office.json("$PAY rows.csv")["paid_before"], 1);
+    assert_eq!(office.received(), [1500, 0]);
+}
+
+#[test]
+fn a_collection_by_hand_is_warned_of_the_waiting_line_of_a_period() {
+    let office = Office::open();
+    let parties = format!("--payer $EMPLOYER --creditor {}", STAFF[0]);
+    office.run(&format!("syndic mandate grant M-1 {parties} --asset EUR --max-each 40.00 $ALICE")).done();
+    write(&office, &["Mandate,Payer account,Amount", "M-1,@E,12.00"]);
+    declare(&office, &format!("--payee {} --pays periods --source fees", STAFF[0]));
+    office.run(&format!("{COLLECT} --period 2027-01 --schedule {IN_FIVE_DAYS}")).done();
+    let collected = office.json(&format!("syndic mandate collect M-1 12.00 {parties} --run hand $BOB --json"));
+    assert!(collected["warnings"][0].as_str().unwrap().contains("pending in stored file"), "{collected}");
+}
+
+#[test]
+fn a_cancelled_invoice_stays_cancelled_under_another_run() {
+    let office = paying("invoices", &["Invoice no,Account,Amount", "RE-1,@0,7.00", "RE-2,@1,5.00"]);
+    let schedule = |run| format!("$PAY rows.csv --run {run} --schedule {IN_FIVE_DAYS}");
+    let file = office.json(&schedule("monday"))["stored_files"][0]["file"].clone();
+    office.run(&format!("syndic scheduled cancel --payer $EMPLOYER {file} $ALICE")).done();
+    let again = office.run(&schedule("tuesday")).json();
+    assert_eq!([&again["cancelled"], &again["pending"]], [2, 0], "{again}");
+    let revived = office.run(&format!("{} {}", schedule("tuesday"), answering_first("pay"))).json();
+    assert_eq!([&revived["cancelled"], &revived["pending"]], [1, 1], "{revived}");
+}
