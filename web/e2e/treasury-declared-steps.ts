@@ -13,7 +13,7 @@ import { button, confirm, fill, follow, press, see, visit } from './wallet-steps
 type Pages = [Page, Page];
 
 const asset = network.currency;
-const inThreeDays = (): string => new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10);
+const inDays = (days: number): string => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
 
 /** Saves a file, and the layout that `file inspect` proposes for it. Returns the arguments that name both. */
 async function declare(name: string, content: string, ...options: string[]): Promise<string[]> {
@@ -62,7 +62,7 @@ export async function correctPayroll([page, other]: Pages, firm: Holder, [ann, b
   await press(page, 'Check the file');
   await see(page, 'Enter the period of this file');
   await fill(page, 'Period of this file', 'January 2027');
-  await fill(page, 'Pay on', inThreeDays());
+  await fill(page, 'Pay on', inDays(3));
   await steps.checkUpload(page);
   await checkScreen(page, 'treasury-declaring');
   await steps.submitFile(page);
@@ -72,7 +72,7 @@ export async function correctPayroll([page, other]: Pages, firm: Holder, [ann, b
   const corrected = payroll([104, ann, '1.00'], [102, ben, '20.00'], [101, ann, '32.00']);
   await steps.uploadFile(other, corrected, 'corrected');
   await fill(other, '本文件所属期间', '2027年1月');
-  await fill(other, '付款日期', inThreeDays());
+  await fill(other, '付款日期', inDays(3));
   await steps.checkUpload(other);
   await steps.hasStates(other, '有变更', '新款项', '已在等待付款');
   await checkScreen(other, 'treasury-declaring-phone');
@@ -95,6 +95,19 @@ export async function correctPayroll([page, other]: Pages, firm: Holder, [ann, b
   const file = await declare(`${firm.account}-wages`, corrected, '--payer', firm.account, '--pays', 'periods');
   const again = await cli('pay-file', ...file, '--period', '2027-01', '--dry-run', '--json');
   assert.equal((JSON.parse(again) as { pending: number }).pending, 3);
+
+  // The node asks about another period for the same payday, and about the same period for another payday.
+  for (const [period, day, remark] of [
+    ['2027-02', inDays(3), 'still waiting'],
+    ['2027-01', inDays(9), 'already waits for another date'],
+  ] as const) {
+    await steps.uploadFile(page, payroll([102, ben, '20.00']), 'again');
+    await fill(page, 'Period of this file', period);
+    await fill(page, 'Pay on', day);
+    await steps.checkUpload(page);
+    await steps.hasStates(page, 'In question');
+    await see(page, remark);
+  }
 }
 
 /** The firm collects more than its balance, one mandate refuses, and the debtor takes the other debit back. */
