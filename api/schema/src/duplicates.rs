@@ -134,11 +134,17 @@ impl IntendedPayment {
         })
     }
 
+    /// When its period begins, in UTC.
+    #[doc(hidden)]
+    pub fn period_start(&self) -> Option<u64> {
+        declared_rows::period_start(self.period.as_deref()?)
+    }
+
     /// The invoices that it may pay although it does not declare them.
     #[doc(hidden)]
     pub fn undeclared_invoices(&self) -> Vec<String> {
         match &self.invoice {
-            Some(invoice) => identities::equal_decimals(invoice),
+            Some(invoice) => identities::other_spellings(invoice),
             None if self.identity.is_some() => Vec::new(),
             None => self.mentions(),
         }
@@ -147,7 +153,11 @@ impl IntendedPayment {
     /// The field of its declaration that is invalid, and why.
     #[doc(hidden)]
     pub fn declaration_fault(&self) -> Option<(&'static str, &'static str)> {
-        if self.period.as_deref().is_some_and(|own| self.identity.is_none() || !declared_rows::is_period(own)) {
+        if self
+            .period
+            .as_deref()
+            .is_some_and(|own| self.identity.is_none() || declared_rows::period_start(own).is_none())
+        {
             return Some(("period", "expected a period such as 2027-01 or 2027-W05, and its `identity`"));
         }
         let Some(invoice) = &self.invoice else {
@@ -438,7 +448,8 @@ pub enum PaymentCheckReason {
     /// They have the same identity, which the ledger pays once. Only for a payment that states an invoice or an identity.
     /// With `resembles`, their dates contradict that.
     Identity,
-    /// The same, and the other payment was returned in full. A person can decide to pay it again, with `identity`.
+    /// The same, and that payment was returned in full. A person can decide to pay it again, with `identity`. If a later payment
+    /// may have replaced the returned one, `payment` is the later one.
     Returned,
 }
 

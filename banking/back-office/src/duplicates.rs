@@ -212,6 +212,9 @@ pub fn finding(name: &str, check: &PaymentCheck, other: &str, assets: &AssetBook
         Status::Resembles if check.reason == Some(Reason::Key) => {
             format!("{name} has the key of {text}, but may be for a later payday")
         }
+        _ if check.reason == Some(Reason::Returned) && payment.state != ExistingState::Returned => {
+            format!("{name} was paid and returned in full, but {text} may have replaced that payment")
+        }
         _ if check.reason == Some(Reason::Returned) => format!("{name} was paid as {text}, which was returned in full"),
         Status::Resembles if check.reason == Some(Reason::Identity) && check.differs == ["due"] => {
             let advice = match payment.identity.as_ref().is_some_and(|own| is_period(own.0)) {

@@ -1,7 +1,7 @@
 //! A single payment that names its invoice, and so claims the same identity as the row of a file.
 
 use super::acting::SigningArguments;
-use super::similar::is_retry;
+use super::similar::{advice_while_pending, is_retry};
 use crate::context::GlobalArguments;
 use clap::Args;
 use std::time::Duration;
@@ -114,13 +114,17 @@ pub(super) async fn check(
         }
         (Status::Resembles, _) if signing.allow_similar => {}
         (Status::Resembles, Some(Reason::Returned)) => {
-            return Err(refusal(&text, "add --allow-similar to pay it once more"));
+            return Err(refusal(&text, "if it is still owed, add --allow-similar to pay it once more"));
         }
         (Status::Resembles, _) => {
             return Err(refusal(&text, "add --allow-similar only if that payment was for something else"));
         }
         _ => {
-            let hint = "nothing is left to do, unless this is a further instalment: then add --part with its number";
+            let advice = match check.payment.as_deref().filter(|other| other.is_pending()) {
+                Some(pending) => advice_while_pending(pending, payment.payer),
+                None => "nothing is left to do".to_owned(),
+            };
+            let hint = format!("{advice}; only for a further instalment, add --part with its number");
             return Err(Failure::new(Exit::Refused, format!("{text}; no new payment was made"))
                 .hint(hint)
                 .code("identity_paid"));

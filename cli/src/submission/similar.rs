@@ -57,6 +57,20 @@ fn name_of(payment: &Intended) -> String {
     payment.order.as_ref().map_or_else(|| "this payment".to_owned(), |order| format!("order {:?}", order.id.as_str()))
 }
 
+/// What to do about a payment that already waits.
+pub(super) fn advice_while_pending(pending: &ExistingPayment, sender: AccountId) -> String {
+    match (pending.file(), &pending.source) {
+        (Some(file), _) => format!(
+            "let the stored file pay it, which may still need approval, or cancel that file first with `syndic scheduled cancel {file} --payer {sender}`"
+        ),
+        (None, Some(request)) => format!(
+            "have that request approved, or reject it first (`{}` shows it)",
+            approval_command("show", Actor::Account(sender), request)
+        ),
+        (None, None) => "let that one be paid, or end it first".to_owned(),
+    }
+}
+
 /// Stops a transaction if one of its payments looks like another. A retry is not stopped, because the ledger answers it with the
 /// first outcome.
 pub(crate) async fn check(
@@ -102,14 +116,7 @@ pub(crate) async fn check(
         let earlier = other.and_then(|other| other.payment.as_ref()).map(|id| id.0);
         let unreceived = Unreceived::find(client, earlier).await;
         let same = match other.filter(|other| other.is_pending()) {
-            Some(line) if line.file().is_some() => {
-                "let the stored file pay it, or cancel that file first with `syndic scheduled cancel`".to_owned()
-            }
-            Some(ExistingPayment { source: Some(request), .. }) => format!(
-                "have that request approved, or reject it first (`{}` shows it)",
-                approval_command("show", Actor::Account(payment.sender()), request)
-            ),
-            Some(_) => "let that one be paid, or end it first".to_owned(),
+            Some(pending) => advice_while_pending(pending, payment.sender()),
             None if check.reason == Some(Reason::MangledId) => "use its original order id".to_owned(),
             None => match unreceived {
                 Some(own) => format!("it is {}: {}", own.state, own.advice),

@@ -32,12 +32,23 @@ fn short(of: impl Encode) -> String {
     hex::encode(hash::hash_of(Context::Name, &of).as_bytes().first_chunk::<13>().unwrap_or(&[0; 13]))
 }
 
-/// The first key of a decision about a row; none for a payment without an order key. It covers the row's parties and amount,
+/// The first key of a decision about an undeclared row; none without an order key. It covers the row's parties and amount,
 /// so that it does not apply to another payment that gets the same id later.
 pub fn row_key(row: &IntendedPayment, was_paid: bool) -> Option<KeyText> {
     let parties = (row.payer.0, row.payee.as_ref().map(|payee| payee.0));
     let details = (parties, row.asset.0, row.amount.map(|amount| amount.0), row.end_to_end_id.as_deref());
     format!("{DECISION_PREFIX}{}", short(("same payment", was_paid, row.key()?, details))).parse().ok()
+}
+
+/// The first keys that a decision about a row can have. A new decision uses the first, which for a declared row follows from its
+/// identity, and so holds in any run.
+pub fn row_keys(row: &IntendedPayment, was_paid: bool) -> impl Iterator<Item = KeyText> {
+    let of_identity = row.declared_identity().and_then(|identity| {
+        let details =
+            (row.payer.0, row.payee.as_ref().map(|payee| payee.0), row.asset.0, row.amount.map(|amount| amount.0));
+        format!("{DECISION_PREFIX}{}", short(("same identity", was_paid, identity, details))).parse().ok()
+    });
+    of_identity.into_iter().chain(row_key(row, was_paid))
 }
 
 /// The key that records when rows of a run were first refused. A node's refusal at submission leaves no other trace.
@@ -76,7 +87,7 @@ pub(super) fn pays_in_full(payment: &ExistingPayment, row: &IntendedPayment) -> 
 
 /// Both keys of the decision that a row is a payment.
 pub(super) fn keys(row: &IntendedPayment, payment: &ExistingPayment) -> Option<[KeyText; 2]> {
-    let first = row_key(row, pays_in_full(payment, row))?;
+    let first = row_keys(row, pays_in_full(payment, row)).next()?;
     let second = format!("{first}:{}", identities(payment).next()?).parse().ok()?;
     Some([first, second])
 }

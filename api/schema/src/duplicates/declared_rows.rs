@@ -3,6 +3,7 @@
 use super::identities::{Namespace, Party, check_invoice, check_number};
 use super::matching::rows::derived_order;
 use crate::text::{AccountText, IdText, IdentityText};
+use jiff::civil::{Date, ISOWeekDate, Weekday};
 use std::collections::HashMap;
 use syndic_api_schema_derive::json;
 use syndic_types::account::AccountId;
@@ -107,7 +108,7 @@ impl Row<'_> {
         self.party.map_or(Ok(()), check_number).map_err(|reason| ("party", reason))?;
         match source.name {
             _ if part == 0 => Err(("part", "parts are numbered from 1")),
-            Some(name) if is_period(self.subject) => {
+            Some(name) if period_start(self.subject).is_some() => {
                 let whole = names.period(name, self.subject, party, part);
                 Ok(if source.split_by_account { names.share(whole, self.account) } else { whole })
             }
@@ -120,23 +121,21 @@ impl Row<'_> {
     }
 }
 
-/// Whether a text is a period in its ISO 8601 form. Another spelling of one would be another identity.
-pub(super) fn is_period(text: &str) -> bool {
+/// When a period begins, in milliseconds since 1970; none unless it is in its ISO 8601 form. Another spelling would be another
+/// identity.
+pub(super) fn period_start(text: &str) -> Option<u64> {
     let shape: String = text.chars().map(|each| if each.is_ascii_digit() { '0' } else { each }).collect();
-    let ends_within = |most: u8| {
-        text.rsplit(['-', 'W', 'Q'])
-            .next()
-            .and_then(|last| last.parse().ok())
-            .is_some_and(|last| (1..=most).contains(&last))
+    let (year, last) = (text.get(..4)?.parse().ok()?, text.rsplit(['-', 'W', 'Q']).next()?.parse::<i8>().ok());
+    let first_day = match shape.as_str() {
+        "0000" => Date::new(year, 1, 1),
+        "0000-Q0" => Date::new(year, last? * 3 - 2, 1),
+        "0000-00" => Date::new(year, last?, 1),
+        "0000-W00" => ISOWeekDate::new(year, last?, Weekday::Monday).map(ISOWeekDate::date),
+        "0000-00-00" => text.parse(),
+        _ => return None,
     };
-    match shape.as_str() {
-        "0000" => true,
-        "0000-Q0" => ends_within(4),
-        "0000-00" => ends_within(12),
-        "0000-W00" => ends_within(53),
-        "0000-00-00" => text.parse::<jiff::civil::Date>().is_ok(),
-        _ => false,
-    }
+    let since = first_day.ok()?.duration_since(Date::constant(1970, 1, 1));
+    Some(u64::try_from(since.as_millis()).unwrap_or(0))
 }
 
 /// Identifies all rows of one payer. Internal to Syndic's crates.

@@ -11,6 +11,8 @@ use syndic_types::identity::Identity;
 
 /// The longest invoice, supplier or employee number, in bytes.
 pub const NUMBER_BYTES_MAX: usize = 64;
+/// In the first byte of `party`, it tells an invoice from a period.
+const INVOICE_BIT: u8 = 0x80;
 
 /// The supplier, customer or employee.
 #[derive(Debug, Clone, Copy)]
@@ -53,7 +55,9 @@ impl Namespace<'_> {
     pub fn invoice(self, supplier: Party<'_>, invoice: &str, part: u16) -> Identity {
         let subject = self.subject(invoice);
         let (is_number, name) = supplier.name();
-        Identity::new(subject, start(("supplier", subject, self.secret, is_number, name.as_str())), part)
+        let mut party: [u8; 8] = start(("supplier", subject, self.secret, is_number, name.as_str()));
+        party[0] |= INVOICE_BIT;
+        Identity::new(subject, party, part)
     }
 
     /// The identity of a part of what a source pays somebody for a period, which must be in its ISO 8601 form.
@@ -61,20 +65,31 @@ impl Namespace<'_> {
         let (is_number, name) = employee.name();
         let names = (canonical(source), period, is_number, name);
         let names = (names.0.as_str(), names.1, names.2, names.3.as_str());
-        Identity::new(start(("period", self.kind == OrderKind::Collection, self.secret, names)), [0; 8], part)
+        let is_collection = self.kind == OrderKind::Collection;
+        let [first, second] = start(("source", is_collection, self.secret, names.0));
+        let [third, fourth] = start(("payday", self.secret, period));
+        let party = [first & !INVOICE_BIT, second, third, fourth, 0, 0, 0, 0];
+        Identity::new(start(("period", is_collection, self.secret, names)), party, part)
     }
 
     /// The identity of the share of a split salary that goes to one account.
     pub fn share(self, salary: Identity, account: AccountId) -> Identity {
-        let [first, second, third, fourth] =
-            start(("account", salary.subject, self.secret, account.to_string().as_str()));
-        Identity::new(salary.subject, [0, 0, 0, 0, first, second, third, fourth], salary.part)
+        let share: [u8; 4] = start(("account", salary.subject, self.secret, account.to_string().as_str()));
+        let mut party = salary.party;
+        party[4..].copy_from_slice(&share);
+        Identity::new(salary.subject, party, salary.part)
     }
 }
 
 /// Whether an identity is that of a period, or of a share of one.
-pub fn is_period(identity: Identity) -> bool {
-    identity.party.starts_with(&[0; 4])
+pub const fn is_period(identity: Identity) -> bool {
+    identity.party[0] & INVOICE_BIT == 0
+}
+
+/// The short hashes of the source and of the period, if an identity is that of a period.
+pub fn source_and_period(identity: Identity) -> Option<([u8; 2], [u8; 2])> {
+    let [first, second, third, fourth, ..] = identity.party;
+    is_period(identity).then_some(([first, second], [third, fourth]))
 }
 
 /// The same text for all the ways in which people and spreadsheets write a number.
@@ -110,9 +125,20 @@ pub fn canonical_invoice(invoice: &str) -> String {
     }
 }
 
-/// The other invoice numbers that a spreadsheet shows as the same decimal fraction.
-pub fn equal_decimals(invoice: &str) -> Vec<String> {
-    let Some((whole, fraction)) = decimal_parts(invoice) else { return Vec::new() };
+/// A shorter number may be a row's or an employee's.
+pub(super) const DISTINCT_BYTES_MIN: usize = 4;
+
+/// The number in `RE-4711` or `Nr.4711`, unless it is short.
+fn without_prefix(word: &str) -> Option<&str> {
+    let number = word.trim_start_matches(|each: char| !each.is_numeric());
+    (number.len() < word.len() && canonical_invoice(number).len() >= DISTINCT_BYTES_MIN).then_some(number)
+}
+
+/// The other numbers that may name the same invoice: without its prefix, or as a spreadsheet shows a decimal fraction.
+pub fn other_spellings(invoice: &str) -> Vec<String> {
+    let Some((whole, fraction)) = decimal_parts(invoice) else {
+        return without_prefix(invoice.trim()).map(str::to_owned).into_iter().collect();
+    };
     let (own, fraction) = (canonical_invoice(invoice), fraction.trim_end_matches('0'));
     let all = ["", "0", "00", "000"].map(|zeros| format!("{whole}.{fraction}{zeros}"));
     all.into_iter().filter(|other| !fraction.is_empty() && canonical_invoice(other) != own).collect()
@@ -161,14 +187,19 @@ pub fn check_invoice(invoice: &str) -> Result<(), &'static str> {
 /// The canonical forms of the words of a text that may be invoice numbers, and of the whole text.
 pub fn mentions(text: &str) -> Vec<String> {
     /// Each costs an entry of the search index.
-    const MENTIONS_MAX: usize = 12;
+    const MENTIONS_MAX: usize = 16;
     /// The longest prefix that can be a word of its own, as in `INV 1001`.
     const PREFIX_BYTES_MAX: usize = 4;
     let mut all = vec![text.to_owned()];
     let mut prefix = "";
     for word in text.split(|each: char| each.is_whitespace() || matches!(each, ',' | ';' | ':' | '#' | '(' | ')')) {
         let word = word.trim_end_matches('.');
-        all.push(word.to_owned());
+        // As in `Nr.4711`.
+        let word = word
+            .split_once('.')
+            .filter(|(start, _)| start.chars().all(char::is_alphabetic))
+            .map_or(word, |(_, rest)| rest);
+        all.extend([word].into_iter().chain(without_prefix(word)).map(str::to_owned));
         all.extend((!prefix.is_empty() && word.starts_with(char::is_numeric)).then(|| format!("{prefix}{word}")));
         prefix = if word.len() <= PREFIX_BYTES_MAX && word.chars().all(char::is_alphabetic) { word } else { "" };
     }
@@ -202,8 +233,15 @@ mod tests {
     fn an_invoice_number_keeps_the_zeros_at_its_end() {
         let forms = ["27.1", "27.10", "27,10", "27.0", "27.100"].map(canonical_invoice);
         assert_eq!(forms, ["27-1", "27-10", "27-10", "27", "27100"]);
-        assert_eq!(equal_decimals("27.10"), ["27.1", "27.100", "27.1000"]);
-        assert!(equal_decimals("27.0").is_empty() && equal_decimals("RE-27.10").is_empty());
+        assert_eq!(other_spellings("27.10"), ["27.1", "27.100", "27.1000"]);
+        assert!(other_spellings("27.0").is_empty() && other_spellings("RE-27").is_empty());
+    }
+
+    #[test]
+    fn a_text_mentions_a_number_with_and_without_its_prefix() {
+        for text in ["Rechnung Nr.RE-4713 boiler", "re 4713.", "Invoice (RE-4713), thanks", "No.RE4713"] {
+            assert!(["re4713", "4713"].iter().all(|number| mentions(text).iter().any(|own| own == number)), "{text}");
+        }
     }
 
     #[test]

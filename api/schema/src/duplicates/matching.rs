@@ -8,8 +8,10 @@ mod copies;
 mod dates;
 mod declared;
 pub(super) mod rows;
+mod unlinked;
 
 pub use super::rules::invoice_texts;
+pub use unlinked::LOOK_BACK;
 
 use super::decisions::{self, Decision};
 use super::rules::{Pair, Terms};
@@ -41,7 +43,7 @@ pub struct Evidence {
     pub decisions: BTreeMap<usize, Decision>,
     /// By the index of a row: when it may have been refused without reaching a block.
     pub refusals: BTreeMap<usize, u64>,
-    /// The identities of the payments without order keys that some decision names.
+    /// The identities of the payments by hand that some decision names.
     pub named: HashSet<String>,
     /// Whether the ledger enforces payment identities.
     pub has_identities: bool,
@@ -66,6 +68,9 @@ pub fn check(request: &PaymentChecksRequest, evidence: &Evidence) -> Vec<Payment
                 false => Terms::of_existing(payment),
             },
             payment,
+            is_decided: is_declared
+                && !evidence.named.is_empty()
+                && decisions::identities(payment).any(|name| evidence.named.contains(&name)),
             is_ignored: is_ignored(payment) || replaced.contains(&(payment.payer.0, &payment.run, &payment.order)),
         })
         .collect();
@@ -127,6 +132,8 @@ struct Existing<'a> {
     terms: Terms<'a>,
     payment: &'a ExistingPayment,
     is_ignored: bool,
+    /// Whether a person has decided that some row is this payment.
+    is_decided: bool,
 }
 
 struct Row<'a> {
@@ -148,6 +155,10 @@ impl<'a> Row<'a> {
     const fn new(terms: &'a Terms<'a>) -> Self {
         let identity = terms.identity;
         Self { terms, own: None, unpaid_since: None, found: None, check: None, identity, needs_free_order: false }
+    }
+
+    const fn is_open(&self) -> bool {
+        self.check.is_none() && self.found.is_none()
     }
 }
 
@@ -332,7 +343,7 @@ impl<'a> Matcher<'a> {
             return;
         }
         let mut rows = std::mem::take(&mut self.rows);
-        for row in rows.iter_mut().filter(|row| row.check.is_none() && row.found.is_none()) {
+        for row in rows.iter_mut().filter(|row| row.is_open()) {
             let found = keys(row.terms).into_iter().find_map(|key| {
                 let numbers = index.get_mut(&key)?;
                 while numbers.front().is_some_and(|first| self.claimed.contains(first)) {
@@ -361,8 +372,9 @@ impl<'a> Matcher<'a> {
         let by_key = self.request.paid_since.is_none();
 
         self.find_undeclared_payments();
-        self.find_declared_invoices(Shares);
-        self.find_other_periods();
+        self.find_other_spellings(Shares);
+        self.find_payments_of_periods();
+        self.show_repayments();
         self.round((Reason::Reference, Claims), names, &|pair| pair.has_same_money() && pair.repeats_invoice());
         if self.request.file {
             self.round((Reason::Details, Claims), money, &|pair| pair.has_same_run() && is_copy(pair));
@@ -394,7 +406,8 @@ impl<'a> Matcher<'a> {
                 is_alike && pair.other.key.is_some() && pair.has_same_text() && pair.is_current()
             });
         }
-        self.find_declared_invoices(Warns);
+        self.find_other_spellings(Warns);
+        self.warn_of_payments_by_hand();
         self.round((Reason::Reference, Warns), names, &Pair::has_same_reference);
         self.round((Reason::Details, Warns), money, &|pair| {
             let is_returned = pair.payment.state == ExistingState::Returned && !pair.references_differ();

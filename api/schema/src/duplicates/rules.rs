@@ -1,6 +1,6 @@
 //! When two payments may be the same one: the rules for references, texts and dates.
 
-use super::identities::{canonical, canonical_invoice};
+use super::identities::{canonical, canonical_invoice, other_spellings};
 use super::spelling::{fold, invoice_reference, is_converted, named_day, names_month, text_digests};
 use super::{ExistingPayment, ExistingState, IntendedPayment, PaymentChecksRequest};
 use crate::payment_check::RECENT_PERIOD;
@@ -35,13 +35,15 @@ pub(super) struct Terms<'a> {
     /// The digests of the remittance text, in each Unicode form.
     pub(super) texts: Vec<Digest>,
     /// The remittance text of a row.
-    text: &'a str,
+    pub(super) text: &'a str,
     pub(super) due: Option<u64>,
     pub(super) identity: Option<Identity>,
-    /// The period that a row states.
-    pub(super) period: Option<&'a str>,
+    /// The period that a row states, and when it begins.
+    pub(super) period: Option<(&'a str, u64)>,
     /// The canonical invoice number that a row declares, or those that an existing payment may have paid.
     pub(super) invoices: Vec<String>,
+    /// The canonical forms of the other spellings of a row's invoice.
+    pub(super) spellings: Vec<String>,
     /// The digests of the texts with which a row's invoice may have been paid.
     pub(super) invoice_texts: Vec<Digest>,
 }
@@ -63,8 +65,14 @@ impl<'a> Terms<'a> {
             text: row.remittance.as_ref().map_or("", |text| text.0.as_str()),
             due: row.due.map(|due| due.0),
             identity: row.declared_identity(),
-            period: row.period.as_deref(),
+            period: row.period.as_deref().zip(row.period_start()),
             invoices: row.canonical_invoice().into_iter().collect(),
+            spellings: row
+                .invoice
+                .iter()
+                .flat_map(|own| other_spellings(own))
+                .map(|own| canonical_invoice(&own))
+                .collect(),
             invoice_texts: invoice_texts(row),
         }
     }
@@ -87,6 +95,7 @@ impl<'a> Terms<'a> {
             identity: payment.identity.as_ref().map(|identity| identity.0),
             period: None,
             invoices: Vec::new(),
+            spellings: Vec::new(),
             invoice_texts: Vec::new(),
         }
     }
@@ -218,7 +227,7 @@ impl Pair<'_> {
         fields.into_iter().filter(|(_, differs)| *differs).map(|(name, _)| name.to_owned()).collect()
     }
 
-    fn was_paid_since(&self, time: u64) -> bool {
+    pub(super) fn was_paid_since(&self, time: u64) -> bool {
         self.payment.state == ExistingState::Paid && self.payment.time.is_some_and(|paid| paid.0 >= time)
     }
 

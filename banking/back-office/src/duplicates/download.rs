@@ -221,16 +221,19 @@ impl Checker<'_> {
 
     /// Adds the decisions about the rows, and what was refused or cancelled in their runs.
     async fn read_records(&self, request: &PaymentChecksRequest, evidence: &mut Evidence) -> Result<(), Failure> {
-        let key = |row: &IntendedPayment, was_paid| Some((row.owner().0, decisions::row_key(row, was_paid)?));
+        let keys_of = |row: &IntendedPayment, was_paid| -> Vec<_> {
+            decisions::row_keys(row, was_paid).map(|key| (row.owner().0, key)).collect()
+        };
         let run_key =
             |row: &IntendedPayment| Some((row.owner().0, decisions::refusal_key(row.run.as_ref()?.0.as_str())));
         let runs: BTreeMap<_, _> = request.payments.iter().filter_map(|row| Some((run_key(row)?, &row.run))).collect();
-        let keys = request.payments.iter().flat_map(|row| [key(row, true), key(row, false)]).flatten();
+        let keys = request.payments.iter().flat_map(|row| [keys_of(row, true), keys_of(row, false)]).flatten();
         let claims = self.claims(&Vec::from_iter(keys.chain(runs.keys().cloned()))).await?;
         for (place, row) in request.payments.iter().enumerate().filter(|_| !claims.is_empty()) {
             evidence.refusals.extend(run_key(row).and_then(|key| Some((place, claims.get(&key)?.1))));
             for was_paid in [false, true] {
-                let Some(((_, key), claim)) = key(row, was_paid).and_then(|key| claims.get_key_value(&key)) else {
+                let Some(((_, key), claim)) = keys_of(row, was_paid).iter().find_map(|key| claims.get_key_value(key))
+                else {
                     continue;
                 };
                 let target = (!claim.2.is_empty()).then(|| decisions::target(key, &claim.2));

@@ -100,7 +100,12 @@ impl Inquiry<'_> {
         let reason = first.reason.as_ref().map(|reason| format!(": {reason}")).unwrap_or_default();
         let until = first.deadline.map(|time| format!(" until {}", self.period.zone.text(time.0))).unwrap_or_default();
         Exception {
-            time: first.due.or(first.created).map(|time| self.period.zone.text(time.0)).unwrap_or_default(),
+            time: first
+                .due
+                .filter(|due| due.0 > 0)
+                .or(first.created)
+                .map(|time| self.period.zone.text(time.0))
+                .unwrap_or_default(),
             account,
             counterparty,
             run: first.run.clone().unwrap_or_default(),

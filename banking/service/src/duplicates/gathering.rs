@@ -217,8 +217,9 @@ impl<'a> Gathering<'a> {
                 runs.insert((owner, run), refused);
                 self.refusals.extend(refused.map(|time| (place, time)));
             }
-            for was_paid in [true, false] {
-                let Some(key) = decisions::row_key(row, was_paid) else { break };
+            for (was_paid, key) in
+                [true, false].into_iter().flat_map(|was| decisions::row_keys(row, was).map(move |key| (was, key)))
+            {
                 if let Some(claim) = self.claim(owner, &key)? {
                     let transaction = claim.transaction;
                     let time = claim.until.saturating_sub(retention).get();
@@ -265,20 +266,23 @@ impl<'a> Gathering<'a> {
         Ok(())
     }
 
+    /// Adds the wanted orders under a prefix, and gives the number of entries that it read.
     fn read_orders(
         &mut self,
         owner: AccountId,
         prefix: KeyPrefix,
         limit: usize,
         is_wanted: &dyn Fn(&Paid) -> bool,
-    ) -> Result<(), Failure> {
+    ) -> Result<usize, Failure> {
+        let mut count = 0;
         for entry in self.snapshot.scan(StatePrefix::Of(prefix), None)?.take(limit) {
+            count += 1;
             if let Some(used) = UsedKey::of(entry?.1, self.now).filter(|used| used.paid.as_ref().is_some_and(is_wanted))
             {
                 self.add_order(owner, &used);
             }
         }
-        Ok(())
+        Ok(count)
     }
 
     /// Reads what the rows' accounts will still pay, and what ended unpaid in the rows' runs.
@@ -354,7 +358,7 @@ impl<'a> Gathering<'a> {
                 each.id.filter(|_| each.source == Source::File).map(|file| file.to_string()).or(each.approval.clone());
             payment.source_lines = lines;
             payment.identity = identities.of(each).map(IdentityText);
-            if is_declared && payment.identity.is_none() && payment.is_pending() {
+            if is_declared && payment.is_pending() && (payment.identity.is_none() || each.source != Source::File) {
                 payment.mentions = row.mentions();
             }
             payment.replaced_by = replaced_by.clone();

@@ -137,6 +137,13 @@ fn fits(
             == query.return_url.as_ref().map_or("", |url| url.0.as_str()))
 }
 
+/// Whether a link reserved money, and its hold has ended without a capture.
+fn is_released(snapshot: &StateSnapshot<'_>, checkout: &Checkout, state: &RequestState) -> Result<bool, Failure> {
+    let is_held = checkout.status == CheckoutStatus::Done && checkout.kind == CheckoutKind::Hold;
+    let hold = if is_held { hold_of(snapshot, checkout, state)? } else { None };
+    Ok(hold.is_some_and(|own| own.last_capture.is_none() && own.status != hold::Status::Open))
+}
+
 /// Says what a shop has to send so that its order has one payable link with these terms.
 pub async fn plan_checkout(
     service: Arc<Service>,
@@ -162,8 +169,15 @@ pub async fn plan_checkout(
                     "the order's link is expiring: ask again after the next block",
                 ));
             }
-            plan.needs_link =
-                checkout.status != CheckoutStatus::Done && !(is_open && fits(&snapshot, link, &query, kind)?);
+            let is_released = is_released(&snapshot, &checkout, state)?;
+            if is_released && matches!(kind, Kind::Hold { .. }) && state.request.reference == query.reference.0 {
+                return Err(invalid(
+                    "reference",
+                    "the order's hold has ended unpaid, and a new hold needs another reference",
+                ));
+            }
+            plan.needs_link = (checkout.status != CheckoutStatus::Done || is_released)
+                && !(is_open && fits(&snapshot, link, &query, kind)?);
             plan.cancels = (is_open && plan.needs_link).then_some(PaymentText(*id));
             plan.checkout = Some(checkout);
         }

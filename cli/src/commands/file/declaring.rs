@@ -96,7 +96,7 @@ impl DeclarationArguments {
     ) -> Result<bool, Failure> {
         if matches!(self.pays, Some(Kind::Periods)) && self.source == SOURCE_DEFAULT && !global.json {
             output::note(
-                "note:  all layouts of the source \"wages\" pay an employee once for each period; for expenses, bonuses or rent, \
+                "note:  all layouts of the source \"wages\" pay an employee once for each period; for expenses, bonuses, fees or rent, \
                  add --source with another name",
             );
         }

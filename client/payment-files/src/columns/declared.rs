@@ -31,6 +31,31 @@ fn part_of(text: &str) -> Result<u16, &'static str> {
     }
 }
 
+fn is_date(word: &str) -> bool {
+    let parts: Vec<&str> = word.trim_end_matches([',', '.', ')']).split(['.', '/', '-']).collect();
+    let is_short_number =
+        |part: &&str| matches!(part.len(), 1 | 2 | 4) && part.bytes().all(|byte| byte.is_ascii_digit());
+    parts.len() == 3 && parts.iter().all(is_short_number)
+}
+
+/// Refuses a number if the text that a pattern leaves out continues it, as in `2027 / 001`, or names a second invoice.
+fn check_rest(number: &str, cell: &str) -> Result<(), &'static str> {
+    let rest = cell.split_once(number).map_or("", |(_, rest)| rest).to_lowercase();
+    let joins =
+        |word: &&str| !word.contains(char::is_alphanumeric) || ["and", "und", "u.", "et", "y", "和"].contains(word);
+    let next = rest.split_whitespace().find(|word| !joins(word));
+    let prefix = |word: &str| word.split_once(char::is_numeric).map(|(start, _)| start.to_lowercase());
+    let own = prefix(number).filter(|start| start.contains(char::is_alphabetic));
+    if next.is_some_and(|word| word.contains(char::is_numeric) && !is_date(word))
+        || (own.is_some() && rest.split_whitespace().any(|word| prefix(word) == own))
+    {
+        return Err(
+            "another number follows it. Give each invoice a row of its own, and write its number without spaces",
+        );
+    }
+    Ok(())
+}
+
 fn value<T>(
     (columns, row): (&Columns<'_>, &Row),
     (name, field): (&str, &Option<Field>),
@@ -48,7 +73,9 @@ impl Declaration {
         let cells = (columns, row);
         let number = |text: &str| (checks.party)(text).map(|()| text.into());
         let (subject, party) = if self.kind == Pays::Invoices {
-            let invoice = |text: &str| (checks.invoice)(text).map(|()| text.to_owned());
+            let cell = self.invoice.as_ref().map_or("", |field| columns.cell(row, &field.column));
+            let invoice =
+                |text: &str| (checks.invoice)(text).and_then(|()| check_rest(text, cell)).map(|()| text.to_owned());
             (
                 value(cells, ("invoice number", &self.invoice), invoice)?,
                 value(cells, ("supplier", &self.supplier), number)?,
@@ -65,5 +92,27 @@ impl Declaration {
             }
         };
         Ok(Paid { subject: subject.into(), party, part: value(cells, ("part", &self.part), part_of)?.unwrap_or(1) })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_number_that_goes_on_or_has_a_second_one_is_refused() {
+        for cell in [
+            "RE-7",
+            "Invoice RE-7 of 2 January 2027",
+            "Invoice RE-7 02.01.2027",
+            "Invoice RE-7 - lift and roof, flat 3",
+        ] {
+            assert_eq!(check_rest("RE-7", cell), Ok(()), "{cell}");
+        }
+        for cell in
+            ["Invoice RE-7 / 001 garden", "Invoice RE-7 and 8", "Invoice RE-7 lift, re-8 roof", "Invoice RE-7 15"]
+        {
+            assert!(check_rest("RE-7", cell).is_err(), "{cell}");
+        }
     }
 }

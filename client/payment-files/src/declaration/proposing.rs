@@ -29,13 +29,6 @@ struct Sample<'a> {
     rows: Vec<Row>,
 }
 
-/// Whether the number that a field reads in a cell goes on after a space, or is followed by a second invoice number.
-fn has_further_number(field: &Field, cell: &str) -> bool {
-    let rest = field.read(cell).ok().and_then(|number| cell.split_once(number)).map_or("", |(_, rest)| rest);
-    let next = rest.split_whitespace().next().unwrap_or_default().to_lowercase();
-    next.contains(char::is_numeric) || ["and", "und", "et", "y", "&", "+", "/"].contains(&next.as_str())
-}
-
 impl Sample<'_> {
     fn headed(&self, names: &str) -> Option<Field> {
         place_among(self.headings, names).map(|place| Field::whole(self.headings.cell(place)))
@@ -62,28 +55,34 @@ impl Sample<'_> {
         starts.map(|start| (start.to_lowercase(), field(start))).collect()
     }
 
-    fn invoice(&self, known: Known<'_>) -> Option<Field> {
+    /// `is_certain` says that the source pays invoices, so that a text of one word is an invoice number.
+    fn invoice(&self, known: Known<'_>, is_certain: bool) -> Option<Field> {
         let is_listed = |list: &str, word: &str| list.split(' ').any(|own| own.eq_ignore_ascii_case(word));
-        let is_number = |text: &str| text.contains(char::is_numeric);
+        let is_number = |text: &str| text.contains(char::is_numeric) && !text.contains(' ');
+        // Other words may follow the number, such as its date.
+        let with_any_end = |field: Field| {
+            let open = Field { pattern: field.pattern.as_ref().map(|own| format!("{own} *")), ..field.clone() };
+            self.fitting(field, is_number).or_else(|| self.fitting(open, is_number))
+        };
         let in_text = || {
             let patterns = self.patterns(known.text?).into_iter();
             let mut named = patterns
                 .filter(|(start, _)| start.split(' ').next_back().is_some_and(|word| is_listed(INVOICE_WORDS, word)));
-            named.find_map(|(_, field)| {
-                // Other words may follow the number, such as its date.
-                let open = Field { pattern: field.pattern.as_ref().map(|own| format!("{own} *")), ..field.clone() };
-                let is_one = |text: &str| is_number(text) && !text.contains(' ') && !text.ends_with([',', ';']);
-                let has_one_number =
-                    |field: &Field| self.cells(&field.column).all(|cell| !has_further_number(field, cell));
-                self.fitting(field, is_one).or_else(|| self.fitting(open, is_one).filter(has_one_number))
-            })
+            named.find_map(|(_, field)| with_any_end(field))
+        };
+        let after_any_word = || {
+            let is_named = |cell: &str| cell.split_once(' ').is_some_and(|(word, _)| is_listed(INVOICE_WORDS, word));
+            let column = known.text.filter(|column| self.cells(column).all(is_named))?;
+            with_any_end(Field { column: column.to_owned(), pattern: Some("* {}".to_owned()) })
         };
         let is_prefixed = |text: &str| {
             let letters = text.split(|character: char| !character.is_alphabetic()).next().unwrap_or_default();
-            is_number(text) && is_listed(INVOICE_PREFIXES, letters) && !text.contains(' ')
+            is_number(text) && is_listed(INVOICE_PREFIXES, letters)
         };
         let whole = |column: Option<&str>| self.fitting(Field::whole(column?), is_prefixed);
-        self.headed(INVOICE).or_else(in_text).or_else(|| whole(known.text)).or_else(|| whole(known.end_to_end_id))
+        let bare = || self.fitting(Field::whole(known.text.filter(|_| is_certain)?), is_number);
+        let found = self.headed(INVOICE).or_else(in_text).or_else(after_any_word);
+        found.or_else(|| whole(known.text)).or_else(|| whole(known.end_to_end_id)).or_else(bare)
     }
 
     fn period(&self, known: Known<'_>) -> Option<Field> {
@@ -115,7 +114,8 @@ pub fn propose(
         sample.rows.extend((sample.rows.len() < SAMPLE_ROWS).then_some(row));
         Ok(())
     })?;
-    let (invoice, period, employee) = (sample.invoice(known), sample.period(known), sample.headed(EMPLOYEE));
+    let (invoice, period, employee) =
+        (sample.invoice(known, kind == Some(Pays::Invoices)), sample.period(known), sample.headed(EMPLOYEE));
     let likeliest =
         invoice.as_ref().map(|_| Pays::Invoices).or(period.as_ref().or(employee.as_ref()).map(|_| Pays::Periods));
     let Some(kind) = kind.or(likeliest) else { return Ok(None) };
@@ -124,7 +124,8 @@ pub fn propose(
     Ok(Some(match kind {
         Pays::Ids => declaration,
         Pays::Invoices => {
-            let missing = "no invoice numbers were recognised: name their column under [pays.invoice] in the layout";
+            let missing = "no invoice numbers were recognised: save the layout without --pays, and add a [pays] section that names \
+                           their column under [pays.invoice]";
             Declaration { invoice: Some(invoice.ok_or(missing)?), supplier: sample.headed(SUPPLIER), ..declaration }
         }
         Pays::Periods => {

@@ -116,7 +116,75 @@ fn a_cancelled_invoice_stays_cancelled_under_another_run() {
     let file = office.json(&schedule("monday"))["stored_files"][0]["file"].clone();
     office.run(&format!("syndic scheduled cancel --payer $EMPLOYER {file} $ALICE")).done();
     let again = office.run(&schedule("tuesday")).json();
-    assert_eq!([&again["cancelled"], &again["pending"]], [2, 0], "{again}");
+    assert!(again["cancelled"] == 2 && again["stored_files"].is_null(), "{again}");
     let revived = office.run(&format!("{} {}", schedule("tuesday"), answering_first("pay"))).json();
     assert_eq!([&revived["cancelled"], &revived["pending"]], [1, 1], "{revived}");
+}
+
+#[test]
+fn a_period_that_was_paid_by_hand_is_a_question_once() {
+    let office = wages();
+    let period = |days| format!("$PAY rows.csv --period $(date -u -d '+{days} days' +%Y-%m)");
+    office.run(&by_hand("30.00", "Advance")).done();
+    office.advance_days(6);
+    office.stopped_as_similar(&period(0));
+    assert_eq!(office.json(&format!("{} {}", period(0), answering_first("same")))["paid_before"], 1);
+    assert_eq!(office.json(&format!("{} --run other --allow-similar", period(0)))["paid_before"], 1);
+    assert_eq!(office.json(&period(31))["paid"], 1);
+    assert_eq!(office.received(), [6000, 0]);
+}
+
+#[test]
+fn a_period_that_was_paid_under_another_number_is_a_question() {
+    let office = wages();
+    let pay = "$PAY rows.csv --period $(date -u +%Y-%m)";
+    office.run(pay).done();
+    write(&office, &["Staff no,Account,Amount", "101B,@0,30.00"]);
+    office.stopped_as_similar(&format!("{pay} --run renumbered"));
+    write(&office, &["Staff no,Account,Amount", "101,@0,30.00", "101B,@0,30.00"]);
+    assert_eq!(office.json(pay)["paid"], 1);
+}
+
+#[test]
+fn an_invoice_is_found_with_or_without_its_prefix_and_the_answer_holds_in_any_run() {
+    let office = paying("invoices", &["Invoice no,Account,Amount", "4713,@0,3.00"]);
+    let invoice = |amount, number| format!("{} --invoice {number}", by_hand(amount, number));
+    for (paid, row) in [
+        (by_hand("3.00", "Rechnung Nr.4713 boiler"), "4713,@0,3.00"),
+        (by_hand("4.00", "Invoice 4714"), "RE-4714,@0,4.00"),
+        (invoice("5.00", "4715"), "RE-4715,@0,5.00"),
+        (invoice("6.00", "RE-4716"), "4716,@0,6.00"),
+    ] {
+        office.run(&format!("rm -f *questions.csv; {paid}")).done();
+        write(&office, &["Invoice no,Account,Amount", row]);
+        office.stopped_as_similar("$PAY rows.csv");
+        office.run(&format!("$PAY rows.csv {}", answering_first("same"))).done();
+        assert_eq!(office.json("$PAY rows.csv --run next-day --allow-similar")["paid_before"], 1, "{row}");
+    }
+    office.run(&by_hand("7.00", "Invoice A-4717")).done();
+    write(&office, &["Invoice no,Account,Amount", "B-4717,@0,7.00"]);
+    let other = office.json("$PAY rows.csv");
+    assert!(other["paid"] == 1 && other["warnings"][0].as_str().unwrap().contains("same payee and amount"), "{other}");
+}
+
+#[test]
+fn the_question_about_a_returned_invoice_names_its_repayment() {
+    let office = paying("invoices", &["Supplier no,Invoice no,Account,Amount", "7,RE-2001,@1,13.00"]);
+    office.run("$PAY rows.csv").done();
+    let payment = office.json("syndic payments --end-to-end-id RE-2001 --json")["payments"][0]["payment"].clone();
+    office.run(&format!("syndic return {payment} --code AC04 $BOB")).done();
+    office.run(&format!("{} --invoice RE-2001", by_hand("13.00", "Repair"))).done();
+    write(&office, &["Supplier no,Invoice no,Account,Amount", "7,RE-2001,@0,13.00"]);
+    office.refused("$PAY rows.csv --allow-similar", "may have replaced that payment");
+    assert_eq!(office.received(), [1300, 0]);
+}
+
+#[test]
+fn options_about_dates_that_would_do_nothing_are_refused() {
+    let office = paying("invoices", &["Invoice no,Account,Amount", "RE-1,@0,7.00"]);
+    office.refused("$PAY rows.csv --schedule", "needs a date");
+    let file = office.json(&format!("$PAY rows.csv --schedule {IN_FIVE_DAYS}"))["stored_files"][0]["file"].clone();
+    office.refused("$PAY rows.csv --run next-day --early", "stored_file_differs");
+    office.run(&format!("$PAY rows.csv --run next-day --early --replace {file}")).done();
+    assert_eq!(office.received(), [700, 0]);
 }

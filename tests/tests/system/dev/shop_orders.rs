@@ -64,6 +64,22 @@ async fn an_order_has_one_payable_link_and_a_paid_one_gets_none() {
 }
 
 #[tokio::test]
+async fn an_order_whose_hold_was_released_gets_a_new_link() {
+    let Shop { office, client, account, key, euro } = Shop::open();
+    let signers: [&dyn Signer; 1] = [&key];
+    let terms = || Request::new(account, "A-1", euro, "10.00").order("A-1");
+    let hold = async || client.request_hold(terms(), None, Call::for_order(&signers)).await;
+    let first = hold().await.unwrap().request.unwrap();
+    office.run(&format!("syndic request accept {first} --by $EMPLOYER $ALICE")).done();
+    assert_eq!(hold().await.unwrap().result.code.as_deref(), Some("order_paid"));
+    office.run(&format!("syndic hold release A-1 --from $EMPLOYER --to {account} $BOB")).done();
+    assert!(hold().await.unwrap_err().to_string().contains("another reference"));
+    let second = client.request_payment(terms(), Call::for_order(&signers)).await.unwrap().request.unwrap();
+    office.run(&format!("syndic request pay {second} --by $EMPLOYER $ALICE")).done();
+    assert_eq!(client.get_order(account, "A-1").await.unwrap().status, Status::Paid);
+}
+
+#[tokio::test]
 async fn a_subscription_begins_with_the_shop_s_day_and_changes_its_plan_in_one_step() {
     let Shop { office, client, account, key, euro } = Shop::open();
     let (signers, payer): ([&dyn Signer; 1], AccountId) = ([&key], EMPLOYER.parse().unwrap());

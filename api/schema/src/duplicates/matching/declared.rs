@@ -27,14 +27,6 @@ fn changes(pair: &Pair<'_>) -> Vec<String> {
     differs
 }
 
-/// An approver is asked only about what the clerk could not know.
-fn may_stand_for_row(pair: &Pair<'_>) -> bool {
-    pair.payment.state != ExistingState::Returned && (pair.request.paid_since.is_none() || pair.is_current())
-}
-
-/// A shorter number may be a row's or an employee's.
-const DISTINCT_BYTES_MIN: usize = 4;
-
 impl<'a> Matcher<'a> {
     /// The first attempts of the rows' identities.
     pub(super) fn stated_identities(&self) -> HashSet<(Owner, Identity)> {
@@ -47,7 +39,7 @@ impl<'a> Matcher<'a> {
             each.terms.identity.filter(|_| counts).map(|identity| (each.terms.owner, identity.subject, identity.part))
         });
         let stated = self.stated_identities();
-        let latest = self.rows.iter().filter_map(|row| row.terms.period).max();
+        let latest = self.rows.iter().filter_map(|row| Some(row.terms.period?.0)).max();
         let mut rows = std::mem::take(&mut self.rows);
         for row in &mut rows {
             let Some(own) = row.identity else { continue };
@@ -131,7 +123,7 @@ impl<'a> Matcher<'a> {
     pub(super) fn answer_by_cancellations(&mut self) {
         let index = self.index(|each| Some((each.terms.owner, each.terms.identity.filter(|_| self.request.file)?)));
         let mut rows = std::mem::take(&mut self.rows);
-        for row in rows.iter_mut().filter(|row| row.check.is_none() && row.found.is_none() && row.own.is_none()) {
+        for row in rows.iter_mut().filter(|row| row.is_open() && row.own.is_none()) {
             let last = row.identity.and_then(|own| index.get(&(row.terms.owner, own))?.front().copied());
             let last = last.filter(|number| self.existing.get(*number).is_some_and(|each| !each.is_ignored));
             let is_unchanged = |pair: &Pair<'_>| pair.differences().is_empty() && !pair.dates_differ();
@@ -171,51 +163,5 @@ impl<'a> Matcher<'a> {
             None => (!is_other_payment).then(|| verdict(Status::Resembles, Reason::Key, &pair)),
         };
         true
-    }
-
-    /// Finds the payments without identities, of any age, whose reference or text names a row's invoice.
-    pub(super) fn find_undeclared_payments(&mut self) {
-        let accepts = |pair: &Pair<'_>| {
-            let is_distinct = pair.row.invoices.iter().any(|invoice| invoice.len() >= DISTINCT_BYTES_MIN);
-            // A further instalment has an amount of its own.
-            let is_first = pair.row.identity.is_some_and(|own| own.part == 1);
-            may_stand_for_row(pair) && (pair.has_same_money() || (is_distinct && is_first))
-        };
-        let names = |each: &'a Terms<'a>| each.invoices.iter().map(move |invoice| (each.parties, invoice));
-        self.round((Reason::Reference, Effect::Shares), names, &accepts);
-        let texts = |each: &'a Terms<'a>| each.invoice_texts.iter().map(move |text| (each.parties, text));
-        self.round((Reason::Reference, Effect::Shares), texts, &accepts);
-    }
-
-    /// Finds the declared invoices that a row names without declaring them. Only an equal amount makes that a question.
-    pub(super) fn find_declared_invoices(&mut self, effect: Effect) {
-        let index = self.index(|each| {
-            let is_live = each.payment.was_paid() || each.payment.is_pending();
-            Some((each.terms.parties, each.terms.identity.filter(|own| is_live && !is_period(*own))?.subject))
-        });
-        if index.is_empty() {
-            return;
-        }
-        let mut rows = std::mem::take(&mut self.rows);
-        for (row, intended) in rows.iter_mut().zip(&self.request.payments) {
-            let is_declared = row.identity.is_some();
-            if row.check.is_some() || row.found.is_some() || (is_declared && effect == Effect::Warns) {
-                continue;
-            }
-            let found = intended.undeclared_invoices().into_iter().find_map(|invoice| {
-                let is_distinct = is_declared || invoice.len() >= DISTINCT_BYTES_MIN;
-                let accepts = |pair: Pair<'_>| {
-                    let has_grounds = match effect {
-                        Effect::Warns => is_distinct || pair.has_same_money(),
-                        _ => is_distinct && pair.has_same_money(),
-                    };
-                    has_grounds && may_stand_for_row(&pair) && !pair.has_same_key()
-                };
-                let mut numbers = index.get(&(row.terms.parties, intended.subject_of(&invoice)))?.iter().copied();
-                numbers.find(|number| self.pair(row, *number).is_some_and(accepts))
-            });
-            row.found = found.map(|number| (number, Reason::Reference, effect));
-        }
-        self.rows = rows;
     }
 }

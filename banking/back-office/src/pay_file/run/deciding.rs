@@ -6,6 +6,7 @@ use super::stored::Plan;
 use super::{PayFile, identities};
 use crate::approvals::key_of;
 use crate::assets::AssetBook;
+use crate::clock::now;
 use crate::duplicates::rows::Findings;
 use crate::duplicates::{Checker, finding, knows_identities, payment_text, refusal};
 use crate::failure::Failure;
@@ -302,6 +303,17 @@ impl PayFile {
                 outcomes.insert(place, Outcome::not_sent("its payment was returned, and is not made again".to_owned()));
                 continue;
             }
+            let waits_longer =
+                |line: &ExistingPayment| line.is_pending() && line.due.is_some_and(|due| due.0 > now().get());
+            if self.early
+                && check.reason == Some(Reason::Identity)
+                && check.payment.as_deref().is_some_and(waits_longer)
+            {
+                let error =
+                    format!("{}; nothing was paid or stored", finding(&input.place(order.line), check, "", assets));
+                let hint = replacing([check].into_iter()).unwrap_or_default();
+                decided.stop.get_or_insert(self.input.fault(error).hint(hint).code("stored_file_differs"));
+            }
             let is_decided =
                 answer.is_some() || (check.reason == Some(Reason::Decision) && check.status != Status::Resembles);
             let is_pending = check.payment.as_ref().is_some_and(|other| other.is_pending());
@@ -405,9 +417,16 @@ impl PayFile {
         let needs_person =
             open.iter().any(|check| matches!(check.reason, Some(Reason::Key | Reason::Returned | Reason::Identity)));
         let are_changed = open.iter().all(|check| identities::is_changed(check));
+        // A stored line cannot be edited, and has to agree with the rows of its own run.
+        let needs_replacement = |check: &&PaymentCheck| {
+            let line = check.payment.as_ref().filter(|line| line.file().is_some());
+            line.is_some_and(|line| has_other_money(check) || line.run.as_deref() == Some(payments.run.as_str()))
+        };
+        let can_answer = !(are_changed && open.iter().any(needs_replacement));
         let hints = [
             replacement.clone().filter(|_| are_changed),
-            is_saved.then(|| {
+            (!can_answer).then(|| "otherwise restore the rows".to_owned()),
+            (is_saved && can_answer).then(|| {
                 let words = match are_changed {
                     true => "to leave their payments as they are, write `same`",
                     false => "to decide each row, write `same` or `pay`",

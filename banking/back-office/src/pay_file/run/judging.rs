@@ -304,7 +304,7 @@ impl PayFile {
             earlier.remarks.insert(*place, state);
         }
         self.show(input, lines.into_iter());
-        if earlier.returned > 0 {
+        if earlier.returned > 0 && orders.iter().all(|order| order.identity().is_none()) {
             feedback::note(
                 "note:  a returned order is not paid again; to repay one that was returned in full, use a new order id, \
                  unless its code is AM05 (paid before)",

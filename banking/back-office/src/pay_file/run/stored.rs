@@ -250,6 +250,13 @@ impl PayFile {
         if !is_scheduled {
             later.clear();
         } else if options.schedule && options.date.is_none() && orders.iter().all(|order| order.execution.is_none()) {
+            if (is_declared || purpose != Purpose::Pay)
+                && !orders.is_empty()
+                && options.business_days.calendar.is_none()
+            {
+                let failure = self.input.fault("--schedule needs a date, but no row has one; nothing was paid");
+                return Err(failure.hint("add --date, or name the column of dates under [execution] in the layout"));
+            }
             feedback::note("note:  no row has an execution date, so --schedule delays nothing; --date gives one");
         }
         let has_one_date = later.len() == orders.len() && later.values().min() == later.values().max();

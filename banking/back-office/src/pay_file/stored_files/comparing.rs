@@ -206,9 +206,11 @@ impl Wanted<'_> {
             format!("stored file {name} of this run would still pay {lacking} orders that this file does not have")
         };
         if rows.is_empty() {
-            division
-                .warnings
-                .extend((lacking > 0).then(|| format!("{lacks}; `{}` cancels it", cancel_command(file.id()))));
+            // The files of a declared source share their default run, and their identities keep them apart.
+            let is_declared = left.values().next().is_some_and(|row| row.order.declared.is_some());
+            division.warnings.extend(
+                (lacking > 0 && !is_declared).then(|| format!("{lacks}; `{}` cancels it", cancel_command(file.id()))),
+            );
             return Ok(());
         }
         if lacking > 0 {

@@ -13,7 +13,8 @@ use http::StatusCode;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ops::Range;
 use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
-use syndic_api_schema::duplicates::matching::invoice_texts;
+use syndic_api_schema::duplicates::identities::canonical_invoice;
+use syndic_api_schema::duplicates::matching::{LOOK_BACK, invoice_texts};
 use syndic_api_schema::duplicates::spelling::{fold, invoice_reference, may_be_converted, text_digests};
 use syndic_api_schema::duplicates::{ExistingPayment, ExistingState, IntendedPayment, LACKS_HISTORY_STATUS, decisions};
 use syndic_api_schema::number::Whole;
@@ -85,7 +86,12 @@ impl Gathering<'_> {
         self.read_payments(&index, &lookups, &indexed)?;
         self.read_other_runs(&index, &indexed)?;
         self.read_targets()?;
-        let by_hand = self.paid.values().chain(&self.unpaid).filter(|each| each.order.is_none());
+        let is_declared = self.is_declared();
+        let is_single = |each: &ExistingPayment| {
+            each.identity.is_none() && each.kind.is_some_and(|own| own != PaymentRecordKind::Payout)
+        };
+        let all = self.paid.values().chain(&self.unpaid);
+        let by_hand = all.filter(|each| each.order.is_none() || (is_declared && is_single(each)));
         let names = by_hand.filter_map(|each| decisions::identities(each).next());
         let mut names: BTreeMap<Term, String> = names.map(|name| (terms::decision_term(&name), name)).collect();
         self.named = index.present(names.keys().copied())?.iter().filter_map(|term| names.remove(term)).collect();
@@ -157,12 +163,28 @@ impl Gathering<'_> {
             }
             lookups.add(between.named(&fold(id)), since, 1);
             if let Some(invoice) = row.canonical_invoice() {
+                let spellings = row.undeclared_invoices().into_iter().map(|other| canonical_invoice(&other));
                 // For a stored line, the clerk's check has looked further back.
                 since = if row.invoice.is_some() { retained } else { since };
-                let names =
-                    row.invoice.as_deref().map(fold).into_iter().chain([invoice]).map(|name| between.named(&name));
+                let names = row
+                    .invoice
+                    .as_deref()
+                    .map(fold)
+                    .into_iter()
+                    .chain([invoice])
+                    .chain(spellings)
+                    .map(|name| between.named(&name));
                 let texts = invoice_texts(row).into_iter().map(|text| between.described(text));
                 names.chain(texts).for_each(|term| lookups.add(term, since, 1));
+            }
+            if let Some(payee) = row.payee.as_ref().filter(|_| row.invoice.is_some() || row.period.is_some()) {
+                // A payment by hand may have no text, and a contract may have been paid in advance under another number.
+                let start = row
+                    .period_start()
+                    .map_or(self.now.get().saturating_sub(LOOK_BACK), |start| start.saturating_sub(RECENT_PERIOD));
+                let start = start.clamp(retained, recent);
+                lookups.add(pair_term(row.payer.0, payee.0), start, 1);
+                since = since.min(start);
             }
             if let Some((decision, payee)) = decision.zip(row.payee.as_ref()) {
                 let start = decision.time.saturating_sub(RECENT_PERIOD);
@@ -183,6 +205,8 @@ impl Gathering<'_> {
             // A copy of a file can come at any time after its stated date.
             let stated =
                 row.due.filter(|_| request.ids_may_be_generated).map_or(recent, |due| due.0.clamp(retained, recent));
+            let stated =
+                row.period_start().map_or(stated, |start| start.saturating_sub(LOOK_BACK).clamp(retained, stated));
             texts
                 .iter()
                 .filter(|_| row.order.is_some())
@@ -294,7 +318,7 @@ impl Gathering<'_> {
             self.read_payments(index, &Lookups { terms, ..Lookups::default() }, heights)?;
         }
         runs.into_iter().try_for_each(|((owner, is_collection, run), found)| {
-            self.read_orders(owner, run_prefix(owner, is_collection, &run), 2 * found + 1, &|_| true)
+            self.read_orders(owner, run_prefix(owner, is_collection, &run), 2 * found + 1, &|_| true).map(drop)
         })
     }
 
@@ -310,13 +334,12 @@ impl Gathering<'_> {
             .flat_map(decisions::identities)
             .collect();
         for (place, decision) in &mut self.decisions {
-            let key = self.request.payments.get(*place).and_then(|row| decisions::row_key(row, decision.was_paid));
-            let Some((key, at)) = key.zip(self.service.locate(&decision.transaction)?.filter(|at| at.height >= first))
-            else {
-                continue;
-            };
-            let target = reader
-                .any_at((at.height, at.position), |posted| Some(decisions::target(&key, posted.instructions?)))?;
+            let at = self.service.locate(&decision.transaction)?.filter(|at| at.height >= first);
+            let Some((row, at)) = self.request.payments.get(*place).zip(at) else { continue };
+            let target = reader.any_at((at.height, at.position), |posted| {
+                let instructions = posted.instructions?;
+                decisions::row_keys(row, decision.was_paid).map(|key| decisions::target(&key, instructions)).max()
+            })?;
             decision.target =
                 target.flatten().filter(|target| is_whole || !decision.was_paid || known.contains(target));
         }

@@ -59,27 +59,25 @@ impl Gathering<'_> {
         self.request.payments.iter().any(|row| row.identity.is_some() || row.invoice.is_some())
     }
 
-    /// Reads each attempt to pay a row's identity. If there is none, an invoice may have been paid under another name of its supplier,
-    /// and a salary to another account.
+    /// Reads each attempt to pay a row's identity. An invoice may also have been paid under another name of its supplier, and a
+    /// salary to another account.
     pub(super) fn read_identities(&mut self) -> Result<(), Failure> {
         for row in &self.request.payments {
             let (Some(identity), (owner, _)) = (row.declared_identity(), row.owner()) else { continue };
-            let mut is_paid = false;
+            let prefix = used_keys::paid_prefix(owner).then(&SLOT_PREFIX).then(&identity.subject);
+            let is_wanted = |paid: &Paid| is_period(identity) || is_counterparty(row, paid);
+            // Most rows are new, and need only this one read.
+            if self.read_orders(owner, prefix, NAMESAKES_MAX, &is_wanted)? == 0 {
+                continue;
+            }
             for attempt in 0..u16::MAX {
                 let stored = self.snapshot.get(&used_keys::paid(owner, identity.with_attempt(attempt).slot()))?;
                 match stored.and_then(|value| UsedKey::of(value, self.now)) {
                     Some(used) => self.add_order(owner, &used),
                     // The first attempt is forgotten first.
-                    None if attempt == 0 => continue,
+                    None if attempt == 0 => {}
                     None => break,
                 }
-                is_paid = true;
-            }
-            if !is_paid && (row.invoice.is_some() || is_period(identity)) {
-                let prefix = used_keys::paid_prefix(owner).then(&SLOT_PREFIX).then(&identity.subject);
-                self.read_orders(owner, prefix, NAMESAKES_MAX, &|paid| {
-                    is_period(identity) || is_counterparty(row, paid)
-                })?;
             }
         }
         Ok(())
