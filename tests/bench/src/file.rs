@@ -91,6 +91,34 @@ pub fn pay(extent: &Extent, report: &mut Report) {
     );
 }
 
+/// Pays one file of invoices with and without its declaration, each time on a new network.
+///
+/// # Panics
+/// An order is not paid.
+pub fn declared(extent: &Extent, report: &mut Report) {
+    let plain = format!("version = 2\n{LAYOUT}[end_to_end_id]\ncolumn = \"invoice\"\n");
+    let declaring = format!("{plain}[pays]\nkind = \"invoices\"\ninvoice.column = \"invoice\"\n");
+    let [undeclared, declared] = [("undeclared", plain), ("declared", declaring)].map(|(run, layout)| {
+        let running = Running::start(4, ACCOUNTS, Payees::Everybody);
+        let (network, accounts) = (&running.founded.network, &running.founded.accounts);
+        std::fs::write(network.path("layout.toml"), layout).unwrap();
+        write_keys(accounts, &network.path("keys"));
+        let used = meters::Used::by_all(&network.nodes).cpu_seconds;
+        let paid = pay_rows(network, accounts, (run, true), extent.orders, payroll(0));
+        (f64::from(extent.orders) / paid.seconds, meters::Used::by_all(&network.nodes).cpu_seconds - used)
+    });
+    report.set(
+        "declared",
+        json!({
+            "orders": extent.orders,
+            "undeclared_per_second": undeclared.0.round(),
+            "declared_per_second": declared.0.round(),
+            "ratio": rounded(declared.0 / undeclared.0, 2),
+            "node_cpu_ratio": rounded(declared.1 / undeclared.1, 2),
+        }),
+    );
+}
+
 fn payroll(payer: u32) -> impl Fn(u32) -> (u32, u32) {
     move |number| (payer, 2 + number % (ACCOUNTS - 2))
 }
@@ -111,13 +139,27 @@ fn pay_file(
     count: u32,
     parties: impl Fn(u32) -> (u32, u32),
 ) -> Measured {
-    let mut text = "order_id;bank_from;account_from;bank_to;account_to;amount;asset\n".to_owned();
+    pay_rows(network, accounts, (run, false), count, parties)
+}
+
+/// The same, optionally with a column of invoice numbers.
+fn pay_rows(
+    network: &Network,
+    accounts: &Accounts,
+    (run, has_invoices): (&str, bool),
+    count: u32,
+    parties: impl Fn(u32) -> (u32, u32),
+) -> Measured {
+    let heading = if has_invoices { ";invoice" } else { "" };
+    let mut text = format!("order_id;bank_from;account_from;bank_to;account_to;amount;asset{heading}\n");
     for number in 0..count {
         let (from, to) = parties(number);
         let (from, to) = (accounts.id(from), accounts.id(to));
         // No two rows are alike, as in a real file.
         let amount = syndic_types::numbers::Amount::new(u64::from(number / (ACCOUNTS - 2)) + 1).to_decimal(2);
-        writeln!(text, "{number};{};{from};{};{to};{amount};{ASSET}", from.institution, to.institution).unwrap();
+        let invoice = if has_invoices { format!(";INV-{number}") } else { String::new() };
+        writeln!(text, "{number};{};{from};{};{to};{amount};{ASSET}{invoice}", from.institution, to.institution)
+            .unwrap();
     }
     let [file, layout, keys] = [&format!("{run}.csv"), "layout.toml", "keys"].map(|name| network.argument(name));
     std::fs::write(&file, text).unwrap();

@@ -52,6 +52,8 @@ enum Case {
     Nodes,
     /// A file of orders
     File,
+    /// A file of invoices that declares them, beside the same file undeclared
+    Declared,
     /// One validator slow or cut off, and nobody with a quorum
     Links,
     /// A stalled replica, beside no replica
@@ -158,8 +160,8 @@ fn main() -> ExitCode {
     }
     let mut report = Report::default();
     for case in Case::value_variants() {
-        // A short chain is not worth a snapshot, and long links take long whatever the extent.
-        let is_slow = matches!(case, Case::Join | Case::Distance);
+        // A short chain is not worth a snapshot, long links take long whatever the extent, and short files compare nothing.
+        let is_slow = matches!(case, Case::Join | Case::Distance | Case::Declared);
         let is_left_out = arguments.only.is_empty() && (*case == Case::Scale || arguments.quick && is_slow);
         if is_left_out || !arguments.only.is_empty() && !arguments.only.contains(case) {
             continue;
@@ -184,6 +186,7 @@ fn main() -> ExitCode {
             Case::Interbank => interbank::interbank(&extent, &mut report),
             Case::Nodes => cases::nodes(&extent, &mut report),
             Case::File => file::pay(&extent, &mut report),
+            Case::Declared => file::declared(&extent, &mut report),
             Case::Distant => links::distant(&extent, &mut report),
             Case::Distance => syndic_bench::distance::distance(&extent, &mut report),
             Case::Links => links::links(&extent, &mut report),
