@@ -198,7 +198,9 @@ pub fn finding(name: &str, check: &PaymentCheck, other: &str, assets: &AssetBook
             (_, Some(Reason::MangledId)) => format!("the id of {name} looks mangled by a spreadsheet"),
             (_, Some(Reason::RepeatedRow)) => format!("{name} has the same payee, amount and id as {other}"),
             (Status::Paid, _) => format!("{name} was decided to be a payment that is older than this node's history"),
-            _ => format!("{name} was decided to be another payment, but that one was not made"),
+            _ => format!(
+                "{name} was decided to be another payment, but that one was not made, or went to another account"
+            ),
         };
     };
     let text = payment_text(payment, assets);
@@ -206,6 +208,10 @@ pub fn finding(name: &str, check: &PaymentCheck, other: &str, assets: &AssetBook
         Status::New if payment.state == ExistingState::Returned => {
             format!("{text} was returned in full, so paying it again is no duplicate")
         }
+        Status::New if check.differs.iter().any(|name| matches!(name.as_str(), "payer" | "payee")) => format!(
+            "the same invoice number and amount as {text}, with another account: only a supplier number in the layout shows \
+             whether that is the same supplier"
+        ),
         Status::New if check.reason == Some(Reason::Reference) => format!("the same payee and reference as {text}"),
         Status::New => format!("the same payee and amount as {text}"),
         Status::Cancelled => format!("{text} was not paid"),
@@ -224,8 +230,12 @@ pub fn finding(name: &str, check: &PaymentCheck, other: &str, assets: &AssetBook
                 true => "if it is for a later payday, correct the period",
                 false => "if it is another year's invoice, add the year to its number",
             };
-            format!("{name} was paid long ago as {text}: {advice}")
+            format!("{name} was already paid as {text}, and is due again: {advice}")
         }
+        Status::Resembles if check.reason == Some(Reason::Identity) && check.differs == ["remittance"] => format!(
+            "{name} has the period and the employee or contract of {text}, but another text: if it is for somebody else, name \
+             the column that tells them apart under [pays.employee] in the layout"
+        ),
         _ if check.reason == Some(Reason::Identity) => {
             let changes =
                 (!check.differs.is_empty()).then(|| format!(", with another {}", check.differs.join(" and ")));

@@ -5,6 +5,7 @@
 mod keys;
 mod outstanding;
 mod payments;
+mod prepaid;
 mod returns;
 mod settling;
 mod waiting;
@@ -132,6 +133,7 @@ impl Inquiry<'_> {
         self.name_customers(&mut findings).await?;
         self.add_waiting(&mut findings).await?;
         self.add_outstanding(&outstanding, &mut findings).await?;
+        self.add_prepaid(&outstanding, &mut findings).await?;
         self.add_expiring_keys(&mut findings).await?;
         if !self.head.is_current {
             let time = self.period.zone.text(self.head.time);

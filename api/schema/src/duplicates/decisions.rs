@@ -41,11 +41,10 @@ pub fn row_key(row: &IntendedPayment, was_paid: bool) -> Option<KeyText> {
 }
 
 /// The first keys that a decision about a row can have. A new decision uses the first, which for a declared row follows from its
-/// identity, and so holds in any run.
+/// identity, and so holds in any run and for any account.
 pub fn row_keys(row: &IntendedPayment, was_paid: bool) -> impl Iterator<Item = KeyText> {
     let of_identity = row.declared_identity().and_then(|identity| {
-        let details =
-            (row.payer.0, row.payee.as_ref().map(|payee| payee.0), row.asset.0, row.amount.map(|amount| amount.0));
+        let details = (row.asset.0, row.amount.map(|amount| amount.0));
         format!("{DECISION_PREFIX}{}", short(("same identity", was_paid, identity, details))).parse().ok()
     });
     of_identity.into_iter().chain(row_key(row, was_paid))

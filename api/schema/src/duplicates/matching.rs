@@ -307,6 +307,9 @@ impl<'a> Matcher<'a> {
                     self.claimed.extend(found.iter().map(|(number, _)| number));
                     PaymentCheck { differs: Vec::new(), ..verdict(status_of(last.payment), Reason::Decision, &last) }
                 }
+                Some((_, pair)) if row.identity.is_some() && pair.payment.state == ExistingState::Returned => {
+                    verdict(Status::Resembles, Reason::Returned, &pair)
+                }
                 Some((number, pair)) => {
                     let is_same = pair.has_same_money();
                     // A payment can settle only one row in full.
@@ -373,6 +376,7 @@ impl<'a> Matcher<'a> {
 
         self.find_undeclared_payments();
         self.find_other_spellings(Shares);
+        self.find_other_accounts(Shares);
         self.find_payments_of_periods();
         self.show_repayments();
         self.round((Reason::Reference, Claims), names, &|pair| pair.has_same_money() && pair.repeats_invoice());
@@ -407,6 +411,7 @@ impl<'a> Matcher<'a> {
             });
         }
         self.find_other_spellings(Warns);
+        self.find_other_accounts(Warns);
         self.warn_of_payments_by_hand();
         self.round((Reason::Reference, Warns), names, &Pair::has_same_reference);
         self.round((Reason::Details, Warns), money, &|pair| {

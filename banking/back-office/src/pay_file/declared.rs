@@ -113,8 +113,9 @@ pub fn identify(orders: &mut Vec<Order>, faults: &mut Vec<Fault>, declaration: &
         (own.identity, own.is_enforced) = (Some(identity), is_enforced);
         if let Some(first) = first {
             return Err(format!(
-                "row {first} pays {} too: delete one, or number the parts under [pays.part]",
-                own.name()
+                "row {first} pays {} too: delete one only if it is a copy; otherwise {}number the parts under [pays.part]",
+                own.name(),
+                if own.is_invoice { "" } else { "name the column that tells them apart under [pays.employee], or " }
             ));
         }
         order.id = result.order.map_or_else(|| order.id.clone(), |id| id.0);

@@ -82,7 +82,7 @@ impl Inquiry<'_> {
         Ok(())
     }
 
-    fn of_group(&self, kind: &'static str, group: &Group<'_>) -> Exception {
+    pub(super) fn of_group(&self, kind: &'static str, group: &Group<'_>) -> Exception {
         let first = group.first;
         let is_payer = self.owns(Some(&first.payer));
         let base = match (group.all, first.amount) {

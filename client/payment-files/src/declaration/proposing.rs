@@ -4,7 +4,7 @@ use super::{Declaration, Field, Pays, period_of};
 use crate::tables::dictionary::{EMPLOYEE, INVOICE, PART, PERIOD, SUPPLIER};
 use crate::tables::headings::{Headed, place_among, place_of};
 use crate::tables::rows::Row;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// How many rows are looked at.
 const SAMPLE_ROWS: usize = 2_000;
@@ -92,6 +92,11 @@ impl Sample<'_> {
         self.headed(PERIOD).or_else(in_text)
     }
 
+    fn is_unique(&self, column: &str) -> bool {
+        let mut seen = BTreeSet::new();
+        self.cells(column).all(|cell| !cell.is_empty() && seen.insert(cell))
+    }
+
     fn has_split_salaries(&self, employee: &Field, account: &str) -> bool {
         let mut accounts = BTreeMap::new();
         let mut pairs = self.cells(&employee.column).zip(self.cells(account)).filter(|(number, _)| !number.is_empty());
@@ -132,7 +137,11 @@ pub fn propose(
             let is_split =
                 |(employee, account)| declaration.part.is_none() && sample.has_split_salaries(employee, account);
             let split_by_account = employee.as_ref().zip(known.account).is_some_and(is_split);
-            let employee = employee.or(known.mandate.map(Field::whole));
+            // One mandate may serve several contracts, which then differ in their texts.
+            let by_text =
+                || known.text.filter(|text| declaration.part.is_none() && period.is_none() && sample.is_unique(text));
+            let contract = known.mandate.map(|own| if sample.is_unique(own) { own } else { by_text().unwrap_or(own) });
+            let employee = employee.or(contract.map(Field::whole));
             Declaration { source: Some(source.to_owned()), split_by_account, period, employee, ..declaration }
         }
     }))

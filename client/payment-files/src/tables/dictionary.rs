@@ -47,7 +47,9 @@ pub const INVOICE: &str = "invoice invoiceno invoicenumber invoicenr invoiceid i
 pub const SUPPLIER: &str = "supplierno suppliernumber supplierid suppliercode vendorno vendornumber vendorid vendorcode \
      creditorno lieferantennummer lieferantennr kreditorennummer 供应商编号 供应商编码";
 pub const EMPLOYEE: &str = "employeeid employeeno employeenumber staffno staffnumber staffid personnelno personnelnumber \
-     payrollno contractno contractnumber memberno personalnummer personalnr vertragsnummer 工号 员工编号 合同编号";
+     payrollno contractno contractnumber contractid memberno membernumber memberid pupilno pupilnumber \
+     pupilid studentno studentnumber studentid childno childid tenantno tenantid leaseno unitno policyno subscriptionid \
+     personalnummer personalnr vertragsnummer mitgliedsnummer mitgliedsnr 学号 会员号 工号 员工编号 合同编号";
 pub const PERIOD: &str =
     "period payperiod payrollperiod month paymonth abrechnungsmonat monat zeitraum 月份 工资月份 所属期";
 pub const PART: &str = "part partno instalment instalmentno installment installmentno teilzahlung 期数";

@@ -188,3 +188,66 @@ fn options_about_dates_that_would_do_nothing_are_refused() {
     office.run(&format!("$PAY rows.csv --run next-day --early --replace {file}")).done();
     assert_eq!(office.received(), [700, 0]);
 }
+
+#[test]
+fn a_paid_invoice_is_a_question_when_its_supplier_has_a_new_account() {
+    let office = paying("invoices", &["Invoice no,Account,Amount", "RE-1,@0,7.00"]);
+    office
+        .run(&format!("$PAY rows.csv; {} --invoice RE-2; {}", by_hand("4.00", "Lift"), by_hand("5.00", "RE-3003")))
+        .done();
+    write(&office, &["Invoice no,Account,Amount", "RE-1,@1,7.00"]);
+    let warnings = office.json("$PAY rows.csv --run later --dry-run")["warnings"].to_string();
+    assert!(warnings.contains("with another account"), "{warnings}");
+    write(&office, &["Supplier no,Invoice no,Account,Amount", "2,RE-3003,@0,5.00"]);
+    declare(&office, "--payer $EMPLOYER --pays invoices");
+    office.stopped_as_similar("$PAY rows.csv");
+    office.run(&format!("$PAY rows.csv {}", answering_first("same"))).done();
+    for row in ["2,RE-2,@1,4.00", "2,RE-3003,@1,5.00"] {
+        write(&office, &["Supplier no,Invoice no,Account,Amount", row]);
+        office.stopped_as_similar("$PAY rows.csv --run later");
+    }
+    assert_eq!(office.received(), [1600, 0]);
+}
+
+#[test]
+fn an_invoice_whose_payment_by_hand_came_back_can_be_paid_once_more() {
+    let office = paying("invoices", &["Invoice no,Account,Amount", "RE-3003,@0,5.00"]);
+    office.run(&format!("{} --end-to-end-id RE-3003", by_hand("5.00", "Lift"))).done();
+    office.stopped_as_similar("$PAY rows.csv");
+    office.run(&format!("$PAY rows.csv {}; rm -f *questions.csv", answering_first("same"))).done();
+    let payment = office.json("syndic payments --end-to-end-id RE-3003 --json")["payments"][0]["payment"].clone();
+    office.run(&format!("syndic return {payment} --code AC04 $BOB")).done();
+    office.refused("$PAY rows.csv", "were paid and returned");
+    assert_eq!(office.json(&format!("$PAY rows.csv {}", answering_first("pay")))["paid"], 1);
+    assert_eq!(office.json("$PAY rows.csv")["paid_before"], 1);
+    assert_eq!(office.received(), [500, 0]);
+}
+
+#[test]
+fn the_fees_of_two_children_under_one_mandate_are_told_apart() {
+    let office = Office::open();
+    let grant = format!("--payer $EMPLOYER --creditor {} --asset EUR --max-each 40.00 $ALICE", STAFF[0]);
+    office.run(&format!("syndic mandate grant M-1 {grant}")).done();
+    let fees = |names: &[&str]| {
+        let rows: Vec<String> = names.iter().map(|name| format!("M-1,@E,12.00,Fee {name}")).collect();
+        write(&office, &["Mandate,Payer account,Amount,Text", &rows.join("\n")]);
+    };
+    let propose = |source| declare(&office, &format!("--payee {} --pays periods --source {source}", STAFF[0]));
+    let collect = format!("{COLLECT} --period $(date -u +%Y-%m)");
+    fees(&["Ann"]);
+    propose("meals");
+    office.run(&collect).done();
+    fees(&["Ben"]);
+    office.refused(&collect, "[pays.employee]");
+
+    fees(&["Cy", "Di"]);
+    propose("fees");
+    office.run(&by_hand("12.00", "Fee Di")).done();
+    let said = office.stopped_as_similar(&format!("rm *questions.csv; {collect} --schedule {IN_FIVE_DAYS}"));
+    assert!(said.contains("line 3") && !said.contains("line 2"), "{said}");
+    office.run(&format!("{collect} --schedule {IN_FIVE_DAYS} {}", answering_first("same"))).done();
+    let exceptions = || office.run(&format!("syndic exceptions {} --json", STAFF[0])).out;
+    assert!(!exceptions().contains("collection-may-be-paid"));
+    office.run(&by_hand("12.00", "Fee Cy")).done();
+    assert!(exceptions().contains("collection-may-be-paid"));
+}

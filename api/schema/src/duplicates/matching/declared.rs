@@ -108,6 +108,11 @@ impl<'a> Matcher<'a> {
                         differs.push("due".to_owned());
                         Status::Resembles
                     }
+                    // Two children may share a mandate, and two jobs a staff number.
+                    _ if pair.row.period.is_some() && pair.texts_differ() => {
+                        differs.push("remittance".to_owned());
+                        Status::Resembles
+                    }
                     // Its key answers for a retry.
                     _ if is_own => return,
                     _ => status_of(pair.payment),

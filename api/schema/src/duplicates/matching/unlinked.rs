@@ -3,7 +3,7 @@
 
 use super::{Effect, Matcher, Reason, Row};
 use crate::duplicates::ExistingState;
-use crate::duplicates::identities::{DISTINCT_BYTES_MIN, is_period, source_and_period};
+use crate::duplicates::identities::{DISTINCT_BYTES_MIN, Namespace, Party, is_period, source_and_period};
 use crate::duplicates::rules::{Pair, Terms};
 use crate::duplicates::spelling::names_month;
 use crate::payment_record::PaymentRecordKind;
@@ -129,6 +129,34 @@ impl<'a> Matcher<'a> {
         self.rows = rows;
     }
 
+    /// Finds the payments of a row's invoice and amount for which another account stood for the supplier. The supplier may have
+    /// changed its account since. Without a supplier number, the row may equally be another supplier's, so it gets only a warning.
+    pub(super) fn find_other_accounts(&mut self, effect: Effect) {
+        let stated = self.stated_identities();
+        let index = self.index(|each| {
+            let own = each.terms.identity.filter(|own| !stated.contains(&(each.terms.owner, own.with_attempt(0))))?;
+            Some((each.terms.owner, own.subject, own.part, each.terms.money))
+        });
+        let mut rows = std::mem::take(&mut self.rows);
+        for (row, intended) in rows.iter_mut().zip(&self.request.payments).filter(|(row, _)| row.is_open()) {
+            let Some((own, invoice)) = row.identity.zip(intended.invoice.as_deref()) else { continue };
+            let names = Namespace { kind: intended.owner().1, secret: "" };
+            let is_by_account = |terms: &Terms<'_>| {
+                let account = if terms.owner.1 { Some(terms.parties.0) } else { terms.parties.1 };
+                let derived = account.map(|account| names.invoice(Party::Account(account), invoice, own.part).party);
+                derived == terms.identity.map(|identity| identity.party)
+            };
+            let is_alike =
+                |pair: &Pair<'_>| !is_by_account(pair.row) || (effect == Effect::Warns && !pair.texts_differ());
+            let accepts = |pair: Pair<'_>| may_stand_for_row(&pair) && is_by_account(pair.other) && is_alike(&pair);
+            let mut numbers =
+                index.get(&(row.terms.owner, own.subject, own.part, row.terms.money)).into_iter().flatten();
+            let found = numbers.find(|number| self.pair(row, **number).is_some_and(accepts));
+            row.found = found.map(|number| (*number, Reason::Reference, effect));
+        }
+        self.rows = rows;
+    }
+
     /// Finds the payments that may have paid a row's period: by hand, under another contract number, or under a mistyped period.
     pub(super) fn find_payments_of_periods(&mut self) {
         if self.rows.iter().all(|row| row.terms.period.is_none()) {
@@ -151,7 +179,12 @@ impl<'a> Matcher<'a> {
         self.find_between_parties((Reason::Correction, Effect::Shares), is_unstated, |pair| {
             has_same_period(pair) == Some(false) && pair.waits_for_same_day() == Some(true)
         });
-        self.find_between_parties((Reason::Amount, Effect::Claims), |each| !each.is_decided, may_pay_period);
+        let is_free = |each: &super::Existing<'_>| !each.is_decided;
+        self.find_between_parties((Reason::Amount, Effect::Claims), is_free, |pair| {
+            pair.has_same_text() && may_pay_period(pair)
+        });
+        // With another text, it may be for any of the rows that have its amount.
+        self.find_between_parties((Reason::Amount, Effect::Shares), is_free, may_pay_period);
     }
 
     /// Warns of a recent payment by hand that has an invoice's payee and amount.

@@ -231,7 +231,7 @@ impl PayFile {
             |check: &PaymentCheck| check.payment.as_ref().filter(|own| own.run.as_deref() == Some(run))?.order.clone();
         let has_moved = |check: &PaymentCheck| {
             (check.status == Status::Resembles || check.reason == Some(Reason::Decision))
-                && !matches!(check.reason, Some(Reason::Key | Reason::Returned))
+                && !matches!(check.reason, Some(Reason::Key | Reason::Returned | Reason::Identity))
                 && id_in_run(check).is_some_and(|id| check.free_order.is_some() || taken.contains(&id))
         };
         for (&place, check) in &findings.checks {
@@ -387,7 +387,7 @@ impl PayFile {
                 &error,
                 match has_other_money(wrong.check) {
                     true => "answer `same`, and pay what is still owed in a row with the next part number",
-                    false => "correct the period or the invoice number, or answer `same`",
+                    false => "correct the row or the layout, or answer `same`",
                 },
             ));
         }
@@ -398,6 +398,9 @@ impl PayFile {
         }
         let is_matched = |check: &&PaymentCheck| check.payment.is_some();
         let found = match open.iter().any(is_matched) {
+            true if open.iter().all(|check| identities::is_changed(check) && check.differs == ["due"]) => {
+                "have dates that contradict their earlier payments"
+            }
             true if open.iter().all(|check| identities::is_changed(check)) => "differ from their earlier payments",
             true if open.iter().all(|check| check.reason == Some(Reason::Returned)) => "were paid and returned",
             true if open.iter().all(|check| check.reason == Some(Reason::Key)) => {
@@ -428,7 +431,7 @@ impl PayFile {
             (!can_answer).then(|| "otherwise restore the rows".to_owned()),
             (is_saved && can_answer).then(|| {
                 let words = match are_changed {
-                    true => "to leave their payments as they are, write `same`",
+                    true => "pay a remainder in a row with the next part number; to leave their payments as they are, write `same`",
                     false => "to decide each row, write `same` or `pay`",
                 };
                 format!("{words} in the first column of {0}, and add --decisions {0}", file.display())

@@ -65,7 +65,8 @@ impl Gathering<'_> {
         for row in &self.request.payments {
             let (Some(identity), (owner, _)) = (row.declared_identity(), row.owner()) else { continue };
             let prefix = used_keys::paid_prefix(owner).then(&SLOT_PREFIX).then(&identity.subject);
-            let is_wanted = |paid: &Paid| is_period(identity) || is_counterparty(row, paid);
+            let has_amount = |paid: &Paid| row.amount.is_some_and(|own| own.0 == paid.details.amount.get());
+            let is_wanted = |paid: &Paid| is_period(identity) || is_counterparty(row, paid) || has_amount(paid);
             // Most rows are new, and need only this one read.
             if self.read_orders(owner, prefix, NAMESAKES_MAX, &is_wanted)? == 0 {
                 continue;
