@@ -20,6 +20,7 @@ pub(crate) mod bookings;
 pub(crate) mod campaigns;
 mod cards;
 mod cases;
+mod catalogue;
 mod checkouts;
 mod customers;
 mod deposits;
@@ -96,6 +97,7 @@ use axum::middleware::{from_fn, from_fn_with_state};
 use std::sync::Arc;
 use syndic_api_schema::bank::{ALERTS, BANK, BANK_REQUEST, BANK_REQUESTS, SHOPS, TOP_UP_INSTRUCTIONS};
 use syndic_api_schema::bank_records;
+use syndic_api_schema::catalogue::{CATALOGUE, VOUCHER_AVAILABILITY};
 use syndic_api_schema::families::authority::{CONSENTS, SUCCESSORS};
 use syndic_api_schema::families::checkout::orders::{CHECKOUT_PLAN, MANDATE_ALLOWANCE, SHOP_ORDER};
 use syndic_api_schema::families::checkout::{CHECKOUT, CHECKOUTS};
@@ -137,7 +139,7 @@ macro_rules! routed {
                      followed by 64 and 128 hexadecimal digits respectively. Errors are RFC 9457 problem details; branch \
                      on their `code`."
             ),
-            components(schemas(Problem)),
+            components(schemas(Problem, syndic_api_schema::catalogue::CatalogueOrder, syndic_api_schema::catalogue::CatalogueSection)),
             paths($($module::$handler),*)
         )]
         pub(crate) struct Description;
@@ -211,6 +213,8 @@ routed! {
     get routes::OFFER => offers::get_offer (Read, Open, Public) State;
     get routes::VOUCHERS => vouchers::list_vouchers (Read, Scoped, Public) State;
     get routes::VOUCHER => vouchers::get_voucher (Read, Scoped, Public) State;
+    get VOUCHER_AVAILABILITY => catalogue::get_voucher_availability (Read, Scoped, Public) State;
+    get CATALOGUE => catalogue::list_catalogue (Read, Scoped, Public) State;
     get routes::REQUESTS => payment_requests::list_requests (Read, OfQuery(&["account"]), Signed) State;
     get routes::REQUEST => payment_requests::get_request (Read, Open, Public) State;
     get CHECKOUTS => checkouts::list_checkouts (Read, OfQuery(&["account"]), Signed) Current;

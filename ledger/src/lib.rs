@@ -67,6 +67,8 @@ pub use families::idempotency::{is_repeat, is_repeat_with_moved_key};
 pub use families::settlement::cycle::{Forecast, settlement_preview};
 #[doc(hidden)]
 pub use families::standing_order::standing_order_of;
+#[doc(hidden)]
+pub use families::voucher::availability::{Availability, Obstacle, voucher_availability};
 pub use families::{reservation, reservation_prefixes};
 pub use genesis::{found, genesis_state};
 #[doc(hidden)]

@@ -122,6 +122,8 @@ pub struct ProtocolConfig {
     pub cancellations_report_payments: bool,
     /// Whether a checkout for a mandate can be accepted by amending the mandate that the payer has already.
     pub checkouts_change_plans: bool,
+    /// Whether an exchange is refused, and an auction ends unsold, if the rest of a voucher's budget cannot pay it.
+    pub exchanges_need_budget: bool,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -178,6 +180,7 @@ const V1: ProtocolConfig = ProtocolConfig {
     payments_have_identities: false,
     cancellations_report_payments: false,
     checkouts_change_plans: false,
+    exchanges_need_budget: false,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -251,6 +254,7 @@ const V6: ProtocolConfig = ProtocolConfig {
     payments_have_identities: true,
     cancellations_report_payments: true,
     checkouts_change_plans: true,
+    exchanges_need_budget: true,
     ..V5
 };
 

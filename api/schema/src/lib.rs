@@ -24,6 +24,7 @@ pub mod block;
 #[doc(hidden)]
 pub mod booked;
 pub mod booking;
+pub mod catalogue;
 pub mod coverage;
 pub mod duplicates;
 pub mod election;

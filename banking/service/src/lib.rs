@@ -14,6 +14,7 @@ pub mod duplicates;
 pub mod failure;
 pub mod history;
 pub mod limits;
+pub mod market;
 pub mod objects;
 pub mod reports;
 pub mod review;
@@ -71,6 +72,8 @@ pub struct Service {
     pub(crate) ended_terms: references::EndedTerms,
     pub leaders: leaders::Leaders,
     pub accounts: account_index::AccountIndex,
+    /// Shared by all listeners.
+    pub(crate) catalogue: Arc<market::index::Cache>,
     /// Shared by all listeners, because the index can be opened only once.
     pub search: Arc<search_index::Search>,
     /// Shared by all listeners.
@@ -110,6 +113,7 @@ impl Service {
             ended_terms: references::EndedTerms::default(),
             leaders: leaders::Leaders::default(),
             accounts: account_index::AccountIndex::default(),
+            catalogue: Arc::default(),
             search: Arc::default(),
             bank_store,
             bank_turns: Arc::new(Semaphore::new(BANK_TURNS_MAX)),
@@ -124,6 +128,7 @@ impl Service {
     /// A service for another listener, with queues and caches of its own.
     pub fn with_own_queues(&self) -> Self {
         Self {
+            catalogue: self.catalogue.clone(),
             search: self.search.clone(),
             ..Self::new(self.shared.clone(), self.bank_store.clone(), self.gateways.clone())
         }

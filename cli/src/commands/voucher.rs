@@ -1,5 +1,7 @@
 //! `syndic voucher`: issue vouchers, and redeem them.
 
+mod availability;
+
 use crate::commands::offer::leg;
 use crate::context::{GlobalArguments, amount_text};
 use crate::submission::acting::{Secret, Signed, SigningArguments, act, act_signed, with_reference};
@@ -37,6 +39,10 @@ pub(crate) enum VoucherCommand {
         /// Asset code of the voucher type
         asset: String,
     },
+    /// Say whether a voucher can be used now, at which shops, and why not
+    Check(availability::Check),
+    /// As a shop, agree to accept another's voucher, so that its card names the shop
+    Agree(availability::Agree),
     /// Present a voucher to a cashier: print a redemption code that is valid for a few minutes
     #[command(visible_alias = "show")]
     Present(Present),
@@ -210,6 +216,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &VoucherCommand) -> R
             });
             Ok(())
         }
+        VoucherCommand::Check(check) => check.run(global, &client).await,
+        VoucherCommand::Agree(agree) => agree.run(global, &client, &book).await,
         VoucherCommand::Present(show) => present(global, &client, &book, show).await,
         VoucherCommand::Accept(accept) => {
             let code = secret_of(&accept.code)?;

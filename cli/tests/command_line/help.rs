@@ -293,6 +293,8 @@ const COMMANDS: &[&str] = &[
     "voucher create",
     "voucher list",
     "voucher terms",
+    "voucher check",
+    "voucher agree",
     "voucher present",
     "voucher accept",
     "voucher redeem",

@@ -19,11 +19,12 @@ impl Execution<'_, '_> {
 
     /// Refuses what is of no use to the account that agrees to buy it now. The receiver can bring about the last two causes
     /// itself, so an exchange that it has agreed to earlier checks only the expiry.
-    pub(crate) fn check_usable(&mut self, receiver: AccountId, asset: AssetCode) -> Result<(), Stop> {
+    pub(crate) fn check_usable(&mut self, receiver: AccountId, asset: AssetCode, units: Amount) -> Result<(), Stop> {
         if !self.config.exchanges_deliver {
             return Ok(());
         }
         self.check_valid_at(asset, self.now)?;
+        self.check_budget(receiver, asset, units)?;
         let redeemed = self.overlay.voucher_holder(receiver, asset)?.map_or(0, |holder| holder.redeemed);
         let is_useless = self.overlay.voucher_terms(asset)?.is_some_and(|state| {
             receiver != state.terms.fund
@@ -31,6 +32,14 @@ impl Execution<'_, '_> {
                     || state.terms.per_holder.is_some_and(|most| redeemed >= most))
         });
         if is_useless { Err(refused(Refusal::DeliveryUnusable(asset, receiver))) } else { Ok(()) }
+    }
+
+    /// From protocol 6, refuses vouchers that the rest of their budget cannot pay, unless their fund takes them back.
+    pub(crate) fn check_budget(&mut self, receiver: AccountId, asset: AssetCode, units: Amount) -> Result<(), Stop> {
+        let is_uncovered = self.config.exchanges_need_budget
+            && (self.overlay.voucher_terms(asset)?)
+                .is_some_and(|state| receiver != state.terms.fund && !state.budget_covers(units));
+        if is_uncovered { Err(refused(Refusal::DeliveryUnusable(asset, receiver))) } else { Ok(()) }
     }
 
     /// Refuses a reserved payment for which the payer no longer has enough unexpired points.

@@ -316,11 +316,15 @@ impl Execution<'_, '_> {
         }
     }
 
-    /// Refuses a sale whose lot or price has expired.
+    /// Refuses a sale whose lot or price has expired, or is no longer covered by its budget.
     fn check_deliverable(&mut self, state: &AuctionState) -> Result<(), Stop> {
         let (Some(best), lot, currency) = (state.best, state.auction.lot, state.auction.least.asset) else {
-            return Ok(());
+            // Nobody loses a deposit for not revealing a bid for a worthless lot.
+            let lot = state.auction.lot;
+            return state.sealed.iter().try_for_each(|bid| self.check_budget(bid.by, lot.asset, lot.amount));
         };
+        self.check_budget(best.by, lot.asset, lot.amount)?;
+        self.check_budget(state.auction.from, currency, state.price(&best))?;
         for (payer, asset, amount) in
             [(state.auction.from, lot.asset, lot.amount), (best.by, currency, state.price(&best))]
         {
@@ -419,7 +423,8 @@ impl Execution<'_, '_> {
         if state.auction.from == by {
             return Err(RefusalReason::SelfTransfer(by).into());
         }
-        self.check_usable(by, state.auction.lot.asset)?;
+        self.check_usable(by, state.auction.lot.asset, state.auction.lot.amount)?;
+        self.check_budget(state.auction.from, state.auction.least.asset, state.auction.least.amount)?;
         let is_sealed = matches!(state.auction.kind, AuctionKind::Sealed { .. });
         if is_sealed == seals { Ok(state) } else { Err(RefusalReason::OtherBids { is_sealed }.into()) }
     }

@@ -119,7 +119,7 @@ impl Execution<'_, '_> {
         asset: AssetCode,
         amount: Amount,
     ) -> Result<(), Stop> {
-        self.check_usable(to, asset)?;
+        self.check_usable(to, asset, amount)?;
         match quote.map_or(Ok(false), |key| self.use_firm_quote(key, amount))? {
             true => self.pay_reserved((from, to), asset, amount),
             false => self.pay((from, to), asset, amount),

@@ -171,13 +171,13 @@ impl Execution<'_, '_> {
         taker.may_act()?;
         maker.may_be_taken_from(self.config)?;
         for leg in &paid {
-            self.check_usable(from, leg.asset)?;
+            self.check_usable(from, leg.asset, leg.amount)?;
             self.pay((by, from), leg.asset, leg.amount)?;
         }
         for leg in &got {
             self.holding(from, leg.asset)?.may_be_taken_from(self.config)?;
             self.check_still_offered(from, leg.asset)?;
-            self.check_usable(by, leg.asset)?;
+            self.check_usable(by, leg.asset, leg.amount)?;
             self.pay_reserved((from, by), leg.asset, leg.amount)?;
         }
         let left: Vec<Amount> =

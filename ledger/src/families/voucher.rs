@@ -6,6 +6,7 @@
 //! - all vouchers of a sale together are worth at most what is bought for.
 
 mod audit;
+pub(crate) mod availability;
 mod checks;
 mod codes_serve_once;
 pub(crate) mod redemptions;

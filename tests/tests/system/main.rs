@@ -48,6 +48,7 @@ mod dev {
     mod auctions;
     mod books;
     mod cards;
+    mod catalogue;
     mod checkouts;
     mod command_retries;
     mod corrections;

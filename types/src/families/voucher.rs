@@ -70,6 +70,15 @@ pub struct VoucherTerms {
 }
 
 impl VoucherTerms {
+    /// The smallest purchase for which a voucher is worth something.
+    pub fn smallest_purchase(&self) -> Amount {
+        let least = match self.worth {
+            Worth::Share { basis_points, .. } => 10_000_u64.div_ceil(basis_points.max(1).into()),
+            Worth::Face(_) | Worth::Balance => 1,
+        };
+        self.spend_min.max(Amount::new(least))
+    }
+
     /// What so many units are worth for a purchase, or for what is left of it: one unit, unless it has a balance.
     pub fn worth_of(&self, units: Amount, spend: Amount) -> Amount {
         match self.worth {
@@ -95,6 +104,20 @@ pub struct VoucherTermsState {
     pub redeemed: u64,
     /// What the fund has paid for them, less what came back.
     pub paid: Amount,
+}
+
+impl VoucherTermsState {
+    /// Whether the rest of the budget can pay so many units. A voucher for a share of the purchase has no value of its own, and
+    /// counts with that for the smallest purchase.
+    pub fn budget_covers(&self, units: Amount) -> bool {
+        let each = match self.terms.worth {
+            Worth::Face(face) => face.get(),
+            Worth::Share { .. } => self.terms.worth_of(Amount::new(1), self.terms.smallest_purchase()).get(),
+            Worth::Balance => 1,
+        };
+        let left = self.terms.budget.map(|budget| budget.saturating_sub(self.paid.get()));
+        left.is_none_or(|left| each.checked_mul(units.get()).is_some_and(|value| value <= left.get()))
+    }
 }
 
 /// What an account did with vouchers of a kind.

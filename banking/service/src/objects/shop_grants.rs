@@ -20,7 +20,7 @@ use syndic_types::instruction::Actor;
 use syndic_types::state::{AccountState, InstitutionStatus, KeyPrefix, StateKey, StateValue};
 
 /// The tag of `rights::Key::Shop`.
-const SHOPS_TAG: u8 = 0;
+pub(crate) const SHOPS_TAG: u8 = 0;
 /// An account's list has no pages, because a cursor would name another shop's key.
 const WHOLE: PageLimit = PageLimit { listed: usize::MAX, read: usize::MAX };
 

@@ -113,7 +113,9 @@ impl Open<'_, '_, '_> {
                 self.execution.check_future_payee(payment.to, payment.asset)?;
             }
             for payments in [&clause.then, &clause.otherwise].into_iter().filter(|payments| is_exchange(payments)) {
-                payments.iter().try_for_each(|payment| self.execution.check_usable(payment.to, payment.asset))?;
+                payments
+                    .iter()
+                    .try_for_each(|payment| self.execution.check_usable(payment.to, payment.asset, payment.amount))?;
             }
             for condition in clause.conditions() {
                 let (Some(key), Condition::Paid { payment, .. }) = (expected(condition), condition) else { continue };

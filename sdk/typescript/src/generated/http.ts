@@ -888,6 +888,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/catalogue": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists and searches vouchers, points, currencies, offers or auctions. */
+        get: operations["list_catalogue"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/checkout-plan": {
         parameters: {
             query?: never;
@@ -3093,6 +3110,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/vouchers/{asset}/availability": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Says whether a voucher can be used now, later or never, at which shops, and why not.
+         * @description The node tries a redemption on a copy of the state. Nothing is changed.
+         */
+        get: operations["get_voucher_availability"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/wallets/{key}": {
         parameters: {
             query?: never;
@@ -5190,6 +5227,56 @@ export interface components {
             /** @description Its transaction. */
             transaction?: string;
         };
+        /** @description An asset of an item. */
+        CatalogueAsset: {
+            /** @description Its code. */
+            asset: components["schemas"]["AssetText"];
+            /**
+             * Format: int32
+             * @description Its decimal places.
+             */
+            decimals: number;
+            /** @description Its issuing institution. */
+            issuer: string;
+            /** @description Its kind. */
+            kind: components["schemas"]["AssetKind"];
+            /** @description Its name. */
+            name: string;
+            /** @description The shop that owes a voucher, or issues points. */
+            shop?: components["schemas"]["Shop"];
+            /** @description Its supply, in minor units. */
+            supply: components["schemas"]["Whole"];
+            /** @description For a voucher: its card, for the units of the item and for a holder that has redeemed none. */
+            voucher?: components["schemas"]["VoucherCard"];
+        };
+        /** @description A row of the catalogue. */
+        CatalogueItem: {
+            /** @description The asset itself; for an offer or an auction, those that it gives, and then those that it wants. */
+            assets: components["schemas"]["CatalogueAsset"][];
+            /** @description The auction, in that section. */
+            auction?: components["schemas"]["Auction"];
+            /** @description The offer, in that section. */
+            offer?: components["schemas"]["Offer"];
+            /** @description The public name of the seller, if it is a shop. */
+            seller_name?: string;
+        };
+        /**
+         * @description The order of a section.
+         * @enum {string}
+         */
+        CatalogueOrder: "newest" | "ending" | "price" | "name";
+        /** @description A page of the catalogue. */
+        CataloguePage: {
+            /** @description The items, as they are now. */
+            items: components["schemas"]["CatalogueItem"][];
+            /** @description Pass it as `after` for the next page. Absent on the last page. A page can be short, or empty, and still have it. */
+            next?: string;
+        };
+        /**
+         * @description A section of the catalogue.
+         * @enum {string}
+         */
+        CatalogueSection: "vouchers" | "points" | "currencies" | "offers" | "auctions";
         /** @description A payer's ceiling over all of its mandates. */
         Ceiling: {
             /** @description The asset. */
@@ -8346,6 +8433,8 @@ export interface components {
             payee?: components["schemas"]["AccountText"];
             /** @description The account that is debited. */
             payer: components["schemas"]["AccountText"];
+            /** @description With the `identity` of a period: that period, such as `2027-01`. The node compares it with the payment's date. */
+            period?: string;
             /** @description The remittance information. */
             remittance?: components["schemas"]["RemittanceText"];
             /** @description The run label of its order key. */
@@ -9453,6 +9542,23 @@ export interface components {
         NameMatch: "match" | "close-match" | "no-match" | "not-available";
         /** @description The name of a parameter, method or log entry. At most 32 bytes of UTF-8. */
         NameText: string;
+        /** @description A shop that a voucher's terms name. */
+        NamedShop: {
+            /** @description Its account. */
+            account: components["schemas"]["AccountText"];
+            /** @description Until when its agreement lasts, in milliseconds since 1970. Absent for the shop that owes the voucher. */
+            agreed_until?: components["schemas"]["Whole"];
+            /** @description For a shop in the caller's scope: the idempotency key that it claims to agree, or to renew its agreement. */
+            agreement_key?: components["schemas"]["IdempotencyKeyText"];
+            /** @description Whether it owes the voucher, or has agreed to accept it. Show no other shop to customers. */
+            has_agreed: boolean;
+            /** @description Its name. Outside the caller's scope, only a name that its bank has approved. */
+            label?: string;
+            /** @description What would refuse even the smallest purchase there. */
+            obstacle?: components["schemas"]["VoucherObstacle"];
+            /** @description The same, to withdraw its agreement. */
+            withdrawal_key?: components["schemas"]["IdempotencyKeyText"];
+        };
         /** @description The names of some accounts' holders. */
         NamesAnswer: {
             /** @description The first recorded name of each account. Accounts without a record or outside the caller's scope are omitted. */
@@ -14417,6 +14523,39 @@ export interface components {
             /** @description The merchant's sale number. At most 35 bytes of UTF-8. */
             sale?: string;
         };
+        /** @description All that a voucher's card shows. */
+        VoucherCard: {
+            /** @description The asset whose units are the vouchers. */
+            asset: components["schemas"]["AssetText"];
+            /**
+             * Format: int32
+             * @description The decimal places of its currency.
+             */
+            currency_decimals: number;
+            /**
+             * Format: int32
+             * @description Its decimal places: 0, except for a stored balance.
+             */
+            decimals: number;
+            /** @description Its name. */
+            name: string;
+            /** @description Why not now. With the status `now`: why only a part of its value can be used. */
+            obstacle?: components["schemas"]["VoucherObstacle"];
+            /** @description The funding account, which owes the voucher. */
+            owed_by: components["schemas"]["Shop"];
+            /** @description The total that was paid for them, in minor units of the currency. Absent like `redeemed`. */
+            paid?: components["schemas"]["Whole"];
+            /** @description The number of redemptions. Absent for a visitor of the public listener who has not signed for the funding account. */
+            redeemed?: components["schemas"]["Whole"];
+            /** @description The shops of its terms. */
+            shops: components["schemas"]["NamedShop"][];
+            /** @description When it can be used. */
+            status: components["schemas"]["VoucherStatus"];
+            /** @description The current supply, in minor units. */
+            supply: components["schemas"]["Whole"];
+            /** @description Its terms. */
+            terms: components["schemas"]["VoucherTerms"];
+        };
         /** @description A page of voucher assets, sorted by code. */
         VoucherList: {
             /** @description Cursor for the next page: pass it as `after`. Absent on the last page. */
@@ -14424,6 +14563,11 @@ export interface components {
             /** @description The vouchers. */
             vouchers: components["schemas"]["Voucher"][];
         };
+        /**
+         * @description Why a redemption would be refused.
+         * @enum {string}
+         */
+        VoucherObstacle: "not-yet-valid" | "fund-cannot-pay" | "shop-unavailable" | "holder-restricted" | "expired" | "budget-spent" | "holder-limit" | "shop-closed" | "fund-closed";
         /**
          * @description Reverses a redemption. The merchant signs.
          * @example {
@@ -14480,6 +14624,11 @@ export interface components {
             /** @description The end time (exclusive). */
             time_until: components["schemas"]["Whole"];
         };
+        /**
+         * @description When a voucher can be used.
+         * @enum {string}
+         */
+        VoucherStatus: "now" | "later" | "never";
         /** @description The terms of a voucher asset. They apply to all its vouchers and cannot be changed. */
         VoucherTerms: {
             /**
@@ -23542,6 +23691,197 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Card"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_catalogue: {
+        parameters: {
+            query?: {
+                /** @description The section; `vouchers` by default. */
+                section?: components["schemas"]["CatalogueSection"];
+                /**
+                 * @description Up to 8 words in 100 bytes. Each must occur in an asset's name or code, its kind in English or Chinese, the public name
+                 *     of its shop or of the seller, or the note.
+                 */
+                search?: string;
+                /** @description Only vouchers that this account owes or has agreed to accept, its points, and the offers and auctions of those. */
+                shop?: components["schemas"]["AccountText"];
+                /** @description Only vouchers whose terms name this account as a shop, whether it has agreed or not. */
+                redeemer?: components["schemas"]["AccountText"];
+                /** @description Only vouchers that this account owes, its points, and the offers and auctions that it made. */
+                seller?: components["schemas"]["AccountText"];
+                /** @description Only this asset, or the offers and auctions that give or want it. */
+                includes?: components["schemas"]["AssetText"];
+                /** @description Whether to include vouchers that have expired, and vouchers, offers and auctions that a budget no longer covers. */
+                ended?: boolean;
+                /** @description The order; `newest` by default. */
+                sort?: components["schemas"]["CatalogueOrder"];
+                /** @description The `next` of the page before, with the same other parameters. */
+                after?: string;
+                /** @description The most items: 20 by default, and up to 100. */
+                limit?: number;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of the section. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CataloguePage"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -43834,6 +44174,184 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Voucher"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_voucher_availability: {
+        parameters: {
+            query?: {
+                /**
+                 * @description The account that holds the voucher, or means to buy it. It must be in the caller's scope. Without it, the answer is for an
+                 *     account that has redeemed none.
+                 */
+                holder?: components["schemas"]["AccountText"];
+                /** @description The units are those of this offer or auction. Otherwise they are the holder's, or one. */
+                sale?: components["schemas"]["PaymentText"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The asset whose units are the vouchers. */
+                asset: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The voucher's card. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VoucherCard"];
                 };
             };
             /** @description `malformed`: the request is invalid. */

@@ -1,0 +1,310 @@
+//! The catalogue's index: what each item can be found and sorted by. It has only public names.
+//!
+//! It is built anew when the chain has moved on. If that takes long, it is done for at most a twentieth of the time, so a new item
+//! of a large market is listed a little later. A page always reads its items from the present state.
+
+use super::consent::consent;
+use crate::Service;
+use crate::failure::Failure;
+use crate::objects::shop_grants::SHOPS_TAG;
+use crate::objects::shops::public_name;
+use std::collections::hash_map::Entry;
+use std::collections::{BTreeMap, HashMap};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+use syndic_api_schema::catalogue::{CatalogueOrder, CatalogueSection};
+use syndic_api_schema::duplicates::spelling::fold;
+use syndic_storage::{StatePrefix, StateSnapshot};
+use syndic_types::account::AccountId;
+use syndic_types::asset::{AssetCode, AssetKind};
+use syndic_types::families::rights;
+use syndic_types::families::staff::shop_prefix;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::PaymentId;
+use syndic_types::numbers::{Height, Timestamp};
+use syndic_types::offer::Leg;
+use syndic_types::state::{AssetState, KeyPrefix, StateKey, StateValue};
+use syndic_types::voucher::Worth;
+use tokio::time::Instant;
+
+/// An index that is built faster than this is never out of date.
+const QUICK: Duration = Duration::from_millis(100);
+/// The share of the time that may go into building slower ones, as a divisor.
+const REST_FACTOR: u32 = 20;
+const ORDERS: [CatalogueOrder; 4] =
+    [CatalogueOrder::Newest, CatalogueOrder::Ending, CatalogueOrder::Price, CatalogueOrder::Name];
+
+/// An asset.
+pub(super) struct Good {
+    pub(super) code: AssetCode,
+    name: String,
+    /// All that a search finds it by, folded.
+    pub(super) text: String,
+    /// The shop that owes the voucher, or issues the points.
+    pub(super) owner: Option<AccountId>,
+    /// The shops of a voucher's terms, each with whether it has agreed.
+    pub(super) shops: Vec<(AccountId, bool)>,
+}
+
+/// An item of a section.
+pub(super) struct Item {
+    /// The asset's code, or the id of the offer or auction.
+    pub(super) name: Box<str>,
+    pub(super) sale: Option<PaymentId>,
+    /// The places of its assets among the goods: first those that it gives.
+    pub(super) goods: Vec<usize>,
+    pub(super) seller: Option<AccountId>,
+    /// The only account that can take an offer.
+    pub(super) buyer: Option<AccountId>,
+    /// The note and the seller's name, folded.
+    pub(super) text: Box<str>,
+    created: Timestamp,
+    pub(super) ends: Timestamp,
+    price: Option<Leg>,
+}
+
+/// An item's place in an order.
+pub(super) type SortKey<'a> = (&'a str, u64, &'a str);
+
+#[derive(Default)]
+pub(super) struct Section {
+    pub(super) items: Vec<Item>,
+    /// The places of the items in each of the `ORDERS`.
+    orders: [Vec<u32>; 4],
+}
+
+#[derive(Default)]
+pub(super) struct Index {
+    pub(super) goods: Vec<Good>,
+    sections: BTreeMap<CatalogueSection, Section>,
+}
+
+impl Index {
+    pub(super) fn key<'a>(&'a self, item: &'a Item, order: CatalogueOrder) -> SortKey<'a> {
+        let (text, number) = match order {
+            CatalogueOrder::Ending => ("", item.ends.get()),
+            CatalogueOrder::Price => item.price.as_ref().map_or(("", 0), |own| (own.asset.as_str(), own.amount.get())),
+            CatalogueOrder::Name => {
+                (item.goods.first().and_then(|first| self.goods.get(*first)).map_or("", |good| good.name.as_str()), 0)
+            }
+            _ => ("", u64::MAX - item.created.get()),
+        };
+        (text, number, &item.name)
+    }
+
+    /// A section's items in an order, from behind a key.
+    pub(super) fn items(
+        &self,
+        section: CatalogueSection,
+        order: CatalogueOrder,
+        after: Option<SortKey<'_>>,
+    ) -> impl Iterator<Item = &Item> + use<'_> {
+        let section = self.sections.get(&section);
+        let places = section.and_then(|own| ORDERS.iter().zip(&own.orders).find(|(each, _)| **each == order));
+        let places = places.map_or(&[][..], |(_, places)| places.as_slice());
+        let item = move |place: &u32| section?.items.get(*place as usize);
+        let start = places.partition_point(|place| item(place).is_some_and(|own| Some(self.key(own, order)) <= after));
+        places.iter().skip(start).filter_map(item)
+    }
+
+    fn sort(&mut self) {
+        let mut sections = std::mem::take(&mut self.sections);
+        for section in sections.values_mut() {
+            section.orders = ORDERS.map(|order| {
+                let mut keys: Vec<_> =
+                    section.items.iter().map(|item| self.key(item, order)).zip(0..u32::MAX).collect();
+                keys.sort_unstable();
+                keys.into_iter().map(|(_, place)| place).collect()
+            });
+        }
+        self.sections = sections;
+    }
+}
+
+struct Builder<'a> {
+    service: &'a Service,
+    snapshot: &'a StateSnapshot<'a>,
+    index: Index,
+    places: HashMap<AssetCode, usize>,
+    names: HashMap<AccountId, String>,
+    /// The shop to which each institution has granted a prefix of asset codes.
+    prefixes: HashMap<(InstitutionCode, String), AccountId>,
+}
+
+impl Builder<'_> {
+    fn name_of(&mut self, account: AccountId) -> Result<&str, Failure> {
+        Ok(match self.names.entry(account) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(unknown) => unknown.insert(public_name(self.service, account)?.unwrap_or_default()),
+        })
+    }
+
+    fn read_prefixes(&mut self) -> Result<(), Failure> {
+        for entry in self.snapshot.scan(StatePrefix::Of(KeyPrefix::Rights.then(&SHOPS_TAG)), None)? {
+            if let (StateKey::Rights(rights::Key::Shop(account)), StateValue::Rights(state)) = entry?
+                && let rights::State::Shop(shop) = *state
+            {
+                self.prefixes.insert((account.institution, shop.asset_prefix.as_str().to_owned()), account);
+            }
+        }
+        Ok(())
+    }
+
+    /// The shop whose prefix some points have. Before grants to accounts, the prefix was made of the account's number.
+    fn issuing_shop(&mut self, code: AssetCode, issuer: InstitutionCode) -> Result<Option<AccountId>, Failure> {
+        let starts = (1..=code.as_str().len()).rev().filter_map(|end| code.as_str().get(..end));
+        if let Some(shop) = starts.filter_map(|start| self.prefixes.get(&(issuer, start.to_owned()))).next() {
+            return Ok(Some(*shop));
+        }
+        let number = code.as_str().get(2..9).and_then(|digits| digits.parse::<u64>().ok());
+        let account = number.map(|number| AccountId { institution: issuer, number: number.into() });
+        match account.filter(|own| shop_prefix(*own).is_some_and(|prefix| code.as_str().starts_with(&prefix))) {
+            Some(account) if !self.name_of(account)?.is_empty() => Ok(Some(account)),
+            _ => Ok(None),
+        }
+    }
+
+    fn add_asset(&mut self, code: AssetCode, state: &AssetState) -> Result<(), Failure> {
+        let place = self.index.goods.len();
+        let mut good =
+            Good { code, name: fold(state.name.as_str()), text: String::new(), owner: None, shops: Vec::new() };
+        let mut item = Item {
+            name: code.as_str().into(),
+            sale: None,
+            goods: vec![place],
+            seller: None,
+            buyer: None,
+            text: "".into(),
+            created: Timestamp::ZERO,
+            ends: Timestamp::MAX,
+            price: None,
+        };
+        let (section, words) = match (state.kind, self.snapshot.get(&StateKey::VoucherTerms(code))?) {
+            (_, Some(StateValue::VoucherTerms(kind))) => {
+                let terms = &kind.terms;
+                for &shop in &terms.redeemers {
+                    good.shops.push((shop, shop == terms.fund || consent(self.snapshot, shop, code)?.until.is_some()));
+                }
+                good.owner = Some(terms.fund);
+                (item.created, item.ends) = (terms.from, terms.until);
+                let (value, words) = match terms.worth {
+                    Worth::Face(face) => (Some(face), "vouchers coupons 代金券 优惠券"),
+                    Worth::Share { most, .. } => (Some(most), "discount vouchers coupons 折扣券 优惠券"),
+                    Worth::Balance => (None, "gift cards 礼品卡 储值卡"),
+                };
+                item.price = value.map(|amount| Leg { asset: terms.currency, amount });
+                (Some(CatalogueSection::Vouchers), words)
+            }
+            (AssetKind::Points, _) => {
+                good.owner = self.issuing_shop(code, state.issuer)?;
+                (Some(CatalogueSection::Points), "points 积分")
+            }
+            (AssetKind::Currency, _) => (Some(CatalogueSection::Currencies), ""),
+            (AssetKind::Voucher, _) => (None, ""),
+        };
+        let mut text = format!("{} {code} {words}", state.name);
+        let agreed = good.shops.iter().filter(|(_, has_agreed)| *has_agreed).map(|(shop, _)| *shop);
+        for shop in good.owner.into_iter().chain(agreed) {
+            text = format!("{text} {}", self.name_of(shop)?);
+        }
+        good.text = fold(&text);
+        item.seller = good.owner;
+        self.places.insert(code, place);
+        self.index.goods.push(good);
+        if let Some(section) = section {
+            self.index.sections.entry(section).or_default().items.push(item);
+        }
+        Ok(())
+    }
+
+    fn sale<'l>(
+        &mut self,
+        (id, seller, note): (PaymentId, AccountId, &str),
+        legs: impl Iterator<Item = &'l Leg>,
+        (created, ends): (Timestamp, Timestamp),
+        price: Option<Leg>,
+    ) -> Result<Item, Failure> {
+        let text = fold(&format!("{note} {}", self.name_of(seller)?)).into();
+        let goods = legs.filter_map(|leg| self.places.get(&leg.asset).copied()).collect();
+        Ok(Item {
+            name: id.to_string().into(),
+            sale: Some(id),
+            goods,
+            seller: Some(seller),
+            buyer: None,
+            text,
+            created,
+            ends,
+            price,
+        })
+    }
+
+    fn add_sales(&mut self) -> Result<(), Failure> {
+        let (snapshot, now) = (self.snapshot, self.snapshot.head().timestamp);
+        for entry in snapshot.scan(StatePrefix::Offers, None)?.chain(snapshot.scan(StatePrefix::Auctions, None)?) {
+            let (section, item) = match entry? {
+                (StateKey::Offer(id), StateValue::Offer(state))
+                    if !state.left.is_empty() && now < state.offer.until =>
+                {
+                    let offer = &state.offer;
+                    let names = (id, offer.from, offer.note.as_str());
+                    let legs = offer.give.iter().chain(&offer.want);
+                    let item = self.sale(names, legs, (state.created, offer.until), offer.want.first().copied())?;
+                    (CatalogueSection::Offers, Item { buyer: offer.to, ..item })
+                }
+                (StateKey::Auction(id), StateValue::Auction(state)) if !state.is_settled && now < state.end() => {
+                    let auction = &state.auction;
+                    let names = (id, auction.from, auction.note.as_str());
+                    let price = state.least_bid(now).map(|amount| Leg { asset: auction.least.asset, amount });
+                    let legs = [&auction.lot, &auction.least].into_iter();
+                    (CatalogueSection::Auctions, self.sale(names, legs, (state.created, state.end()), price)?)
+                }
+                _ => continue,
+            };
+            self.index.sections.entry(section).or_default().items.push(item);
+        }
+        Ok(())
+    }
+}
+
+fn build(service: &Service, snapshot: &StateSnapshot<'_>) -> Result<Index, Failure> {
+    let (index, places, names, prefixes) = Default::default();
+    let mut builder = Builder { service, snapshot, index, places, names, prefixes };
+    builder.read_prefixes()?;
+    for entry in snapshot.scan(StatePrefix::Assets, None)? {
+        if let (StateKey::Asset(code), StateValue::Asset(state)) = entry? {
+            builder.add_asset(code, &state)?;
+        }
+    }
+    builder.add_sales()?;
+    builder.index.sort();
+    Ok(builder.index)
+}
+
+struct Built {
+    index: Arc<Index>,
+    height: Height,
+    at: Instant,
+    took: Duration,
+}
+
+/// The newest index.
+#[derive(Default)]
+pub(crate) struct Cache(Mutex<Option<Built>>);
+
+impl Cache {
+    pub(super) fn index(&self, service: &Service) -> Result<Arc<Index>, Failure> {
+        // Whoever asks while an index is built waits for it, and does not build another.
+        let mut built = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let snapshot = service.shared.store.snapshot()?;
+        let height = snapshot.head().height;
+        let rests = |own: &Built| own.took > QUICK && own.at.elapsed() < own.took.saturating_mul(REST_FACTOR);
+        if let Some(known) = built.as_ref().filter(|own| own.height == height || rests(own)) {
+            return Ok(Arc::clone(&known.index));
+        }
+        let start = Instant::now();
+        let index = Arc::new(build(service, &snapshot)?);
+        *built = Some(Built { index: Arc::clone(&index), height, at: Instant::now(), took: start.elapsed() });
+        Ok(index)
+    }
+}
