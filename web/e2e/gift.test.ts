@@ -13,6 +13,7 @@ import {
 import type { Page } from 'playwright-core';
 import { api, balanceOf, browserTest, checkScreen, eventually, network, send } from './harness/index.ts';
 import { newAccount, newGift, newMerchant, newVoucher } from './harness/index.ts';
+import { agree } from './wallet-steps.ts';
 
 const see = (page: Page, text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -31,7 +32,9 @@ browserTest('a voucher shows its terms, is claimed with one tap, and survives a 
   const [shop, branch] = await Promise.all([newMerchant(), newMerchant({ label: 'Station Kiosk' })]);
   const until = Date.UTC(new Date().getUTCFullYear() + 1, 0, 15, 12, 0, 1);
   const terms = { perHolder: 1, passes: 2 };
-  const asset = await newVoucher(shop, { name: 'Winter coffee', spendMin: 2000n, shops: [shop, branch], until, terms });
+  const shops = [shop, branch, await newMerchant({ label: 'Harbour Books' })];
+  const asset = await newVoucher(shop, { name: 'Winter coffee', spendMin: 2000n, shops, until, terms });
+  await agree(branch, asset);
   const gift = await newGift(shop, { asset, amount: 1n, note: 'Thanks for a great year. Have one on us!' });
   const { page, context } = await open(gift.url);
   const card = page.getByRole('article');
@@ -40,11 +43,12 @@ browserTest('a voucher shows its terms, is claimed with one tap, and survives a 
     'Winter coffee',
     '€5 off',
     'Spend €20 or more',
-    'Corner Café',
+    'Owed by Corner Café',
     'Station Kiosk',
     'One use per customer',
   ];
   for (const text of expected) assert.ok((await card.innerText()).includes(text), text);
+  assert.doesNotMatch(await card.innerText(), /Harbour Books/);
   assert.match(await card.innerText(), /Valid until 15 Jan \d{4}, 12:00/);
   // A chat's menu forwards the address and the title.
   const address = `${network.publicUrl}/gift?g=${gift.key.replace('ed25519:', '')}&l=en#${gift.secret}`;

@@ -6,7 +6,7 @@ import { readRedemptionCode } from '../app/shared/redemption-code.ts';
 import { api, balanceOf, browserTest, type Holder, network, newAccount, newVoucher } from './harness/index.ts';
 import { readQr, send, transfer } from './harness/index.ts';
 import { button, check, closeResult, confirm, customerWithVouchers, fill, follow, press } from './wallet-steps.ts';
-import { see, visit } from './wallet-steps.ts';
+import { agree, see, visit } from './wallet-steps.ts';
 
 async function redeem(seed: Uint8Array, shop: Holder, spend: bigint): Promise<void> {
   const code = await signerFromSeed(seed);
@@ -28,11 +28,11 @@ const linkOn = (page: Page, label = 'Link'): Promise<string> => page.getByLabel(
 browserTest('a card shows its terms, and its code survives a reload and reports the redemption', async ({ open }) => {
   const { issuer, shop, customer, asset } = await customerWithVouchers(2n, { name: 'Winter coffee', spendMin: 2000n });
   const giftCard = await newVoucher(issuer, { name: 'Bookshop card', storedBalance: true, shops: [shop] });
-  await transfer(issuer, customer.account, giftCard, 2500n);
+  await Promise.all([transfer(issuer, customer.account, giftCard, 2500n), agree(shop, giftCard)]);
   const { page } = await open('wallet', { identity: customer });
   const card = page.getByRole('article').filter({ hasText: 'Winter coffee' });
   await card.waitFor();
-  for (const text of ['€5 off', '×2', 'Spend €20 or more', 'Station Kiosk', 'Valid until']) {
+  for (const text of ['€5 off', '×2', 'Spend €20 or more', 'Use at Station Kiosk', 'Owed by Corner', 'Valid until']) {
     assert.ok((await card.innerText()).includes(text), text);
   }
   await see(page, '€50.00');

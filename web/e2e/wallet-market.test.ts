@@ -117,6 +117,7 @@ browserTest('swaps are offered and taken, and bids placed, after a confirmation'
   const auctionLink = await seller.getByLabel('Link', { exact: true }).inputValue();
 
   const { page } = await open('wallet#/market', { identity: buyer });
+  await fill(page, 'Search by shop or name', asset);
   await see(page, 'for €7.00');
   await check(page, 'market');
   await press(page, 'Auctions');

@@ -3,6 +3,7 @@ import type { Locator, Page } from 'playwright-core';
 import {
   activate,
   checkScreen,
+  cli,
   enterText,
   type Holder,
   newAccount,
@@ -50,6 +51,10 @@ export async function check(page: Page, name: string): Promise<void> {
   if (canSwitch) await switchLanguage();
 }
 
+/** Records that a partner's shop accepts a voucher. */
+export const agree = (shop: Holder, asset: string, ...options: string[]): Promise<string> =>
+  cli('voucher', 'agree', asset, '--by', shop.account, '--key', shop.keyFile, ...options);
+
 type VoucherOptions = NonNullable<Parameters<typeof newVoucher>[1]>;
 
 /** A customer with 50.00 EUR and some vouchers, and the shop that redeems them. */
@@ -60,7 +65,7 @@ export async function customerWithVouchers(amount: bigint, options: VoucherOptio
     newAccount({ label, funds: 5000n }),
   ]);
   const asset = await newVoucher(issuer, { shops: [shop], ...options });
-  await transfer(issuer, customer.account, asset, amount);
+  await Promise.all([transfer(issuer, customer.account, asset, amount), agree(shop, asset)]);
   return { issuer, shop, customer, asset };
 }
 

@@ -41,6 +41,9 @@ const t = defineMessages(
 export interface Shop {
   account: string;
   label?: string;
+  /** Only the node's card of a voucher has this and `obstacle`. */
+  has_agreed?: boolean;
+  obstacle?: Api['VoucherObstacle'];
 }
 
 export interface VoucherInfo {
@@ -49,8 +52,15 @@ export interface VoucherInfo {
   decimals: number;
   currency: Unit;
   terms: Api['VoucherTerms'];
+  /** All that the terms name. Show customers only `acceptingShops`. */
   shops: Shop[];
+  /** The funding account, with its public name. */
+  owedBy?: Shop;
 }
+
+/** Adds what only the node's card knows. */
+export const withCard = (voucher: VoucherInfo, card: Api['VoucherCard'] | undefined): VoucherInfo =>
+  card ? { ...voucher, shops: card.shops, owedBy: card.owed_by } : voucher;
 
 /** Completes a voucher, or a presented one, as the API gives it. */
 export async function voucherInfo(
@@ -63,11 +73,14 @@ export async function voucherInfo(
 
 const vouchers = new Map<string, Promise<VoucherInfo | undefined>>();
 
-/** Returns undefined for an asset that is not a voucher. Terms never change, so the result is cached. */
+/** Returns undefined for an asset that is not a voucher. The result is cached, with the agreements of that moment. */
 export const loadVoucher = (asset: string, on = ownLedger): Promise<VoucherInfo | undefined> =>
   cached(vouchers, `${on.id} ${asset}`, async () => {
     const voucher = await on.client.find('/v1/vouchers/{asset}', { path: { asset } });
-    return voucher && voucherInfo(voucher, on);
+    if (!voucher) return undefined;
+    // Another ledger's node may be too old for cards. No partner's shop is shown then.
+    const card = on.client.get('/v1/vouchers/{asset}/availability', { path: { asset } }).catch(() => undefined);
+    return withCard(await voucherInfo(voucher, on), await card);
   });
 
 const price = (units: Whole, { currency }: VoucherInfo): string => money(units, currency, { trim: true });

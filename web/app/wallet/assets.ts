@@ -84,16 +84,15 @@ export async function loadHoldings(client: Client, account: string, on = ownLedg
   return holdings.sort(currenciesFirst);
 }
 
-const LISTED_VOUCHERS_MAX = 500;
-
-/** The ledger's assets to choose from, currencies first. Many vouchers must not crowd out a currency. */
-export async function listAssets(): Promise<Api['Asset'][]> {
-  const all: Api['Asset'][] = [];
-  let vouchers = 0;
-  for await (const asset of ledger.list('/v1/assets', 'assets', {})) {
-    if (asset.kind !== 'voucher' || ++vouchers <= LISTED_VOUCHERS_MAX) all.push(asset);
+/** The ledger's currencies by their codes, those of ISO 4217 first. */
+export async function listCurrencies(): Promise<Asset[]> {
+  const all: Asset[] = [];
+  for await (const item of ledger.list('/v1/catalogue', 'items', { query: { section: 'currencies', limit: 100 } })) {
+    for (const { asset, name, decimals, kind } of item.assets) {
+      all.push({ asset, name, decimals, kind, voucher: undefined });
+    }
   }
-  return all.sort(currenciesFirst);
+  return all.sort((left, right) => currenciesFirst(left, right) || left.asset.localeCompare(right.asset));
 }
 
 /** Whether the asset is counted in pieces, as vouchers without a stored balance are. */

@@ -12,7 +12,8 @@ import { availableOf, loadSum, type Sum, sumsText, sumText } from './assets.ts';
 import { useWallet } from './context.ts';
 import { expiresBy, ExpiryNotice, expiryWords, requireUnexpired } from './expiry.tsx';
 import { AmountField, readAmount, useInput } from './fields.tsx';
-import { CardsOf } from './offer.tsx';
+import { followedTrades } from './followed-trades.ts';
+import { type SaleCheck, useSaleCheck } from './sale-check.tsx';
 import { Screen } from './screen.tsx';
 import { BidState, SealedBidding } from './sealed-bid.tsx';
 import { words } from './words.ts';
@@ -44,6 +45,7 @@ const t = defineMessages(
     sold: (price: string) => `Sold for ${price}.`,
     unsold: 'This auction ended without a sale.',
     leading: 'Your bid is the highest.',
+    outbid: 'You have been outbid. Your money is available again.',
     yourBid: 'Your bid',
     tooLow: (least: string) => `Bid at least ${least}.`,
     short: 'You do not have enough for this price.',
@@ -73,6 +75,7 @@ const t = defineMessages(
     sold: (price) => `已成交，成交价 ${price}。`,
     unsold: '本场拍卖已流拍。',
     leading: '你的出价暂时领先。',
+    outbid: '你的出价已被超过，冻结的金额已退回。',
     yourBid: '你的出价',
     tooLow: (least) => `出价不能低于 ${least}。`,
     short: '余额不足，无法按此价格购买。',
@@ -119,6 +122,10 @@ function Auction(props: Described): JSX.Element {
   const priced = (amount: string | undefined) => sumText({ amount: BigInt(amount ?? 0), of: least.of });
   const [isOwn, isBest, isOpen] = [auction.from === account, auction.best_by === account, status === 'open'];
   const isLate = isOpen && expiresBy([lot], deliveryOf(auction));
+  const check = useSaleCheck([lot], auction.auction, auction.from);
+  const followed = useLoad(() => followedTrades(account), [auction.best_by]).data;
+  const hasBid = !isOwn && followed?.some(({ route }) => route === `auction/${auction.auction}`);
+  const isOffered = !isOwn && isOpen && !isLate;
   return (
     <>
       {status === 'sold' && (
@@ -126,8 +133,9 @@ function Auction(props: Described): JSX.Element {
       )}
       {status === 'unsold' && <Notice>{t.unsold}</Notice>}
       {isOpen && isBest && <Notice tone="success">{t.leading}</Notice>}
+      {isOpen && hasBid && !isBest && kind === 'english' && <Notice tone="warning">{t.outbid}</Notice>}
       <BidState {...props} />
-      <CardsOf sums={[lot]} />
+      {check.cards}
       <div class="card">
         <Facts
           items={[
@@ -146,8 +154,11 @@ function Auction(props: Described): JSX.Element {
       </div>
       {isOwn && isOpen && <Selling {...props} />}
       {isLate && <Notice tone="danger">{expiryWords.expiresFirst}</Notice>}
-      {!isOwn && revealUntil !== undefined && <SealedBidding {...props} canBid={!isLate} />}
-      {!isOwn && isOpen && !isLate && revealUntil === undefined && <OpenBidding {...props} />}
+      {isOffered && check.stop}
+      {!isOwn && revealUntil !== undefined && (
+        <SealedBidding {...props} check={check} canBid={isOffered && !check.stop} />
+      )}
+      {isOffered && !check.stop && revealUntil === undefined && <OpenBidding {...props} check={check} />}
     </>
   );
 }
@@ -159,7 +170,7 @@ function Selling({ auction, lot }: Described): JSX.Element {
       id: `auction-settle:${auction.auction}`,
       title: t.takeBack,
       confirm: words.takeBack,
-      receipt: { result: 'takenBack', amount: sumText(lot), next: '' },
+      receipt: { result: 'takenBack', amount: sumText(lot), next: '', endsTrade: `auction/${auction.auction}` },
       instructions: [{ type: 'AuctionSettle', auction: auction.auction }],
     });
   };
@@ -175,7 +186,7 @@ function Selling({ auction, lot }: Described): JSX.Element {
   );
 }
 
-function OpenBidding({ auction, lot, least }: Described): JSX.Element {
+function OpenBidding({ auction, lot, least, check }: Described & { check: SaleCheck }): JSX.Element {
   const { account, holdings, review } = useWallet();
   const typed = useInput();
   const { of } = least;
@@ -200,6 +211,7 @@ function OpenBidding({ auction, lot, least }: Described): JSX.Element {
       ],
       details: (
         <>
+          {check.summary}
           <ExpiryNotice sums={[lot]} />
           <p class="muted small">{isDutch ? t.buyRule : t.bidRule}</p>
         </>
@@ -209,10 +221,13 @@ function OpenBidding({ auction, lot, least }: Described): JSX.Element {
         result: isDutch ? 'bought' : 'bidLeads',
         amount: isDutch ? sumText(lot) : price,
         next: `auction/${auction.auction}`,
+        isTrade: !isDutch,
       },
-      instructions: requireUnexpired([lot], deliveryOf(auction), [
-        { type: 'AuctionBid', auction: auction.auction, by: account, amount },
-      ]),
+      instructions: async () => {
+        requireUnexpired([lot], deliveryOf(auction));
+        await check.verify();
+        return [{ type: 'AuctionBid', auction: auction.auction, by: account, amount }];
+      },
     });
   };
   return (

@@ -1,12 +1,13 @@
 // One card, with what its holder can do with it.
 import type { JSX } from 'preact';
-import { dateTime } from '../shared/format.ts';
-import { useObservable } from '../shared/hooks.ts';
+import { type Load, useObservable } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { isConnected, ledgerNow } from '../shared/ledger.ts';
-import { Button, Empty, Notice, Row, VoucherCard } from '../shared/ui/index.ts';
+import { Button, Empty, Notice, Row } from '../shared/ui/index.ts';
 import { routeOn } from '../shared/voucher-keys.ts';
+import { isExpired } from '../shared/voucher.ts';
 import { cardSize, type Holding, shortSumText } from './assets.ts';
+import { type Availability, CheckedCard, useAvailability } from './availability.tsx';
 import { presentIntent } from './code.tsx';
 import { useWallet } from './context.ts';
 import { codeFor } from './reservations.ts';
@@ -21,7 +22,6 @@ const t = defineMessages(
     frozen: 'Frozen',
     reserved: 'Reserved',
     showing: 'In use',
-    notYet: (time: string) => `You can use it from ${time}.`,
     use: 'Use at the till',
     showAgain: 'Show the code again',
     give: 'Forward as a gift',
@@ -39,7 +39,6 @@ const t = defineMessages(
     frozen: '已冻结',
     reserved: '占用中',
     showing: '待核销',
-    notYet: (time) => `${time} 起可用。`,
     use: '立即使用',
     showAgain: '查看券码',
     give: '转赠好友',
@@ -58,42 +57,60 @@ interface CardProps {
   onClick?: () => void;
 }
 
-export function HeldCard({ holding, compact, onClick }: CardProps): JSX.Element | null {
+/** A wallet can have many cards, and each takes a request. */
+const LISTED_EVERY = 30_000;
+
+/** A card in a list. */
+export function HeldCard(props: CardProps): JSX.Element {
+  return <Card {...props} availability={useAvailability(props.holding.asset, LISTED_EVERY)} />;
+}
+
+function Card({ holding, compact, onClick, availability }: CardProps & { availability: Load<Availability> }) {
   const { reservations } = useWallet();
   const { voucher, available, held } = holding;
   if (!voucher) return null;
   let stamp: string | undefined;
-  if (Number(voucher.terms.until) <= ledgerNow()) stamp = t.expired;
+  if (isExpired(voucher)) stamp = t.expired;
   else if (holding.isFrozen) stamp = t.frozen;
   else if (available === 0n) stamp = codeFor(reservations, holding.asset, ledgerNow()) ? t.showing : t.reserved;
   const size = cardSize({ amount: available === 0n ? held : available, of: holding });
-  return <VoucherCard voucher={voucher} {...size} compact={compact} stamp={stamp} onClick={onClick} />;
+  return (
+    <CheckedCard voucher={voucher} {...size} of={availability} compact={compact} stamp={stamp} onClick={onClick} />
+  );
 }
 
 export function CardScreen({ asset }: { asset: string }): JSX.Element {
   const { holdings } = useWallet();
   const holding = holdings.find((each) => each.asset === asset);
   return (
-    <Screen title={t.title}>
-      {holding ? <HeldCard holding={holding} /> : <Empty icon="card" title={t.gone} />}
-      {holding && <CardActions holding={holding} />}
-    </Screen>
+    <Screen title={t.title}>{holding ? <OpenCard holding={holding} /> : <Empty icon="card" title={t.gone} />}</Screen>
   );
 }
 
-function CardActions({ holding }: { holding: Holding }): JSX.Element | null {
+function OpenCard({ holding }: { holding: Holding }): JSX.Element {
+  const availability = useAvailability(holding.asset);
+  // Without an answer the holder may still try, because the redemption itself decides.
+  const isRefused = !availability.error && availability.data !== undefined && availability.data.status !== 'now';
+  return (
+    <>
+      <Card holding={holding} availability={availability} />
+      <CardActions holding={holding} isRefused={isRefused} />
+    </>
+  );
+}
+
+function CardActions({ holding, isRefused }: { holding: Holding; isRefused: boolean }): JSX.Element | null {
   const wallet = useWallet();
   const isOnline = useObservable(isConnected);
   const { asset, available, held, voucher } = holding;
   const now = ledgerNow();
-  if (!voucher || Number(voucher.terms.until) <= now) return null;
+  if (!voucher || isExpired(voucher)) return null;
   const code = codeFor(wallet.reservations, asset, now);
-  const isEarly = now < Number(voucher.terms.from);
   const isTransferable = voucher.terms.passes !== 0 || voucher.terms.fund === wallet.account;
   const canPass = available > 0n && isTransferable;
   const canTrade = canPass && !wallet.on.id;
   const linkTo = (route: string) => hrefOf(routeOn(wallet.on, wallet.account, route));
-  const canUse = code !== undefined || (!isEarly && available > 0n && wallet.status === 'active');
+  const canUse = code !== undefined || (!isRefused && available > 0n && wallet.status === 'active');
   const use = () => {
     if (code) wallet.go(`code/${code.until}`);
     else wallet.perform(presentIntent(wallet, holding));
@@ -103,7 +120,6 @@ function CardActions({ holding }: { holding: Holding }): JSX.Element | null {
   };
   return (
     <>
-      {isEarly && <Notice>{t.notYet(dateTime(voucher.terms.from))}</Notice>}
       {!isOnline && <Notice tone="warning">{words.codeNeedsConnection}</Notice>}
       <Button kind="primary" icon="qr" block disabled={!isOnline || !canUse} onClick={use}>
         {code ? t.showAgain : t.use}

@@ -87,7 +87,7 @@ function Counter({ kind, bank, cashAccount }: { kind: CashKind; bank: string; ca
 
 function TopUpForm({ bank, onSent }: { bank: string; onSent: () => void }): JSX.Element {
   const wallet = useWallet();
-  const { asset: of, field } = useAssetChoice(t.currency, undefined, undefined, isMoney);
+  const { asset: of, field } = useAssetChoice(t.currency, { isMoneyOnly: true });
   const [typed, note] = [useInput(), useInput()];
   const submit = useAction(async () => {
     const [amount, text] = [of && readAmount(typed, of), readText(note, NOTE_BYTES)];

@@ -6,10 +6,11 @@ import { useLoad, useNow } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { publicKeyOf, toHex } from '../shared/secrets.ts';
-import { Button, Empty, Loaded, ResultScreen, Text, VoucherCard } from '../shared/ui/index.ts';
+import { Button, Empty, Loaded, ResultScreen, Text } from '../shared/ui/index.ts';
 import { QrCode } from '../shared/ui/qr.tsx';
 import type { VoucherInfo } from '../shared/voucher.ts';
 import { type Holding, isCounted, loadAsset } from './assets.ts';
+import { CheckedCard, useAvailability } from './availability.tsx';
 import { MINUTE, type Session, useWallet } from './context.ts';
 import { redemptionCode } from './derived.ts';
 import type { Fact, Intent } from './flow.tsx';
@@ -104,6 +105,7 @@ export function CodeScreen({ until }: { until: string }): JSX.Element {
 
 function Code({ short, hex, shown, voucher }: Presented): JSX.Element {
   const wallet = useWallet();
+  const availability = useAvailability(voucher.asset);
   useNow();
   const seconds = Math.ceil((Number(shown.until) - ledgerNow()) / 1000);
   if (shown.status !== 'open' || seconds <= 0) {
@@ -132,7 +134,7 @@ function Code({ short, hex, shown, voucher }: Presented): JSX.Element {
   const size = voucher.terms.worth === undefined ? { balance: BigInt(shown.amount) } : {};
   return (
     <>
-      <VoucherCard voucher={voucher} {...size} compact />
+      <CheckedCard voucher={voucher} {...size} of={availability} compact />
       <section class="card stack center">
         <QrCode text={hex} label={t.picture} />
         <p class="wallet-short-code mono" data-testid="short-code">

@@ -1,5 +1,4 @@
-// Keeps the market from selling a voucher that its buyer could not use.
-import type { Instruction } from '@syndic/sdk';
+// Keeps a trade within the period of its vouchers. The node's answer in sale-check.tsx is only about the present.
 import type { JSX } from 'preact';
 import { UserError } from '../shared/errors.ts';
 import { dateTime, relativeTime } from '../shared/format.ts';
@@ -31,11 +30,8 @@ export const endWithin = (sums: Sum[], until: number): number =>
 export const expiresBy = (sums: Sum[], time: number): boolean => endWithin(sums, Infinity) <= time;
 
 /** Checks again at the moment of signing, because a confirmation can stay open for long. */
-export function requireUnexpired(sums: Sum[], delivery: number, instructions: Instruction[]) {
-  return (): Promise<Instruction[]> =>
-    expiresBy(sums, Math.max(delivery, ledgerNow()))
-      ? Promise.reject(new UserError(expiryWords.expired))
-      : Promise.resolve(instructions);
+export function requireUnexpired(sums: Sum[], delivery: number): void {
+  if (expiresBy(sums, Math.max(delivery, ledgerNow()))) throw new UserError(expiryWords.expired);
 }
 
 /** Tells a buyer when a voucher expires, as a warning if that is within a week. */

@@ -15,6 +15,7 @@ import { ConfirmSheet, Notice, ResultScreen, Text, toast } from '../shared/ui/in
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import type { Sum } from './assets.ts';
 import type { Session, Wallet } from './context.ts';
+import { followTrades, forgetTrade } from './followed-trades.ts';
 import { OutboundResult } from './other-bank.tsx';
 import { type ResultKind, results } from './results.ts';
 import { forgetBid } from './sealed-bids.ts';
@@ -83,6 +84,10 @@ export interface Receipt {
   next: string;
   /** The screen at `next` is itself the result, such as a gift with its link. */
   isShownByNext?: boolean;
+  /** `next` is an offer or an auction, which the first tab keeps in view. */
+  isTrade?: boolean;
+  /** The route of an offer or an auction that the user takes back. */
+  endsTrade?: string;
   /** A sealed bid that was stored before it was sent, and must be forgotten if it is refused. */
   bid?: { auction: string; salt: string };
 }
@@ -159,6 +164,12 @@ export function useFlow({ account, identity, client, on }: Session, route: strin
     if (receipt?.bid) await forgetBid(receipt.bid.auction, account, receipt.bid.salt).catch(report);
   }
 
+  async function noteTrade({ note, transaction }: Outcome): Promise<void> {
+    const { isTrade, endsTrade, next = '' } = receiptOf(note) ?? {};
+    if (isTrade) await followTrades(account, [next.replace('{id}', `${transaction}:0`)]);
+    if (endsTrade) await forgetTrade(account, endsTrade);
+  }
+
   async function leave(outcome: Outcome): Promise<void> {
     const receipt = receiptOf(outcome.note);
     if (outcome.state === 'refused') await undoBid(receipt);
@@ -178,6 +189,7 @@ export function useFlow({ account, identity, client, on }: Session, route: strin
     isBusy.current = true;
     setStage({ name: 'pending', receipt });
     const outcome = await submit().finally(() => (isBusy.current = false));
+    if (outcome.state === 'applied') await noteTrade(outcome).catch(report);
     // The user must learn that a new request was taken for an earlier one.
     const needsNotice = (isNew && outcome.isRepeat) || isEarlier();
     if (outcome.state === 'applied' && receiptOf(outcome.note)?.isShownByNext && !needsNotice) await leave(outcome);

@@ -15,6 +15,7 @@ import { useWallet } from './context.ts';
 import { useOtherCards } from './other-cards.tsx';
 import { ConsentOffer } from './recovery-consent.tsx';
 import { hrefOf, Tab } from './screen.tsx';
+import { Trades } from './trades.tsx';
 import { words } from './words.ts';
 
 const t = defineMessages(
@@ -137,6 +138,7 @@ export function Home(): JSX.Element {
           {backedUp.data === false && <Row icon="key" title={t.backup} detail={t.backupHint} href={hrefOf('backup')} />}
         </ul>
       )}
+      <Trades />
       <h2>{t.cards}</h2>
       {usable.map(cardOf)}
       {others.cards}

@@ -1,119 +1,119 @@
-// The market tab: open swap offers and auctions.
-import type { Client } from '@syndic/sdk';
+// The market tab: swap offers, auctions and shops' vouchers, as the node's catalogue finds them.
+import type { Api } from '@syndic/sdk';
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
-import { relativeTime } from '../shared/format.ts';
-import { useLoad } from '../shared/hooks.ts';
-import { common, defineMessages } from '../shared/i18n.ts';
-import { ledgerNow } from '../shared/ledger.ts';
-import { Button, Empty, Loaded, Row, Segmented, Text } from '../shared/ui/index.ts';
-import { sumsText, sumText } from './assets.ts';
-import { auctionKinds, deliveryOf, describeAuction } from './auction.tsx';
+import { useEffect, useState } from 'preact/hooks';
+import { defineMessages } from '../shared/i18n.ts';
+import { Button, Empty, Segmented, Select } from '../shared/ui/index.ts';
+import { acceptingShops, nameOfShop } from '../shared/voucher-shops.ts';
+import type { Shop } from '../shared/voucher.ts';
+import { keyOf, useCatalogue, useSearchField } from './catalogue.tsx';
 import { useWallet } from './context.ts';
-import { endWithin, expiresBy } from './expiry.tsx';
-import { describeOffer } from './offer.tsx';
-import { hrefOf, Tab } from './screen.tsx';
+import { ListingRow } from './listing-row.tsx';
+import { Tab } from './screen.tsx';
+import { words } from './words.ts';
 
 const t = defineMessages(
   {
     title: 'Market',
     offers: 'Swaps',
     auctions: 'Auctions',
-    noOffers: 'Nobody offers a swap right now',
-    noAuctions: 'There is no auction right now',
+    vouchers: 'Shops’ vouchers',
+    search: 'Search by shop or name',
+    sort: 'Sort by',
+    newest: 'Newest',
+    ending: 'Ending soonest',
+    price: 'Lowest price',
+    value: 'Lowest value',
+    name: 'Name',
+    allShops: 'All shops',
+    noMatch: 'Nothing matches your search',
     newOffer: 'Offer a swap',
     newAuction: 'Sell by auction',
-    yours: 'Yours',
-    price: (sum: string) => `for ${sum}`,
-    from: (sum: string) => `from ${sum}`,
-    ends: (when: string) => `ends ${when}`,
-    revealing: 'bids are being revealed',
   },
   {
     title: '集市',
     offers: '交换',
     auctions: '拍卖',
-    noOffers: '暂时没有人发布交换',
-    noAuctions: '暂时没有进行中的拍卖',
+    vouchers: '商家卡券',
+    search: '搜索商家或名称',
+    sort: '排序',
+    newest: '最新发布',
+    ending: '即将结束',
+    price: '价格最低',
+    value: '面值最低',
+    name: '名称',
+    allShops: '全部商家',
+    noMatch: '没有找到相关内容',
     newOffer: '发布交换',
     newAuction: '发起拍卖',
-    yours: '我发布的',
-    price: (sum) => `换 ${sum}`,
-    from: (sum) => `${sum} 起`,
-    ends: (when) => `${when}结束`,
-    revealing: '揭标中',
   },
 );
 
-const PAGE_SIZE = 20;
+const nothing = defineMessages(
+  {
+    offers: 'Nobody offers a swap right now',
+    auctions: 'There is no auction right now',
+    vouchers: 'No shop has a voucher right now',
+  },
+  { offers: '暂时没有人发布交换', auctions: '暂时没有进行中的拍卖', vouchers: '暂时没有商家卡券' },
+);
 
-/** Returns functions that write the rows, so that they follow a change of language. */
-async function loadListings(client: Client, account: string, section: 'offers' | 'auctions', limit: number) {
-  const ends = (until: string | number) => t.ends(relativeTime(until, ledgerNow()));
-  if (section === 'offers') {
-    const { offers } = await client.get('/v1/offers');
-    const described = await Promise.all(offers.slice(0, limit).map(describeOffer));
-    const valid = described.filter(({ left, want }) => !expiresBy([...left, ...want], ledgerNow()));
-    const rows = valid.map(({ offer, left, want }) => () => ({
-      route: `offer/${offer.offer}`,
-      title: sumsText(left),
-      details: [
-        offer.from === account && t.yours,
-        t.price(sumsText(want)),
-        ends(endWithin([...left, ...want], Number(offer.until))),
-      ],
-    }));
-    return { rows, total: offers.length };
-  }
-  const { auctions } = await client.get('/v1/auctions');
-  const described = await Promise.all(auctions.slice(0, limit).map(describeAuction));
-  const valid = described.filter(({ auction, lot }) => !expiresBy([lot], deliveryOf(auction)));
-  const rows = valid.map(({ auction, lot, least }) => () => ({
-    route: `auction/${auction.auction}`,
-    title: sumText(lot),
-    details: [
-      auction.from === account && t.yours,
-      auctionKinds[auction.kind],
-      t.from(sumText(least)),
-      auction.status === 'open' ? ends(auction.until) : t.revealing,
-    ],
-  }));
-  return { rows, total: auctions.length };
+const SECTIONS = ['offers', 'auctions', 'vouchers'] as const;
+const ORDERS = ['newest', 'ending', 'price', 'name'] as const;
+
+/** The filters outlast a change of section, and a look at a row. */
+let kept: { search: string; sort: (typeof ORDERS)[number]; shop?: Shop } = { search: '', sort: 'newest' };
+
+/** The shops of the rows. A search brings any other shop into view. */
+function shopsOf(items: Api['CatalogueItem'][], chosen: Shop | undefined): Shop[] {
+  const named = items
+    .flatMap(({ assets }) => assets)
+    .flatMap(({ shop, voucher }) => [...(shop ? [shop] : []), ...(voucher ? acceptingShops(voucher) : [])]);
+  const byAccount = new Map([...named, ...(chosen ? [chosen] : [])].map((shop) => [shop.account, shop]));
+  return [...byAccount.values()].sort((left, right) => nameOfShop(left).localeCompare(nameOfShop(right)));
 }
 
-export function Market({ section }: { section: 'offers' | 'auctions' }): JSX.Element {
-  const { account, client, go } = useWallet();
-  const [limit, setLimit] = useState(PAGE_SIZE);
-  const listings = useLoad(() => loadListings(client, account, section, limit), [section, limit], { every: 5000 });
-  const isOffers = section === 'offers';
-  const sections = [
-    { id: 'offers', label: t.offers },
-    { id: 'auctions', label: t.auctions },
-  ];
+export function Market({ name }: { name: string }): JSX.Element {
+  const { go } = useWallet();
+  const section = SECTIONS.find((each) => each === name) ?? 'offers';
+  const { search, field } = useSearchField(t.search, kept.search);
+  const [sort, setSort] = useState(kept.sort);
+  const [shop, setShop] = useState(kept.shop);
+  useEffect(() => void (kept = { search, sort, shop }), [search, sort, shop]);
+  const { items, isEmpty, footer } = useCatalogue({ section, search, sort, shop: shop?.account });
+  const shops = shopsOf(items, shop);
+  const shopOptions = shops.map((each) => {
+    const isClear = !each.label || shops.filter(({ label }) => label === each.label).length === 1;
+    return { value: each.account, label: isClear ? nameOfShop(each) : `${each.label} (${each.account})` };
+  });
+  const orders = ORDERS.map((value) => ({
+    value,
+    label: value === 'price' && section === 'vouchers' ? t.value : t[value],
+  }));
+  const sections = SECTIONS.map((id) => ({ id, label: t[id] }));
+  const isAuctions = section === 'auctions';
   return (
     <Tab id="market" title={t.title}>
       <Segmented label={t.title} items={sections} current={section} onSelect={(id) => go(`market/${id}`)} />
-      <Loaded of={listings}>
-        {({ rows, total }) => (
-          <>
-            {rows.length === 0 && total <= limit && <Empty icon="swap" title={isOffers ? t.noOffers : t.noAuctions} />}
-            <ul class="list">
-              {rows.map((row) => {
-                const { route, title, details } = row();
-                const detail = <Text>{details.filter(Boolean).join(' · ')}</Text>;
-                return <Row key={route} title={<Text>{title}</Text>} detail={detail} href={hrefOf(route)} />;
-              })}
-            </ul>
-            {total > limit && (
-              <Button kind="quiet" block onClick={() => setLimit(limit + PAGE_SIZE)}>
-                {common.more}
-              </Button>
-            )}
-          </>
-        )}
-      </Loaded>
-      <Button kind="secondary" icon="plus" block onClick={() => go(isOffers ? 'new-offer' : 'new-auction')}>
-        {isOffers ? t.newOffer : t.newAuction}
+      {field}
+      <div class="wallet-filters">
+        <Select label={t.sort} value={sort} onValue={setSort} options={orders} />
+        <Select
+          label={words.shop}
+          value={shop?.account ?? ''}
+          onValue={(account) => setShop(shops.find((each) => each.account === account))}
+          options={[{ value: '', label: t.allShops }, ...shopOptions]}
+        />
+      </div>
+      {isEmpty && <Empty icon="swap" title={search || shop ? t.noMatch : nothing[section]} />}
+      <ul class="list">
+        {items.map((item) => (
+          <ListingRow key={keyOf(item)} item={item} />
+        ))}
+      </ul>
+      {footer}
+      <Button kind="secondary" icon="plus" block onClick={() => go(isAuctions ? 'new-auction' : 'new-offer')}>
+        {isAuctions ? t.newAuction : t.newOffer}
       </Button>
     </Tab>
   );

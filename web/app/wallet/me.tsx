@@ -13,6 +13,7 @@ import { useWallet } from './context.ts';
 import { bind, readText, useInput } from './fields.tsx';
 import { mandateWords } from './mandate-words.ts';
 import { nicknameOf, saveNickname } from './nickname.ts';
+import { forgetAllTrades } from './followed-trades.ts';
 import { forgetSnapshots } from './offline.tsx';
 import { canUsePasskey, passkeyWords } from './passkey.ts';
 import { consentWords } from './recovery-consent.tsx';
@@ -92,6 +93,7 @@ export function Me(): JSX.Element {
     const accounts = [account, ...identity.accounts];
     for (const each of accounts) saveNickname(each, '');
     await forgetSnapshots(accounts);
+    await forgetAllTrades(accounts);
     await forgetSentRequests(accounts);
     await forgetDeposits(accounts);
   };

@@ -4,14 +4,15 @@ import type { JSX } from 'preact';
 import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledger, ledgerNow, pageUrl } from '../shared/ledger.ts';
-import { Button, Facts, Form, Loaded, Notice, Text, VoucherCard } from '../shared/ui/index.ts';
+import { ledger, pageUrl } from '../shared/ledger.ts';
+import { Button, Facts, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
 import { Party } from '../shared/ui/party.tsx';
 import { ShareLink } from '../shared/ui/qr.tsx';
-import { availableOf, cardSize, loadSum, type Sum, sumsText, sumText } from './assets.ts';
+import { availableOf, loadSum, type Sum, sumsText, sumText } from './assets.ts';
 import { useWallet } from './context.ts';
-import { endWithin, expiresBy, ExpiryNotice, expiryWords, requireUnexpired } from './expiry.tsx';
+import { endWithin, ExpiryNotice, requireUnexpired } from './expiry.tsx';
 import { AmountField, readAmount, useInput } from './fields.tsx';
+import { type SaleCheck, useSaleCheck } from './sale-check.tsx';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
 
@@ -68,14 +69,6 @@ export async function describeOffer(offer: Api['Offer']): Promise<Described> {
   return { offer, give: await sums(offer.give), left: await sums(offer.left), want: await sums(offer.want) };
 }
 
-/** The cards among some sums, so that a buyer sees their value, conditions and expiry. */
-export function CardsOf({ sums }: { sums: Sum[] }): JSX.Element {
-  const cards = sums.map(
-    (sum) => sum.of.voucher && <VoucherCard key={sum.of.asset} voucher={sum.of.voucher} {...cardSize(sum)} />,
-  );
-  return <>{cards}</>;
-}
-
 export function OfferScreen({ id }: { id: string }): JSX.Element {
   const load = async () => describeOffer(await ledger.get('/v1/offers/{offer}', { path: { offer: id } }));
   const loaded = useLoad(load, [id], { every: 3000 });
@@ -91,19 +84,20 @@ function Offer(props: Described): JSX.Element {
   const { offer, give, left, want } = props;
   const isOpen = offer.status === 'open';
   const offered = isOpen ? left : give;
+  const check = useSaleCheck(offered, offer.offer, offer.from);
   const price = offer.is_divisible ? t.rate(sumsText(want), sumsText(give)) : sumsText(want);
   const takeBack = () => {
     review({
       id: `offer-return:${offer.offer}`,
       title: t.takeBack,
       confirm: words.takeBack,
-      receipt: { result: 'takenBack', amount: sumsText(left), next: '' },
+      receipt: { result: 'takenBack', amount: sumsText(left), next: '', endsTrade: `offer/${offer.offer}` },
       instructions: [{ type: 'OfferReturn', offer: offer.offer }],
     });
   };
   return (
     <>
-      <CardsOf sums={offered} />
+      {check.cards}
       <div class="card">
         <Facts
           items={[
@@ -116,7 +110,7 @@ function Offer(props: Described): JSX.Element {
         />
       </div>
       {!isOpen && <Notice>{offer.status === 'taken' ? t.taken : t.over}</Notice>}
-      {isOpen && offer.from !== account && <Take {...props} />}
+      {isOpen && offer.from !== account && <Take {...props} check={check} />}
       {isOpen && offer.from === account && (
         <>
           <ShareLink url={pageUrl('wallet', `offer=${offer.offer}`)} title={sumsText(left)} />
@@ -136,11 +130,11 @@ function partOf(budget: bigint, give: Sum, want: Sum): { bought: Sum; cost: Sum 
   return { bought: { amount: bought, of: give.of }, cost: { amount: cost, of: want.of } };
 }
 
-function Take({ offer, give, left, want }: Described): JSX.Element {
+function Take({ offer, give, left, want, check }: Described & { check: SaleCheck }): JSX.Element {
   const { account, holdings, review } = useWallet();
   const budget = useInput();
   if ((offer.to ?? account) !== account) return <Notice tone="warning">{t.forAnother}</Notice>;
-  if (expiresBy([...left, ...want], ledgerNow())) return <Notice tone="danger">{expiryWords.expired}</Notice>;
+  if (check.stop) return check.stop;
   const [[whole], [rest], [price]] = [give, left, want];
   const isShort = !offer.is_divisible && want.some(({ amount, of }) => amount > availableOf(holdings, of.asset));
   const confirm = (gets: Sum[], pays: Sum[], pay?: bigint) => {
@@ -155,15 +149,18 @@ function Take({ offer, give, left, want }: Described): JSX.Element {
       ],
       details: (
         <>
+          {check.summary}
           <ExpiryNotice sums={gets} />
           <p class="muted small">{t.rule}</p>
         </>
       ),
       spends: pays,
       receipt: { result: 'swapped', amount: sumsText(gets), next: '' },
-      instructions: requireUnexpired([...gets, ...pays], 0, [
-        { type: 'OfferTake', offer: offer.offer, by: account, pay },
-      ]),
+      instructions: async () => {
+        requireUnexpired([...gets, ...pays], 0);
+        await check.verify();
+        return [{ type: 'OfferTake', offer: offer.offer, by: account, pay }];
+      },
     });
   };
   const submit = () => {

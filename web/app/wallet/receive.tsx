@@ -100,7 +100,7 @@ export function Receive(): JSX.Element {
 
 export function NewRequest({ asset: initial }: { asset: string }): JSX.Element {
   const { account, perform } = useWallet();
-  const { asset: of, field: choice } = useAssetChoice(t.asset, undefined, initial);
+  const { asset: of, field: choice } = useAssetChoice(t.asset, { initial });
   const [typed, reason] = [useInput(), useInput()];
   const submit = () => {
     const [amount, note] = [of && readAmount(typed, of), readText(reason, 140)];

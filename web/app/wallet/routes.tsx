@@ -14,6 +14,7 @@ import { Give } from './give.tsx';
 import { Home } from './home.tsx';
 import { JointAccount } from './joint-account.tsx';
 import { textOfRoutePart } from './links.ts';
+import { ListedVoucher } from './listed-voucher.tsx';
 import { MandateLink, Mandates } from './mandates.tsx';
 import { Market } from './market.tsx';
 import { Me, NameScreen, OtherWallet } from './me.tsx';
@@ -51,7 +52,9 @@ const SCREENS = new Map<string, (argument: string, at: string) => JSX.Element>([
   ['request', (id, at) => <RequestScreen id={id} at={at} />],
   ['reserved', () => <Reserved />],
   ['activity', () => <Activity />],
-  ['market', (section) => <Market section={section === 'auctions' ? section : 'offers'} />],
+  ['market', (section) => <Market name={section} />],
+  ['voucher', (asset) => <ListedVoucher asset={asset} />],
+  ['ask', (asset) => <NewOffer asset="" wanted={asset} />],
   ['offer', (id) => <OfferScreen id={id} />],
   ['auction', (id) => <AuctionScreen id={id} />],
   ['new-offer', (asset) => <NewOffer asset={asset} />],
@@ -71,7 +74,9 @@ const SCREENS = new Map<string, (argument: string, at: string) => JSX.Element>([
 ]);
 
 /** The screens whose purpose needs the account's full threshold of signatures. */
-const SPENDING = 'pay pay-to pay-code payment-code pay-out give packet new-offer new-auction replace-key'.split(' ');
+const SPENDING = 'pay pay-to pay-code payment-code pay-out give packet ask new-offer new-auction replace-key'.split(
+  ' ',
+);
 
 const ON_ANY_LEDGER = /^on\/([^/]+)\/([^/]+)\/((?:card|code|give|packet|gift|reserved)(?:\/.*)?)$/;
 const WITHIN_ONE_LEDGER = ['offer', 'auction', 'agreement'];

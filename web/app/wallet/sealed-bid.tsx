@@ -15,9 +15,12 @@ import { useWallet } from './context.ts';
 import { bidSalt } from './derived.ts';
 import { ExpiryNotice } from './expiry.tsx';
 import { AmountField, readAmount, useInput } from './fields.tsx';
+import type { SaleCheck } from './sale-check.tsx';
 import { rememberBid } from './sealed-bids.ts';
 
-export function SealedBidding({ canBid, ...props }: Described & { canBid: boolean }): JSX.Element {
+type Checked = Described & { check: SaleCheck };
+
+export function SealedBidding({ canBid, ...props }: Checked & { canBid: boolean }): JSX.Element {
   const { bids, reservations } = useWallet();
   const { auction: id, status } = props.auction;
   const bid = bids.find(({ auction }) => auction === id);
@@ -68,7 +71,7 @@ export function BidState({ auction, least }: Described): JSX.Element | null {
   );
 }
 
-function SealForm({ auction, lot, least, hasDeposit }: Described & { hasDeposit: boolean }): JSX.Element {
+function SealForm({ auction, lot, least, check, hasDeposit }: Checked & { hasDeposit: boolean }): JSX.Element {
   const { account, identity, holdings, bids, review } = useWallet();
   const typed = useInput();
   const { of } = least;
@@ -95,13 +98,21 @@ function SealForm({ auction, lot, least, hasDeposit }: Described & { hasDeposit:
       ],
       details: (
         <>
+          {check.summary}
           <ExpiryNotice sums={[lot]} />
           <Notice tone="warning">{revealWindowText(auction) + t.space + t.forfeit(sumText(deposit), price)}</Notice>
         </>
       ),
       spends: hasDeposit ? [] : [{ amount, of }],
-      receipt: { result: 'bidSealed', amount: price, next: `auction/${id}`, bid: { auction: id, salt: toHex(salt) } },
+      receipt: {
+        result: 'bidSealed',
+        amount: price,
+        next: `auction/${id}`,
+        isTrade: true,
+        bid: { auction: id, salt: toHex(salt) },
+      },
       instructions: async () => {
+        await check.verify();
         await rememberBid(id, account, { amount: String(amount), salt: toHex(salt) });
         const seal = sealBid({ auction: id, by: account, amount, salt });
         return [{ type: 'AuctionSeal', auction: id, by: account, seal }];

@@ -12,6 +12,7 @@ import { auctionKinds } from './auction.tsx';
 import { DAY, HOUR, MINUTE, useWallet, WEEK } from './context.ts';
 import { endWithin, expiresBy, expiryWords } from './expiry.tsx';
 import { AmountField, readAmount, useHoldingChoice, useInput } from './fields.tsx';
+import { checked, type SaleCheck, useWantedCheck } from './sale-check.tsx';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
 
@@ -67,16 +68,16 @@ const t = defineMessages(
 );
 
 /** The fields that both forms have. `read` returns what is given and what is asked for. */
-function useSides(initial: string, askLabel: string, askAmountLabel: string) {
+function useSides(initial: string, askLabel: string, askAmountLabel: string, wanted?: string) {
   const { holding, field: giveChoice } = useHoldingChoice(t.give, initial);
-  const { asset: asked, field: askChoice } = useAssetChoice(askLabel, holding?.asset);
+  const { asset: asked, field: askChoice } = useAssetChoice(askLabel, { except: holding?.asset, initial: wanted });
   const [given, price] = [useInput(), useInput()];
   const read = (from: Holding): [Sum, Sum] | undefined => {
-    const [amount, wanted] = [readAmount(given, from, from.available), asked && readAmount(price, asked)];
-    if (!amount || !asked || !wanted) return undefined;
+    const [amount, units] = [readAmount(given, from, from.available), asked && readAmount(price, asked)];
+    if (!amount || !asked || !units) return undefined;
     const sides: [Sum, Sum] = [
       { amount, of: from },
-      { amount: wanted, of: asked },
+      { amount: units, of: asked },
     ];
     const expired = sides.findIndex((side) => expiresBy([side], ledgerNow()));
     if (expired < 0) return sides;
@@ -94,9 +95,10 @@ function useSides(initial: string, askLabel: string, askAmountLabel: string) {
   return { asked, fields, read: () => holding && read(holding) };
 }
 
-export function NewOffer({ asset }: { asset: string }): JSX.Element {
+export function NewOffer({ asset, wanted }: { asset: string; wanted?: string }): JSX.Element {
   const { account, review } = useWallet();
-  const { fields, read } = useSides(asset, t.want, t.wantAmount);
+  const { asked, fields, read } = useSides(asset, t.want, t.wantAmount, wanted);
+  const check = useWantedCheck(asked);
   const submit = () => {
     const [give, want] = read() ?? [];
     if (!give || !want) return;
@@ -110,15 +112,20 @@ export function NewOffer({ asset }: { asset: string }): JSX.Element {
         [t.want, <Text key="want">{sumText(want)}</Text>],
         [words.until, dateTime(until)],
       ],
-      details: <p class="muted small">{t.offerRule}</p>,
+      details: (
+        <>
+          {check.summary}
+          <p class="muted small">{t.offerRule}</p>
+        </>
+      ),
       spends: [give],
-      receipt: { result: 'offered', amount: sumText(give), next: 'offer/{id}' },
-      instructions: [{ type: 'OfferCreate', from: account, ...sides, isDivisible: false, until, note: '' }],
+      receipt: { result: 'offered', amount: sumText(give), next: 'offer/{id}', isTrade: true },
+      ...checked(check, [{ type: 'OfferCreate', from: account, ...sides, isDivisible: false, until, note: '' }]),
     });
   };
   return (
     <Screen title={t.offer} parent="market">
-      <SellForm fields={fields} onSubmit={submit} />
+      <SellForm fields={fields} check={check} onSubmit={submit} />
     </Screen>
   );
 }
@@ -144,6 +151,7 @@ function kindOf(format: Format, amount: bigint, least: bigint, duration: bigint,
 export function NewAuction({ asset }: { asset: string }): JSX.Element {
   const { account, review } = useWallet();
   const { asked, fields, read } = useSides(asset, t.currency, t.least);
+  const check = useWantedCheck(asked);
   const [format, setFormat] = useState<Format>('english');
   const [duration, setDuration] = useState(String(DAY));
   const [tooLong, setTooLong] = useState<string>();
@@ -170,10 +178,15 @@ export function NewAuction({ asset }: { asset: string }): JSX.Element {
         [parameterLabel, <Text key="parameter">{sumText({ amount, of: least.of })}</Text>],
         [t.ends, dateTime(until)],
       ],
-      details: <p class="muted small">{t.auctionRule}</p>,
+      details: (
+        <>
+          {check.summary}
+          <p class="muted small">{t.auctionRule}</p>
+        </>
+      ),
       spends: [lot],
-      receipt: { result: 'auctionStarted', amount: sumText(lot), next: 'auction/{id}' },
-      instructions: [{ type: 'AuctionCreate', ...auction }],
+      receipt: { result: 'auctionStarted', amount: sumText(lot), next: 'auction/{id}', isTrade: true },
+      ...checked(check, [{ type: 'AuctionCreate', ...auction }]),
     });
   };
   const formats = (['english', 'dutch', 'sealed'] as const).map((value) => ({ value, label: auctionKinds[value] }));
@@ -193,17 +206,25 @@ export function NewAuction({ asset }: { asset: string }): JSX.Element {
   );
   return (
     <Screen title={t.auction} parent="market/auctions">
-      <SellForm fields={all} onSubmit={submit} />
+      <SellForm fields={all} check={check} onSubmit={submit} />
     </Screen>
   );
 }
 
-function SellForm({ fields, onSubmit }: { fields: JSX.Element | undefined; onSubmit: () => void }): JSX.Element {
+interface SellProps {
+  fields: JSX.Element | undefined;
+  check: SaleCheck;
+  onSubmit: () => void;
+}
+
+function SellForm({ fields, check, onSubmit }: SellProps): JSX.Element {
   if (!fields) return <Empty icon="swap" title={words.nothingToSpend} />;
   return (
     <Form onSubmit={onSubmit}>
       {fields}
-      <Button type="submit" kind="primary" block>
+      {check.cards}
+      {check.stop}
+      <Button type="submit" kind="primary" block disabled={check.stop !== undefined}>
         {words.review}
       </Button>
     </Form>

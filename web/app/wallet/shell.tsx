@@ -11,6 +11,7 @@ import { availableOf, loadHoldings, type Sum } from './assets.ts';
 import { sendUnsent } from './cash-requests.ts';
 import { type Session, WalletContext } from './context.ts';
 import { coversScreen, FlowView, useFlow } from './flow.tsx';
+import { followTrades, tradesAmong } from './followed-trades.ts';
 import { switchToNewKey } from './key-replacement.ts';
 import { OfflineWallet, saveSnapshot } from './offline.tsx';
 import { useAutoLock } from './pin.tsx';
@@ -42,6 +43,13 @@ async function loadOwner({ client, account }: Session) {
   return { label, status, keys, recovery: openRecovery(terms, status) };
 }
 
+async function loadAndFollow({ client, account }: Session) {
+  const reservations = await loadReservations(client, account);
+  // Without storage, the list of reservations still has the running trades.
+  await followTrades(account, tradesAmong(reservations)).catch(() => undefined);
+  return reservations;
+}
+
 export function Shell(props: Omit<Session, 'client' | 'on'> & { bids: SealedBid[] }): JSX.Element {
   const { account, identity, reopen } = props;
   const client = useMemo(() => ledgerAs(account, identity.signer), [account, identity.signer]);
@@ -62,7 +70,7 @@ export function Shell(props: Omit<Session, 'client' | 'on'> & { bids: SealedBid[
     if (balances.data) saveSnapshot(account, balances.data);
   }, [balances.data]);
   const reserved = balances.data?.map(({ asset, held }) => `${asset}:${held}`).join();
-  const reservations = useLoad(async () => balances.data && loadReservations(client, account), [reserved]);
+  const reservations = useLoad(async () => balances.data && loadAndFollow(session), [reserved]);
   const holdings = useLatest(balances.data);
   const { label = '', status = 'active', recovery } = useLatest(owner.data) ?? {};
   const listed = useLatest(reservations.data) ?? [];

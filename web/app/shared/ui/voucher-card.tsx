@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { count, type Whole } from '../format.ts';
 import { defineMessages } from '../i18n.ts';
+import { acceptingShops, debtorOf, nameOfShop, noShopText, shopRemark, shopWords } from '../voucher-shops.ts';
 import {
   isExpired,
   voucherConditions,
@@ -13,26 +14,27 @@ import { classes } from './button.tsx';
 import { Text } from './content.tsx';
 import { Icon } from './icon.tsx';
 
-const t = defineMessages(
-  { shops: 'Use at', more: (others: number) => ` and ${others} more`, separator: ', ', expired: 'Expired' },
-  { shops: '适用门店', more: (others) => ` 及其他${others}家门店`, separator: '、', expired: '已过期' },
-);
+const t = defineMessages({ expired: 'Expired' }, { expired: '已过期' });
 
 const COLOURS = 6;
 
 /** A voucher has the same colour on every page. */
 const colourOf = (asset: string): number => [...asset].reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % COLOURS;
 
-function Shops({ shops, most }: { shops: VoucherInfo['shops']; most: number }) {
+export function AcceptingShops({ voucher, most = Infinity }: { voucher: VoucherInfo; most?: number }) {
+  const shops = acceptingShops(voucher);
+  if (shops.length === 0) return <strong>{noShopText(voucher)}</strong>;
   return (
     <>
-      {shops.slice(0, most).map(({ account, label }, index) => (
-        <span key={account}>
-          {index > 0 && t.separator}
-          <Text>{label || account}</Text>
+      {shopWords.useAt}
+      {shops.slice(0, most).map((shop, index) => (
+        <span key={shop.account}>
+          {index > 0 && shopWords.separator}
+          <Text>{nameOfShop(shop)}</Text>
+          {shopRemark(voucher, shop)}
         </span>
       ))}
-      {shops.length > most && t.more(shops.length - most)}
+      {shops.length > most && shopWords.more(shops.length - most)}
     </>
   );
 }
@@ -81,8 +83,14 @@ export function VoucherCard({ voucher, quantity, balance, compact, stamp, onClic
         <li>
           <Icon name="shop" />
           <span>
-            <span class="visually-hidden">{t.shops} </span>
-            <Shops shops={voucher.shops} most={compact ? 1 : voucher.shops.length} />
+            <AcceptingShops voucher={voucher} most={compact ? 1 : undefined} />
+          </span>
+        </li>
+        <li>
+          <Icon name="bank" />
+          <span>
+            {shopWords.owedBy}
+            <Text>{nameOfShop(debtorOf(voucher))}</Text>
           </span>
         </li>
         <li>
