@@ -173,7 +173,10 @@ browserTest('reads a Chinese discount as 折, previews it, and checks the fundin
   const start = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10);
   await fill(page, '开始日期（选填）', start);
   await press(page, '创建活动');
-  await shows(page, '可以分享了', '隔壁书店');
+  await shows(page, '可以分享了', '街角咖啡');
+  assert.doesNotMatch(await page.locator('main').innerText(), /隔壁书店/);
+  await press(page, '返回');
+  await shows(page, `合作门店 隔壁书店 ${partner.account} 未同意`, '尚未到使用日期');
   const { terms, supply } = await voucherOf(`${shop.prefix}1`);
   assert.deepEqual([terms.basis_points, terms.worth, supply], [2000, '5000', '100']);
   assert.deepEqual([terms.budget, terms.group], ['20000', `${shop.prefix}1`]);
@@ -335,7 +338,8 @@ browserTest(
 
     await press(page, 'Campaigns');
     await page.reload();
-    await shows(page, 'Issued €5,000.00 Claimed €30.00', 'Issued 10,000 Claimed 100 Redeemed 0');
+    await shows(page, 'Sold or given away €30.00 Redeemed €0.00 Still owed €30.00');
+    await shows(page, 'Issued 10,000 Claimed 100 Redeemed 0');
     await review(page, 'desk-dashboard-full');
     assert.ok((await storedKeys(page)).includes(shop.signer.publicKey));
     await press(page, 'Sign out');

@@ -5,7 +5,7 @@ import type { Unit } from '../shared/format.ts';
 import { cached, ledger, ledgerNow } from '../shared/ledger.ts';
 import { downloadAll, restore } from './bank-copy.ts';
 import { loadCardRefunds } from './card-refunds.ts';
-import { loadCardAssets } from './currencies.ts';
+import { cardAssetsOf } from './catalogue.ts';
 import { journalStart, loadCloses, loadRecords, type SaleRecord } from './journal.ts';
 import { tagIn } from './sale.ts';
 import { loadKeys, type Till } from './session.ts';
@@ -158,7 +158,7 @@ export const signingTill = (till: Reader, transaction: string, tills: string[]):
 
 async function ledgerEntries(till: Till, records: SaleRecord[], from: number): Promise<Entry[]> {
   const [redemptions, bookings] = await Promise.all([loadRedemptions(till, { from }), loadBookings(till, { from })]);
-  const cardAssets = redemptions.length > 0 ? await loadCardAssets() : [];
+  const cardAssets = await cardAssetsOf(redemptions);
   const numbers = new Map<string, string>();
   for (const { sale } of records) {
     numbers.set(sale.number, sale.number);

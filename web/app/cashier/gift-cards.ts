@@ -6,7 +6,7 @@ import { ledger, ledgerNow } from '../shared/ledger.ts';
 import { acknowledge, submitOnce } from '../shared/once.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
 import { hasPrintedCards, loadCard, suitsPrintedCards } from './card-standing.ts';
-import { loadBalances, loadVouchers } from './currencies.ts';
+import { loadBalances } from './currencies.ts';
 import type { SoldCard } from './sale.ts';
 import { loadKeys, type Till } from './session.ts';
 import { cardNote } from './sold-links.ts';
@@ -26,15 +26,20 @@ export interface CardOffer {
 
 /** The shop's own cards in a currency that this till may sell now. */
 export async function loadCardOffers(till: Till, currency: string): Promise<CardOffer[]> {
-  const [keys, vouchers, balances, { paused }] = await Promise.all([
+  const [keys, balances, { paused }] = await Promise.all([
     loadKeys(till),
-    loadVouchers(),
     loadBalances(till),
     till.client.get('/v1/campaigns', { query: { account: till.account } }),
   ]);
   const key = keys.find((each) => each.key === till.cardSigner?.publicKey);
-  return vouchers.flatMap(({ asset, name, terms }) => {
-    const limit = key?.terms.daily_limits?.find((each) => each.asset === asset);
+  const limits = key?.terms.daily_limits ?? [];
+  const vouchers = await Promise.all(
+    limits.map(({ asset }) => ledger.find('/v1/vouchers/{asset}', { path: { asset } })),
+  );
+  return vouchers.flatMap((voucher) => {
+    if (!voucher) return [];
+    const { asset, name, terms } = voucher;
+    const limit = limits.find((each) => each.asset === asset);
     const isCard = terms.worth === undefined && terms.fund === till.account && terms.currency === currency;
     if (!limit || !isCard || paused.includes(asset) || Number(terms.until) <= ledgerNow()) return [];
     const left = BigInt(limit.amount) - BigInt(key?.spent_today.find((each) => each.asset === asset)?.amount ?? 0);

@@ -18,7 +18,7 @@ import {
   Text,
 } from '../shared/ui/index.ts';
 import { type CardStanding, hasPrintedCards, loadCard } from './card-standing.ts';
-import { loadCardAssets } from './currencies.ts';
+import { cardAssetsOf } from './catalogue.ts';
 import { type FoundSale, findSale, isSaleNumber } from './find-sale.ts';
 import { COUNTER_TENDERS, counterPaid, counterRest, type SaleRecord } from './journal.ts';
 import { ReceiptSheet } from './receipt.tsx';
@@ -37,7 +37,8 @@ const t = defineMessages(
     hint: 'Sales of all this shop’s tills are found. Today’s sales are also listed under “Today”.',
     find: 'Find the sale',
     none: 'No sale has this number',
-    noneHint: 'A sale that was paid only in cash or by card terminal is found only at its own till, until that is revoked.',
+    noneHint:
+      'A sale that was paid only in cash or by card terminal is found only at its own till, until that is revoked.',
     returned: 'Returned',
     tooLate: (day: string) => `Returns ended on ${day}`,
     returnOne: 'Return',
@@ -137,7 +138,7 @@ async function loadParts(till: Till, number: string): Promise<SaleInParts> {
   return {
     ...sale,
     cards: await Promise.all(cards),
-    cardAssets: sale.redemptions.length > 0 && (await hasPrintedCards()) ? await loadCardAssets() : [],
+    cardAssets: sale.redemptions.length > 0 && (await hasPrintedCards()) ? await cardAssetsOf(sale.redemptions) : [],
   };
 }
 

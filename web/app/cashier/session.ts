@@ -1,5 +1,5 @@
 // Which shop this till belongs to, and what its key may do.
-import { type Api, parseAccount, type Signer } from '@syndic/sdk';
+import { type Api, type Signer } from '@syndic/sdk';
 import { isTransient, UserError } from '../shared/errors.ts';
 import type { Unit } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
@@ -8,7 +8,8 @@ import { ledgerAs, ledgerNow } from '../shared/ledger.ts';
 import { submitNow } from '../shared/once.ts';
 import { deriveSecret, publicKeyOf, randomSeed, signerOf } from '../shared/secrets.ts';
 import { store } from '../shared/store.ts';
-import { currenciesOf, loadAssets, loadBalances, loadVouchers, pointsOf } from './currencies.ts';
+import { loadOwnPoints } from './catalogue.ts';
+import { loadBalances, loadCurrencies } from './currencies.ts';
 import type { Pairing } from './pairing.ts';
 import { collect, DAY, isKeyRejected, type Reader } from './takings.ts';
 import { cardSeedOf, isCardKey, isTillKey, tagOf, tillGrants } from './till-keys.ts';
@@ -161,13 +162,14 @@ export const loadUnits = (till: Reader): Promise<SaleUnit[]> =>
 
 async function readUnits(till: Reader): Promise<SaleUnit[]> {
   const { account, client } = till;
-  const [assets, vouchers, balances, { grant }] = await Promise.all([
-    loadAssets(),
-    loadVouchers(),
+  const [balances, { grant }] = await Promise.all([
     loadBalances(till),
     client.get('/v1/campaigns', { query: { account } }),
   ]);
-  const points = pointsOf(assets, parseAccount(account).institution, grant?.asset_prefix);
-  const all = [...currenciesOf(account, assets, vouchers, balances), ...points];
+  const [currencies, points] = await Promise.all([
+    loadCurrencies(till, balances),
+    loadOwnPoints(till, balances, grant?.asset_prefix),
+  ]);
+  const all = [...currencies, ...points];
   return all.map(({ asset, decimals, name, kind }) => ({ asset, decimals, name, kind, isPoints: kind === 'points' }));
 }

@@ -4,7 +4,8 @@ import { errorCode, UserError } from '../shared/errors.ts';
 import { money, type Unit } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { cardsOfSale, type CardStanding, loadCard } from './card-standing.ts';
-import { loadVouchers } from './currencies.ts';
+import { loadOwnVouchers } from './catalogue.ts';
+import { loadBalances } from './currencies.ts';
 import { COUNTER_TENDERS, counterPaid, counterRest, type SaleRecord } from './journal.ts';
 import { type SoldCard, tagIn } from './sale.ts';
 import { readCardNote, unlistedLinks } from './sold-links.ts';
@@ -44,8 +45,8 @@ const t = defineMessages(
 const CLOCK_MARGIN = 10 * 60_000;
 
 async function findCards(shop: Reader, number: string, payment: Payment): Promise<SoldCard[]> {
-  const vouchers = (await loadVouchers()).filter(
-    ({ terms }) => terms.worth === undefined && terms.fund === shop.account && terms.currency === payment.asset,
+  const vouchers = (await loadOwnVouchers(shop, await loadBalances(shop))).filter(
+    ({ terms }) => terms.worth === undefined && terms.currency === payment.asset,
   );
   if (vouchers.length === 0) return [];
   const paidAt = Number(payment.time);

@@ -43,7 +43,11 @@ async function giftsClaimedBy({ client }: Reader, { payment }: Payment): Promise
 }
 
 /** Open gifts are read first, so that a card that ends in between is still found. */
-export async function unlistedLinks(shop: Reader, vouchers: Api['Voucher'][], paid: Payment): Promise<Api['Gift'][]> {
+export async function unlistedLinks(
+  shop: Reader,
+  vouchers: Api['VoucherCard'][],
+  paid: Payment,
+): Promise<Api['Gift'][]> {
   const { account, client } = shop;
   const from = Number(paid.time);
   const assets = vouchers.map(({ asset }) => asset);

@@ -8,11 +8,12 @@ import { defineMessages, locale } from '../shared/i18n.ts';
 import { BarChart } from '../shared/ui/charts.tsx';
 import { Button, ConfirmSheet, ErrorNotice, Loaded, Notice, Row, Stat, toast } from '../shared/ui/index.ts';
 import { loadActivity } from './activity.ts';
-import { type Campaign, hasEnded, isBudgetSpent, quantityText, quantityUnit } from './campaigns.ts';
+import { ObstacleNotice, PartnerShops } from './availability.tsx';
+import { type Campaign, hasEnded, quantityText, quantityUnit } from './campaigns.ts';
 import { CustomerCard } from './customer-card.tsx';
 import type { Desk } from './desk.ts';
 import { exportActivity } from './export.ts';
-import { BudgetMeter, figures, FUNNEL, StatusBadges } from './figures.tsx';
+import { BudgetMeter, figures, FUNNEL, funnelOf, StatusBadges } from './figures.tsx';
 import { FundingNotice, fundingOf, hasPartners } from './funding.tsx';
 import { HandoutSheet, TopUpSheet } from './handout.tsx';
 import {
@@ -26,7 +27,10 @@ import {
   shareOf,
   takeBack,
 } from './links.ts';
+import type { Listing } from './listings.ts';
+import { OnSale } from './on-sale.tsx';
 import { OtherCards } from './other-cards.tsx';
+import { SellSheet, sellText } from './sell-sheet.tsx';
 import { apply } from './session.ts';
 
 const t = defineMessages(
@@ -40,9 +44,9 @@ const t = defineMessages(
     resume: 'Resume',
     export: 'Export CSV',
     paused: 'Paused: nobody can claim the links and printed codes. What customers already hold stays valid.',
-    spent: 'The budget is used up, so tills refuse these vouchers. Take back the unclaimed ones.',
+    unusable: 'Take back the unclaimed vouchers, so that no customer gets one.',
     stacks: 'One sale can use any number of these vouchers. To limit that, take them back and create a new campaign.',
-    sell: 'To sell these cards, allow it for a till under “Tills and staff”. Links and printed codes give them away.',
+    sell: 'To sell these cards at a till, allow it under “Tills and staff”. Links and printed codes give them away.',
     issues: 'Links and printed codes',
     noIssues: 'No open links or printed codes.',
     link: (number: number) => `Share link ${number}`,
@@ -70,9 +74,9 @@ const t = defineMessages(
     resume: '恢复发放',
     export: '导出 CSV',
     paused: '已暂停发放：链接和纸质券暂时无法领取，顾客已领到的不受影响。',
-    spent: '预算已用完，收银台无法再核销该券。建议收回未领取的部分。',
+    unusable: '建议收回未领取的部分，以免顾客领到无法使用的券。',
     stacks: '该券在一单中可叠加任意张。如需限制，请收回未领取的券并新建活动。',
-    sell: '如需售卡，请在“收银台与员工”中为收银台开通售卡权限。链接和纸质券是免费赠送的。',
+    sell: '如需在收银台售卡，请在“收银台与员工”中为收银台开通售卡权限。链接和纸质券是免费赠送的。',
     issues: '领取链接与纸质券',
     noIssues: '暂无可领取的链接或纸质券。',
     link: (number) => `领取链接 ${number}`,
@@ -198,7 +202,8 @@ function CampaignNotices({ campaign }: { campaign: Campaign }) {
   return (
     <>
       {campaign.isPaused && <Notice tone="warning">{t.paused}</Notice>}
-      {isBudgetSpent(campaign) && <Notice tone="warning">{t.spent}</Notice>}
+      {campaign.card && <ObstacleNotice card={campaign.card} />}
+      {campaign.card?.status === 'never' && campaign.offered > 0n && <Notice>{t.unusable}</Notice>}
       {campaign.kind === 'coupon' && !campaign.voucher?.terms.group && <Notice tone="warning">{t.stacks}</Notice>}
       {campaign.kind === 'card' && <Notice>{t.sell}</Notice>}
     </>
@@ -207,8 +212,8 @@ function CampaignNotices({ campaign }: { campaign: Campaign }) {
 
 export function CampaignScreen(props: CampaignProps) {
   const { shop, campaign, portfolio, refresh } = props;
-  const { asset, voucher, isPaused } = campaign;
-  const [sheet, setSheet] = useState<Series | 'top-up'>();
+  const { asset, voucher, card, isPaused } = campaign;
+  const [sheet, setSheet] = useState<Series | Listing['kind'] | 'top-up'>();
   const issues = useLoad(async () => (shop.isOwner ? loadIssues(shop, asset) : []), [versionOf(campaign)]);
   const toggle = useAction(async () => {
     const instruction = (isPaused ? resumeCampaign : pauseCampaign)({ by: shop.account, asset });
@@ -223,6 +228,13 @@ export function CampaignScreen(props: CampaignProps) {
   // A pause would also stop the cards that were sold as links.
   const canToggle = canChange && (isPaused || campaign.kind !== 'card');
   const canTopUp = canChange && shop.prefix !== undefined && asset.startsWith(shop.prefix);
+  const canSell = canChange && card !== undefined && card.status !== 'never';
+  const stats = [
+    ...funnelOf(campaign),
+    'stock',
+    'offered',
+    ...(campaign.onSale > 0n ? ['onSale' as const] : []),
+  ] as const;
   const usual = issues.data?.[0] && shareOf(issues.data[0].gift);
   const linkKind = campaign.kind === 'card' ? 'secondary' : 'primary';
   const error = toggle.error ?? save.error;
@@ -250,6 +262,17 @@ export function CampaignScreen(props: CampaignProps) {
                 {t.print}
               </Button>
             )}
+            {canSell &&
+              (['offer', 'auction'] as const).map((kind) => (
+                <Button
+                  key={kind}
+                  kind="secondary"
+                  icon={kind === 'offer' ? 'tag' : 'clock'}
+                  onClick={() => setSheet(kind)}
+                >
+                  {sellText[kind]}
+                </Button>
+              ))}
             {canTopUp && (
               <Button kind="secondary" icon="plus" onClick={() => setSheet('top-up')}>
                 {t.topUp}
@@ -272,7 +295,7 @@ export function CampaignScreen(props: CampaignProps) {
         </div>
         <div class="stack">
           <div class="card desk-stats">
-            {([...FUNNEL, 'stock', 'offered'] as const).map((figure) => (
+            {stats.map((figure) => (
               <Stat
                 key={figure}
                 label={figure === 'offered' && campaign.kind === 'card' ? t.onCards : figures[figure]}
@@ -290,6 +313,8 @@ export function CampaignScreen(props: CampaignProps) {
         </div>
       </div>
       <ErrorNotice error={error} />
+      <OnSale {...props} />
+      {card && !hasEnded(campaign) && <PartnerShops card={card} />}
       {shop.isOwner && (
         <section class="card stack">
           <h2>{t.issues}</h2>
@@ -299,6 +324,9 @@ export function CampaignScreen(props: CampaignProps) {
       )}
       <DailyChart {...props} />
       {sheet === 'top-up' && <TopUpSheet {...props} onClose={close} />}
+      {(sheet === 'offer' || sheet === 'auction') && voucher && (
+        <SellSheet {...props} voucher={voucher} kind={sheet} onClose={close} />
+      )}
       {(sheet === 'link' || sheet === 'sheet') && (
         <HandoutSheet {...props} series={sheet} usual={usual} onClose={close} />
       )}

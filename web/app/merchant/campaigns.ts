@@ -1,10 +1,11 @@
 // The shop's campaigns and their figures, read from the ledger.
 import type { Api } from '@syndic/sdk';
-import { currenciesOf, loadAssets, loadBalances, pointsOf } from '../cashier/currencies.ts';
-import { collect, loadBookings, sum } from '../cashier/takings.ts';
+import { loadOwnPoints, loadOwnVouchers, type Points } from '../cashier/catalogue.ts';
+import { loadBalances, loadCurrencies } from '../cashier/currencies.ts';
+import { loadBookings, smaller, sum } from '../cashier/takings.ts';
 import { count, money, type Unit } from '../shared/format.ts';
-import { ledgerNow } from '../shared/ledger.ts';
 import type { VoucherInfo } from '../shared/voucher.ts';
+import { type Listing, loadListings } from './listings.ts';
 import type { Shop } from './session.ts';
 
 /** Coupons are counted one by one, gift cards by their value, and points in points. */
@@ -15,16 +16,25 @@ export interface Campaign extends Unit {
   kind: Kind;
   /** Absent for points, which have no terms. */
   voucher?: VoucherInfo;
+  /** The node's answer to whether the voucher can be used, and where. */
+  card?: Api['VoucherCard'];
+  listings: Listing[];
   isPaused: boolean;
   issued: bigint;
-  /** Not yet in any link. */
+  /** Not yet in any link, offer or auction. */
   stock: bigint;
   /** In links and on printed sheets, and not yet claimed. */
   offered: bigint;
+  /** In offers and auctions, and not yet bought. */
+  onSale: bigint;
   claimed: bigint;
   redeemed: bigint;
   /** Issued and not yet redeemed. */
   outstanding: bigint;
+  /** Has left the stock for a customer, a link or paper. */
+  sold: bigint;
+  /** The part of `sold` that is not yet redeemed. */
+  owed: bigint;
   /** The discounts given so far, in the voucher's currency. */
   discounts: bigint;
 }
@@ -33,101 +43,100 @@ export interface Portfolio {
   campaigns: Campaign[];
   currencies: Unit[];
   balances: Api['Balance'][];
-  /** Every asset code on the ledger. */
-  codes: string[];
 }
 
-function holdingOf(balances: Api['Balance'][], asset: string): { stock: bigint; offered: bigint } {
-  const balance = balances.find((each) => each.asset === asset);
-  return { stock: BigInt(balance?.available ?? 0), offered: BigInt(balance?.held ?? 0) };
+export const availableOf = (balances: Api['Balance'][], asset: string): bigint =>
+  BigInt(balances.find((each) => each.asset === asset)?.available ?? 0);
+
+/** Where the units are that the shop still holds. */
+function holdingOf(balances: Api['Balance'][], all: Listing[], asset: string) {
+  const held = BigInt(balances.find((each) => each.asset === asset)?.held ?? 0);
+  const listings = all.filter((each) => each.asset === asset);
+  // The balances and the listings can be of different blocks.
+  const onSale = smaller(held, sum(listings.map(({ left }) => left)));
+  return { stock: availableOf(balances, asset), offered: held - onSale, onSale, listings };
 }
 
-export const availableOf = (balances: Api['Balance'][], asset: string): bigint => holdingOf(balances, asset).stock;
+export const voucherOf = (card: Api['VoucherCard']): VoucherInfo => ({
+  asset: card.asset,
+  name: card.name,
+  decimals: card.decimals,
+  terms: card.terms,
+  shops: card.shops,
+  owedBy: card.owed_by,
+  currency: { asset: card.terms.currency, decimals: card.currency_decimals },
+});
 
 export async function loadPortfolio(shop: Shop): Promise<Portfolio> {
   const { account, client } = shop;
-  const [assets, vouchers, balances, { paused }] = await Promise.all([
-    loadAssets(),
-    // Only a read that the fund has signed gets the redemption figures.
-    collect(client.list('/v1/vouchers', 'vouchers', {})),
+  const [balances, listings, { paused }] = await Promise.all([
     loadBalances(shop),
+    loadListings(shop),
     client.get('/v1/campaigns', { query: { account } }),
   ]);
-  const unitOf = (code: string): Unit => ({
-    asset: code,
-    decimals: assets.find(({ asset }) => asset === code)?.decimals ?? 0,
-  });
+  const [cards, points, currencies] = await Promise.all([
+    loadOwnVouchers(shop, balances),
+    loadOwnPoints(shop, balances, shop.pointsPrefix),
+    loadCurrencies(shop, balances),
+  ]);
 
-  const ofVoucher = ({ asset, name, decimals, terms, shops, supply, redeemed, paid }: Api['Voucher']): Campaign => {
+  const ofVoucher = (card: Api['VoucherCard']): Campaign => {
+    const { asset, name, decimals, terms, supply, redeemed = 0, paid = 0 } = card;
     const kind = terms.worth === undefined ? 'card' : 'coupon';
     const used = BigInt(kind === 'card' ? paid : redeemed);
-    const { stock, offered } = holdingOf(balances, asset);
-    const issued = BigInt(supply) + used;
+    const holding = holdingOf(balances, listings, asset);
+    const owed = BigInt(supply) - holding.stock - holding.onSale;
     return {
       asset,
       name,
       decimals,
       kind,
-      issued,
-      stock,
-      offered,
-      voucher: {
-        asset,
-        name,
-        decimals,
-        terms,
-        shops: shops ?? terms.redeemers.map((account) => ({ account })),
-        currency: unitOf(terms.currency),
-      },
+      ...holding,
+      voucher: voucherOf(card),
+      card,
       isPaused: paused.includes(asset),
-      claimed: issued - stock - offered,
+      issued: BigInt(supply) + used,
+      claimed: owed + used - holding.offered,
       redeemed: used,
       outstanding: BigInt(supply),
+      sold: owed + used,
+      owed,
       discounts: BigInt(paid),
     };
   };
   // Customers spend points by paying them back to the shop, where they return to the stock.
-  const ofPoints = async ({ asset, name, decimals, supply }: Api['Asset']): Promise<Campaign> => {
+  const ofPoints = async ({ asset, name, decimals, supply }: Points): Promise<Campaign> => {
     const moved = (await loadBookings(shop, { asset })).filter(({ kind }) => kind !== 'issuance');
     const total = (side: string): bigint =>
       sum(moved.filter(({ direction }) => direction === side).map((m) => m.amount));
+    const holding = holdingOf(balances, listings, asset);
     return {
       asset,
       name,
       decimals,
-      ...holdingOf(balances, asset),
+      ...holding,
       kind: 'points',
       isPaused: paused.includes(asset),
       issued: BigInt(supply),
       claimed: total('debit'),
       redeemed: total('credit'),
       outstanding: BigInt(supply),
+      sold: total('debit') + holding.offered,
+      owed: BigInt(supply) - holding.stock - holding.onSale,
       discounts: 0n,
     };
   };
 
-  const funded = vouchers.filter(({ terms }) => terms.fund === account);
-  funded.sort((left, right) => Number(right.terms.from) - Number(left.terms.from));
-  const points = await Promise.all(pointsOf(assets, shop.institution, shop.pointsPrefix).map(ofPoints));
   return {
-    campaigns: [...funded.map(ofVoucher), ...points],
-    currencies: currenciesOf(account, assets, vouchers, balances).map(({ asset }) => unitOf(asset)),
+    campaigns: [...cards.map(ofVoucher), ...(await Promise.all(points.map(ofPoints)))],
+    currencies: currencies.map(({ asset, decimals }) => ({ asset, decimals })),
     balances,
-    codes: assets.map(({ asset }) => asset),
   };
 }
 
-export const hasEnded = ({ voucher }: Campaign): boolean => !!voucher && Number(voucher.terms.until) <= ledgerNow();
+export const hasEnded = ({ card }: Campaign): boolean => card?.obstacle === 'expired';
 
-export const isScheduled = ({ voucher }: Campaign): boolean => !!voucher && Number(voucher.terms.from) > ledgerNow();
-
-/** Whether the rest of the budget is too small for another voucher. */
-export function isBudgetSpent({ voucher, discounts }: Campaign): boolean {
-  if (voucher?.terms.budget === undefined) return false;
-  const { worth, basis_points } = voucher.terms;
-  const smallest = worth !== undefined && basis_points === undefined ? BigInt(worth) : 1n;
-  return BigInt(voucher.terms.budget) - discounts < smallest;
-}
+export const isScheduled = ({ card }: Campaign): boolean => card?.obstacle === 'not-yet-valid';
 
 /** The unit in which a campaign's quantities are entered and shown. */
 export const quantityUnit = (campaign: Campaign): Unit =>

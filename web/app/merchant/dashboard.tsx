@@ -10,9 +10,10 @@ import { type Campaign, hasEnded, isScheduled, type Portfolio, quantityText } fr
 import { cashNames } from './cash.tsx';
 import type { Desk } from './desk.ts';
 import { exportCampaigns } from './export.ts';
-import { BudgetMeter, figures, FUNNEL, StatusBadges } from './figures.tsx';
+import { BudgetMeter, figures, FUNNEL, funnelOf, StatusBadges } from './figures.tsx';
 import { FundingNotice, fundingOf } from './funding.tsx';
 import { KeyFileReminder } from './key-file.tsx';
+import { RenewalNotice } from './partner-vouchers.tsx';
 import { TEMPLATE_ICONS, templateExamples, templateNames, TEMPLATES } from './templates.ts';
 
 const t = defineMessages(
@@ -51,8 +52,10 @@ function periodText(campaign: Campaign): string | undefined {
 }
 
 function CampaignTile({ campaign, portfolio }: { campaign: Campaign; portfolio: Portfolio }) {
-  const { asset, name, issued } = campaign;
-  const percent = (units: bigint): number => (issued === 0n ? 0 : Math.min(100, Number((units * 100n) / issued)));
+  const { asset, name } = campaign;
+  const funnel = funnelOf(campaign);
+  const whole = campaign[funnel[0]];
+  const percent = (units: bigint): number => (whole === 0n ? 0 : Math.min(100, Number((units * 100n) / whole)));
   return (
     <a class="card stack campaign-tile" href={`#/campaign/${asset}`}>
       <div class="spread">
@@ -63,7 +66,7 @@ function CampaignTile({ campaign, portfolio }: { campaign: Campaign; portfolio: 
       </div>
       <p class="muted small">{[asset, periodText(campaign)].filter(Boolean).join(' · ')}</p>
       <div class="funnel">
-        {FUNNEL.map((figure) => (
+        {funnel.map((figure) => (
           <div key={figure}>
             <span class="muted small">{figures[figure]}</span>
             <span class="funnel-bar">
@@ -98,6 +101,7 @@ export function Dashboard({ shop, portfolio, refresh, go }: Desk) {
           ))}
       </Balance>
       <StrayGrants shop={shop} />
+      {shop.isOwner && <RenewalNotice shop={shop} />}
       <LostRequests account={shop.account} client={shop.client} />
       {needsGrant(shop) && <GrantNeeded shop={shop} refresh={refresh} />}
       {fundings.map((funding) => (
@@ -136,10 +140,10 @@ export function Dashboard({ shop, portfolio, refresh, go }: Desk) {
         ))}
       </div>
       {charted.length > 1 && (
-        <section class="card">
+        <section class="card campaign-chart">
           <BarChart
             title={t.chart}
-            labels={charted.map(({ asset }) => asset)}
+            labels={charted.map(({ name }) => name)}
             series={FUNNEL.map((figure) => ({
               name: figures[figure],
               values: charted.map((each) => Number(each[figure])),

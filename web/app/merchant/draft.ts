@@ -4,7 +4,7 @@ import { DAY, startOfDay } from '../cashier/takings.ts';
 import { UserError } from '../shared/errors.ts';
 import { money, percentOff, type Unit } from '../shared/format.ts';
 import { defineMessages, language } from '../shared/i18n.ts';
-import { ledgerNow } from '../shared/ledger.ts';
+import { ledger, ledgerNow } from '../shared/ledger.ts';
 import type { VoucherInfo } from '../shared/voucher.ts';
 import type { Portfolio } from './campaigns.ts';
 import {
@@ -108,15 +108,17 @@ export interface Plan {
 
 export const currentRateStyle = (): RateStyle => (language() === 'zh' ? 'zhe' : 'percent');
 
-function freeCode(prefix: string, codes: string[]): string {
+/** The first numbered code that no asset has. Another account can have taken one that begins with the shop's prefix. */
+export async function freeCode(prefix: string, { campaigns }: Portfolio): Promise<string> {
   for (let number = 1; ; number++) {
-    const code = `${prefix}${number}`;
-    if (code.length > 12) return prefix;
-    if (!codes.includes(code)) return code;
+    const asset = `${prefix}${number}`;
+    if (asset.length > 12) return prefix;
+    if (campaigns.some((each) => each.asset === asset)) continue;
+    if (!(await ledger.find('/v1/assets/{asset}', { path: { asset } }))) return asset;
   }
 }
 
-export function newDraft(template: Template, prefix: string, { currencies, codes }: Portfolio): Draft {
+export function newDraft(template: Template, code: string, { currencies }: Portfolio): Draft {
   return {
     template,
     ...TEMPLATE_DEFAULTS[template],
@@ -133,7 +135,7 @@ export function newDraft(template: Template, prefix: string, { currencies, codes
     budget: '',
     returnDays: template === 'card' ? '365' : '14',
     stacking: 'exclusive',
-    code: freeCode(prefix, codes),
+    code,
   };
 }
 
@@ -156,10 +158,10 @@ function readShops(draft: Draft, shop: Shop): string[] {
   return shops;
 }
 
-function readCode(text: string, prefix: string, codes: string[]): string {
+function readCode(text: string, prefix: string, { campaigns }: Portfolio): string {
   const code = text.trim().toUpperCase();
   if (!/^[A-Z][A-Z0-9]{1,11}$/.test(code) || !code.startsWith(prefix)) throw new UserError(t.code(prefix));
-  if (codes.includes(code)) throw new UserError(t.codeTaken);
+  if (campaigns.some(({ asset }) => asset === code)) throw new UserError(t.codeTaken);
   return code;
 }
 
@@ -261,15 +263,13 @@ export function readDraft(draft: Draft, shop: Shop, portfolio: Portfolio) {
   const terms = isPoints ? undefined : readTerms(draft, shop, currency, value ?? 0n, errors);
   const suggestedName = defaultName(draft, currency, value ? terms : undefined);
   const name = draft.name.trim() ? errors.read('name', () => readName(draft.name)) : suggestedName;
-  const asset = errors.read('code', () => readCode(draft.code, shop.prefix ?? '', portfolio.codes));
+  const asset = errors.read('code', () => readCode(draft.code, shop.prefix ?? '', portfolio));
 
   let plan: Plan | undefined;
   if (errors.isEmpty && asset && name && count && value && firstLink !== undefined) {
-    const shops = terms?.redeemers.map((account) => ({
-      account,
-      label: account === shop.account ? shop.name : undefined,
-    }));
-    const voucher = terms && shops && { asset, name, decimals: isCard ? currency.decimals : 0, currency, terms, shops };
+    const owedBy = { account: shop.account, label: shop.name };
+    const [decimals, shops] = [isCard ? currency.decimals : 0, draft.isOwnShop ? [owedBy] : []];
+    const voucher = terms && { asset, name, decimals, currency, terms, shops, owedBy };
     plan = { asset, name, voucher, each: isCard || isPoints ? value : 1n, count, firstLink };
   }
   return { plan, errors: errors.of, suggestedName, defaultLink };

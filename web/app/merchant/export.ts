@@ -68,7 +68,7 @@ export function save(name: string, rows: string[][]): void {
 }
 
 export function exportCampaigns(campaigns: Campaign[]): void {
-  const quantities = ['issued', 'stock', 'offered', 'claimed', 'redeemed'] as const;
+  const quantities = ['issued', 'stock', 'offered', 'onSale', 'claimed', 'redeemed'] as const;
   save('campaigns', [
     [t.code, t.name, t.status, t.until, ...quantities.map((figure) => figures[figure]), figures.discounts, t.currency],
     ...campaigns.map((campaign) => [

@@ -3,7 +3,7 @@ import { money } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { Meter } from '../shared/ui/charts.tsx';
 import { Badge } from '../shared/ui/index.ts';
-import { type Campaign, hasEnded, isBudgetSpent, isScheduled, type Portfolio } from './campaigns.ts';
+import { type Campaign, hasEnded, isScheduled, type Portfolio } from './campaigns.ts';
 import { isUnderfunded } from './funding.tsx';
 
 export const figures = defineMessages(
@@ -13,9 +13,22 @@ export const figures = defineMessages(
     redeemed: 'Redeemed',
     stock: 'In stock',
     offered: 'Waiting to be claimed',
+    onSale: 'On sale',
+    sold: 'Sold or given away',
+    owed: 'Still owed',
     discounts: 'Discounts given',
   },
-  { issued: '已发行', claimed: '已领取', redeemed: '已核销', stock: '库存', offered: '待领取', discounts: '累计优惠' },
+  {
+    issued: '已发行',
+    claimed: '已领取',
+    redeemed: '已核销',
+    stock: '库存',
+    offered: '待领取',
+    onSale: '在售',
+    sold: '已售出或送出',
+    owed: '待兑付',
+    discounts: '累计优惠',
+  },
 );
 
 const t = defineMessages(
@@ -24,6 +37,8 @@ const t = defineMessages(
     scheduled: 'Scheduled',
     paused: 'Paused',
     spent: 'Budget used up',
+    later: 'Not usable at present',
+    never: 'No longer usable',
     ended: 'Ended',
     underfunded: 'Underfunded',
     budget: (used: string, budget: string) => `Budget: ${used} of ${budget} used`,
@@ -33,6 +48,8 @@ const t = defineMessages(
     scheduled: '未开始',
     paused: '已暂停',
     spent: '预算已用完',
+    later: '暂不可用',
+    never: '已无法使用',
     ended: '已结束',
     underfunded: '备付金不足',
     budget: (used, budget) => `预算 ${budget}，已用 ${used}`,
@@ -41,13 +58,26 @@ const t = defineMessages(
 
 export const FUNNEL = ['issued', 'claimed', 'redeemed'] as const;
 
-const TONES = { active: 'success', scheduled: 'info', paused: 'warning', spent: 'warning', ended: undefined } as const;
+/** A gift card's stock is only a reserve, so its figures begin with what was sold. */
+export const funnelOf = ({ kind }: Campaign) => (kind === 'card' ? (['sold', 'redeemed', 'owed'] as const) : FUNNEL);
+
+const TONES = {
+  active: 'success',
+  scheduled: 'info',
+  paused: 'warning',
+  spent: 'warning',
+  later: 'warning',
+  never: 'danger',
+  ended: undefined,
+} as const;
 
 function statusOf(campaign: Campaign): keyof typeof TONES {
+  const { status = 'now', obstacle } = campaign.card ?? {};
   if (hasEnded(campaign)) return 'ended';
-  if (isBudgetSpent(campaign)) return 'spent';
+  if (status === 'never') return obstacle === 'budget-spent' ? 'spent' : 'never';
   if (campaign.isPaused) return 'paused';
-  return isScheduled(campaign) ? 'scheduled' : 'active';
+  if (status === 'now') return 'active';
+  return isScheduled(campaign) ? 'scheduled' : 'later';
 }
 
 export const statusText = (campaign: Campaign): string => t[statusOf(campaign)];

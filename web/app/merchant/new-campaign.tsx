@@ -2,9 +2,20 @@
 import { useState } from 'preact/hooks';
 import { errorCode, UserError } from '../shared/errors.ts';
 import { decimalText, money, parseAmount } from '../shared/format.ts';
-import { useAction } from '../shared/hooks.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { Button, Checkbox, Empty, ErrorNotice, Facts, Field, Form, Notice, Select } from '../shared/ui/index.ts';
+import {
+  Button,
+  Checkbox,
+  Empty,
+  ErrorNotice,
+  Facts,
+  Field,
+  Form,
+  Loaded,
+  Notice,
+  Select,
+} from '../shared/ui/index.ts';
 import type { VoucherInfo } from '../shared/voucher.ts';
 import { CustomerCard } from './customer-card.tsx';
 import type { Desk } from './desk.ts';
@@ -12,6 +23,7 @@ import {
   discountOn,
   type Draft,
   type DraftField,
+  freeCode,
   inCurrentStyle,
   newDraft,
   planInstructions,
@@ -54,7 +66,9 @@ const t = defineMessages(
     shops: 'Where it can be used',
     own: 'My own shop',
     partners: 'Partner shops (optional)',
-    partnersHint: 'Their account numbers, separated by commas. You reimburse each discount that they give.',
+    partnersHint:
+      'Their account numbers, separated by commas. You reimburse each discount that they give. ' +
+      'The card names a partner once it has agreed.',
     more: 'More options',
     firstLink: 'Customers who can claim the first share link',
     firstLinkHint: 'The rest stays in stock for more links and printed codes. Enter 0 for no link.',
@@ -92,7 +106,7 @@ const t = defineMessages(
     shops: '适用门店',
     own: '本店',
     partners: '合作门店（选填）',
-    partnersHint: '填写对方账号，用逗号分隔。合作门店核销的优惠由本店补贴。',
+    partnersHint: '填写对方账号，用逗号分隔。合作门店核销的优惠由本店补贴。对方同意受理后，才会显示在卡券上。',
     more: '更多设置',
     firstLink: '首个领取链接的份数',
     firstLinkHint: '其余留作库存，可再生成链接或打印。填 0 则暂不生成链接。',
@@ -146,9 +160,16 @@ function ExampleBill({ voucher, each }: { voucher: VoucherInfo; each: bigint }) 
   );
 }
 
-export function NewCampaign({ shop, portfolio: latest, refresh, go, template }: Desk & { template: Template }) {
+type Props = Desk & { template: Template };
+
+export function NewCampaign(props: Props) {
+  const code = useLoad(() => freeCode(props.shop.prefix ?? '', props.portfolio), []);
+  return <Loaded of={code}>{(free) => <CampaignForm {...props} code={free} />}</Loaded>;
+}
+
+function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: Props & { code: string }) {
   const [since] = useState(Date.now);
-  const [typed, setDraft] = useState(() => newDraft(template, shop.prefix ?? '', latest));
+  const [typed, setDraft] = useState(() => newDraft(template, code, latest));
   const [confirmed, setConfirmed] = useState({ deep: false, short: false });
   // While the campaign is being created, the portfolio may already contain it.
   const [frozen, setFrozen] = useState<typeof latest>();

@@ -6,6 +6,7 @@ import { cardText } from './card-words.ts';
 import { CounterCode, counterText } from './counter-code.tsx';
 import type { Desk } from './desk.ts';
 import { FeeScreen, feeText } from './fees.tsx';
+import { PARTNER_ROUTE, partnerText, PartnerVouchers } from './partner-vouchers.tsx';
 import { linkText, PaymentLinks } from './payment-links.tsx';
 
 export interface MenuScreen {
@@ -35,6 +36,14 @@ export const SCREENS: MenuScreen[] = [
     title: () => linkText.title,
     hint: () => linkText.hint,
     View: PaymentLinks,
+  },
+  {
+    route: PARTNER_ROUTE,
+    tab: 'more',
+    icon: 'shop',
+    title: () => partnerText.title,
+    hint: () => partnerText.hint,
+    View: PartnerVouchers,
   },
   { route: 'fees', tab: 'more', icon: 'bank', title: () => feeText.title, hint: () => feeText.hint, View: FeeScreen },
 ];

@@ -7,6 +7,7 @@ import { giftUrl } from '../shared/ledger.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
 import { Button, Empty, Loaded, Notice, Text } from '../shared/ui/index.ts';
 import { QrCode, ShareLink } from '../shared/ui/qr.tsx';
+import { acceptingShops } from '../shared/voucher-shops.ts';
 import { voucherConditions, voucherValidity, voucherValue } from '../shared/voucher.ts';
 import { SponsorNeeded } from './bank-notices.tsx';
 import type { CampaignProps } from './campaign.tsx';
@@ -52,9 +53,9 @@ interface TicketProps extends Pick<CampaignProps, 'shop' | 'campaign'> {
 
 /** Everything that a customer needs to know, because paper cannot be tapped for details. */
 function Ticket({ shop, campaign: { name, voucher }, gift, secret, serial }: TicketProps) {
-  const shops = voucher?.shops.map(({ account, label }) => label ?? account).join(', ');
+  const shops = (voucher ? acceptingShops(voucher) : []).map(({ account, label }) => label ?? account).join(', ');
   const lines = voucher
-    ? [...voucherConditions(voucher), t.shops(shops ?? ''), voucherValidity(voucher)]
+    ? [...voucherConditions(voucher), ...(shops ? [t.shops(shops)] : []), voucherValidity(voucher)]
     : [pointsConditions(shop.name)];
   if (!voucher || Number(voucher.terms.until) - Number(gift.until) > 60_000) lines.push(t.claimBy(date(gift.until)));
   return (
