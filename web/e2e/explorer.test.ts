@@ -49,7 +49,7 @@ async function screens(): Promise<[string, string, (string | RegExp)[], (string 
       'asset',
       `asset/${voucher}`,
       ['Coffee voucher', `${shop.account} Corner Café 100 “Coffee voucher” 100%`],
-      ['持有人', '适用门店'],
+      ['持有人', '条款所列门店'],
     ],
     ['vouchers', 'vouchers', [`${voucher} Coffee voucher €5`], ['核销次数']],
     ['market', 'market', ['2 “Coffee voucher” €8.00', '3 “Coffee voucher” Ascending €9.00'], ['增价拍']],
