@@ -69,7 +69,7 @@ export async function correctPayroll([page, other]: Pages, firm: Holder, [ann, b
   await steps.sign(page);
   await see(page, 'Scheduled');
 
-  const corrected = payroll([104, ann, '1.00'], [102, ben, '20.00'], [101, ann, '32.00']);
+  const corrected = payroll([104, ann, '1.75'], [102, ben, '20.00'], [101, ann, '32.00']);
   await steps.uploadFile(other, corrected, 'corrected');
   await fill(other, '本文件所属期间', '2027年1月');
   await fill(other, '付款日期', inDays(3));
