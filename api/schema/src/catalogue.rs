@@ -198,7 +198,7 @@ pub struct VoucherCard {
     pub supply: Whole,
     /// The number of redemptions. Absent for a visitor of the public listener who has not signed for the funding account.
     pub redeemed: Option<Whole>,
-    /// The total that was paid for them, in minor units of the currency. Absent like `redeemed`.
+    /// The total that was paid for them, in minor units of the currency. Absent whenever `redeemed` is.
     pub paid: Option<Whole>,
 }
 

@@ -1,6 +1,6 @@
 //! The catalogue's index: what each item can be found and sorted by. It has only public names.
 //!
-//! It is built anew when the chain has moved on. If that takes long, it is done for at most a twentieth of the time, so a new item
+//! It is rebuilt after new blocks. A slow rebuild is repeated for at most a twentieth of the time, so a new item
 //! of a large market is listed a little later. A page always reads its items from the present state.
 
 use super::consent::consent;
@@ -294,7 +294,7 @@ pub(crate) struct Cache(Mutex<Option<Built>>);
 
 impl Cache {
     pub(super) fn index(&self, service: &Service) -> Result<Arc<Index>, Failure> {
-        // Whoever asks while an index is built waits for it, and does not build another.
+        // Concurrent requests wait for this rebuild instead of starting their own.
         let mut built = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let snapshot = service.shared.store.snapshot()?;
         let height = snapshot.head().height;

@@ -14543,7 +14543,7 @@ export interface components {
             obstacle?: components["schemas"]["VoucherObstacle"];
             /** @description The funding account, which owes the voucher. */
             owed_by: components["schemas"]["Shop"];
-            /** @description The total that was paid for them, in minor units of the currency. Absent like `redeemed`. */
+            /** @description The total that was paid for them, in minor units of the currency. Absent whenever `redeemed` is. */
             paid?: components["schemas"]["Whole"];
             /** @description The number of redemptions. Absent for a visitor of the public listener who has not signed for the funding account. */
             redeemed?: components["schemas"]["Whole"];
