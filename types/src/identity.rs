@@ -37,14 +37,20 @@ impl Identity {
         Self { attempt, ..self }
     }
 
-    fn bytes(self) -> impl Iterator<Item = u8> {
-        self.subject.into_iter().chain(self.party).chain(self.part.to_be_bytes()).chain(self.attempt.to_be_bytes())
+    fn bytes(self) -> [u8; 24] {
+        let mut bytes = [0; 24];
+        bytes[..12].copy_from_slice(&self.subject);
+        bytes[12..20].copy_from_slice(&self.party);
+        bytes[20..22].copy_from_slice(&self.part.to_be_bytes());
+        bytes[22..].copy_from_slice(&self.attempt.to_be_bytes());
+        bytes
     }
 
     /// The digest under which its payment is stored among the account's paid orders. A prefix scan lists a subject.
     pub fn slot(self) -> Digest {
         let mut slot = [0; 32];
-        slot.iter_mut().zip(SLOT_PREFIX.into_iter().chain(self.bytes())).for_each(|(place, byte)| *place = byte);
+        slot[..8].copy_from_slice(&SLOT_PREFIX);
+        slot[8..].copy_from_slice(&self.bytes());
         Digest::from_bytes(slot)
     }
 }
@@ -52,7 +58,7 @@ impl Identity {
 impl std::fmt::Display for Identity {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         formatter.write_str(KEY_PREFIX)?;
-        self.bytes().try_for_each(|byte| write!(formatter, "{byte:02x}"))
+        self.bytes().iter().try_for_each(|byte| write!(formatter, "{byte:02x}"))
     }
 }
 

@@ -149,9 +149,14 @@ impl Default for RecentKeys {
 }
 
 impl RecentKeys {
-    /// A key ends with a digest.
+    /// A key ends with a digest or with the slot of a payment identity. The last bytes of such a slot are nearly always the
+    /// same, so all 32 are mixed.
     fn word_and_bits(key: &[u8]) -> (usize, u64) {
-        let [a, b, c, word @ ..] = key.last_chunk::<7>().copied().unwrap_or_default();
+        let (words, _) = key.last_chunk::<32>().map_or(key, <[u8; 32]>::as_slice).as_chunks::<8>();
+        let mix = |sum: u64, word: &[u8; 8]| {
+            (sum ^ u64::from_le_bytes(*word)).wrapping_mul(0x9e37_79b9_7f4a_7c15).rotate_left(32)
+        };
+        let [a, b, c, _, word @ ..] = words.iter().fold(0, mix).to_be_bytes();
         (u32::from_le_bytes(word) as usize % (RECENT_BITS / 64), 1 << (a % 64) | 1 << (b % 64) | 1 << (c % 64))
     }
 
@@ -220,5 +225,27 @@ impl KeyCheck {
     /// Whether the keys were exactly those of the digests.
     pub(crate) fn is_complete(&self) -> bool {
         self.unseen.values().all(|unseen| *unseen == KeySum::default())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_types::identity::Identity;
+
+    /// The invoices of one supplier differ only in the middle of their keys.
+    #[test]
+    fn the_filter_of_recent_keys_tells_payment_identities_apart() {
+        let owner = "YZ17-87144583".parse().unwrap();
+        let key = |invoice: u32| {
+            let mut subject = [0; 12];
+            subject.copy_from_slice(&blake3::hash(&invoice.to_le_bytes()).as_bytes()[..12]);
+            UsedKeys::encode_key(&used_keys::paid(owner, Identity::new(subject, [7; 8], 1).slot()))
+        };
+        let mut recent = RecentKeys::default();
+        (0..50_000).for_each(|invoice| recent.insert(&key(invoice)));
+        assert!((0..50_000).all(|invoice| recent.may_contain(&key(invoice))));
+        let false_positives = (50_000..60_000).filter(|invoice| recent.may_contain(&key(*invoice))).count();
+        assert!(false_positives < 50, "{false_positives} of 10,000");
     }
 }
