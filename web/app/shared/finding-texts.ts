@@ -10,7 +10,7 @@ export type Finding = Api['Finding'] & { unit?: Unit | undefined };
 type Value = (name: string) => string;
 type Wording = (value: Value) => [message: string, advice?: string];
 
-const terms = defineMessages<Record<'sources' | 'checks', Record<string, string>>>(
+const terms = defineMessages<Record<'sources' | 'checks' | 'uses', Record<string, string>>>(
   {
     sources: {
       file: 'Payment file',
@@ -33,6 +33,7 @@ const terms = defineMessages<Record<'sources' | 'checks', Record<string, string>
       pay_out: 'whether this payment is the debit of a pay-out',
       closure: 'everything that depends on this account',
     },
+    uses: { now: 'can be used only in part', later: 'cannot be used at present', never: 'can no longer be used' },
   },
   {
     sources: {
@@ -56,6 +57,7 @@ const terms = defineMessages<Record<'sources' | 'checks', Record<string, string>
       pay_out: '这笔款项是否为提现扣款',
       closure: '与该账户相关的全部事项',
     },
+    uses: { now: '只能使用部分面值', later: '暂时无法使用', never: '已无法使用' },
   },
 );
 
@@ -140,6 +142,10 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
     closure_ends_keys: (value) => [
       `Once ${value('account')} is closed, its restricted keys stop working, such as those of tills or cards: ${value('count')}`,
       'If they are still in use, grant them for the account that replaces this one.',
+    ],
+    voucher_has_obstacle: (value) => [
+      `Voucher ${value('asset')} ${terms.uses[value('status')] ?? 'has an obstacle'}. It is owed by ${value('owed_by')}.`,
+      'Look at its card before you pay for it.',
     ],
     closure_strands_vouchers: (value) => [
       `Once ${value('account')} is closed, these vouchers can no longer be redeemed: ${value('amount')}`,
@@ -233,6 +239,10 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
     closure_ends_keys: (value) => [
       `${value('account')} 销户后，其受限密钥（如收银台或卡片的密钥）将失效：${value('count')} 个`,
       '如仍需使用，请为新账户重新授权。',
+    ],
+    voucher_has_obstacle: (value) => [
+      `卡券 ${value('asset')} ${terms.uses[value('status')] ?? '使用受限'}，其兑付方为 ${value('owed_by')}。`,
+      '付款前请先查看卡券详情。',
     ],
     closure_strands_vouchers: (value) => [
       `${value('account')} 销户后，以下卡券将无法核销：${value('amount')}`,

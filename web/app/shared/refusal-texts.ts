@@ -176,6 +176,7 @@ export const REFUSAL_TEXTS: Record<string, readonly [en: string, zh: string]> = 
   no_sealed_bid: ['There is no such sealed bid to reveal.', '没有可揭标的出价。'],
   no_shop_grant: ['This account has no right to issue.', '该账户没有发券权限。'],
   no_standing_order: ['This standing order does not exist or has ended.', '定期转账不存在或已结束。'],
+  no_tariff: ['The two banks do not convert these points.', '两家银行目前不支持这两种积分的兑换。'],
   no_voucher: ['This is not a voucher.', '该资产不是卡券。'],
   not_frozen: ['The account is not frozen.', '该账户未被冻结。'],
   not_redeemed: ['This voucher was not redeemed, or was already returned.', '该券未核销，或已撤销核销。'],
@@ -241,6 +242,14 @@ export const REFUSAL_TEXTS: Record<string, readonly [en: string, zh: string]> = 
   ],
   state_full: ['The limit on new records is reached. Try again later.', '新增记录已达上限，请稍后再试。'],
   supply_exceeded: ['This would exceed the issue limit.', '已超出发行上限。'],
+  tariff_not_met: [
+    'The rate for these points has changed, or the amount is not a whole number of its blocks.',
+    '积分兑换比例已变更，或数量不是兑换单位的整数倍。',
+  ],
+  tariff_not_proposed: [
+    'The other bank has not proposed this tariff, or its proposal has changed or ended.',
+    '对方银行未提议该兑换比例，或其提议已变更、已失效。',
+  ],
   terms_fixed: ["The voucher's terms cannot be changed.", '卡券规则发布后不可修改。'],
   terms_malformed: ["The voucher's terms are not valid.", '卡券规则有误。'],
   time_passed: ['The deadline has passed.', '已超过截止时间。'],

@@ -57,6 +57,10 @@ export const CONSORTIUM: Templates = {
     '{by} 给予 {counterparty} 授信额度 {money credit_line currency}[，每场对其净付款不超过 ' +
       '{money net_debit currency}]',
   ],
+  'settlement-credit-line': [
+    '{by} grants {counterparty} a credit line of {money amount currency}',
+    '{by} 给予 {counterparty} 授信额度 {money amount currency}',
+  ],
   'settlement-close': ['Close settlement cycle {cycle} of {currency}', '完成 {currency} 第 {cycle} 场清算'],
   'settlement-close-out': [
     '{by} closes out its {currency} obligations with the defaulter {defaulter}',
@@ -74,6 +78,22 @@ export const CONSORTIUM: Templates = {
     '{money tariff.takes from_asset} convert to {money tariff.gives to_asset}, for which the first issuer owes ' +
       'the second {money tariff.price currency}',
     '每 {money tariff.takes from_asset} 可兑换 {money tariff.gives to_asset}，前者的发行机构应付后者 ' +
+      '{money tariff.price currency}',
+  ],
+  'settlement-propose-tariff tariff=': [
+    '{by} withdraws or declines the proposed tariff from {from_asset} to {to_asset}',
+    '{by} 撤回或拒绝 {from_asset} 到 {to_asset} 的兑换提议',
+  ],
+  'settlement-propose-tariff': [
+    '{by} proposes that {money tariff.takes from_asset} convert to {money tariff.gives to_asset}, for which the ' +
+      'first issuer owes the second {money tariff.price currency}',
+    '{by} 提议：每 {money tariff.takes from_asset} 可兑换 {money tariff.gives to_asset}，前者的发行机构应付后者 ' +
+      '{money tariff.price currency}',
+  ],
+  'settlement-accept-tariff': [
+    '{by} accepts that {money tariff.takes from_asset} convert to {money tariff.gives to_asset}, for which the ' +
+      'first issuer owes the second {money tariff.price currency}',
+    '{by} 接受：每 {money tariff.takes from_asset} 可兑换 {money tariff.gives to_asset}，前者的发行机构应付后者 ' +
       '{money tariff.price currency}',
   ],
   'settlement-end-tariff': [

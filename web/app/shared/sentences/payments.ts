@@ -79,6 +79,10 @@ export const PAYMENTS: Templates = {
     '{@payee} 将该收款单设为订阅，{word period}自动扣款，每期自 {offset utc_offset} 零点起算' +
       '[{if arrears}，未扣的金额可在其后 {count arrears} 期内补扣][，完成后返回{text return_url}]',
   ],
+  'checkout-with-vouchers': [
+    '{@payee} makes that request a checkout that also accepts vouchers and gift cards[, leading back to {text return_url}]',
+    '{@payee} 将该收款单设为在线收款，可用卡券和礼品卡抵扣[，完成后返回{text return_url}]',
+  ],
   'checkout-accept': ['{@by} accepts checkout {id request}', '{@by} 接受收款单 {id request}'],
   'payment-return-send': [
     '{@original.payee} returns {money amount original.asset} of payment {id original.payment} to ' +
