@@ -59,11 +59,24 @@ impl Gathering<'_> {
         self.request.payments.iter().any(|row| row.identity.is_some() || row.invoice.is_some())
     }
 
+    /// Whether an account has paid any identity. `known` keeps the answers for one request.
+    fn has_identities(&self, known: &mut HashMap<AccountId, bool>, owner: AccountId) -> Result<bool, Failure> {
+        let identities = StatePrefix::Of(used_keys::paid_prefix(owner).then(&SLOT_PREFIX));
+        Ok(match known.entry(owner) {
+            Entry::Occupied(known) => *known.get(),
+            Entry::Vacant(unknown) => *unknown.insert(self.snapshot.scan(identities, None)?.next().is_some()),
+        })
+    }
+
     /// Reads each attempt to pay a row's identity. An invoice may also have been paid under another name of its supplier, and a
     /// salary to another account.
     pub(super) fn read_identities(&mut self) -> Result<(), Failure> {
+        let mut declares = HashMap::new();
         for row in &self.request.payments {
             let (Some(identity), (owner, _)) = (row.declared_identity(), row.owner()) else { continue };
+            if !self.has_identities(&mut declares, owner)? {
+                continue;
+            }
             let prefix = used_keys::paid_prefix(owner).then(&SLOT_PREFIX).then(&identity.subject);
             let has_amount = |paid: &Paid| row.amount.is_some_and(|own| own.0 == paid.details.amount.get());
             let is_wanted = |paid: &Paid| is_period(identity) || is_counterparty(row, paid) || has_amount(paid);
@@ -90,12 +103,7 @@ impl Gathering<'_> {
         for (_, row) in self.open.clone() {
             let (owner, _) = row.owner();
             let identities = used_keys::paid_prefix(owner).then(&SLOT_PREFIX);
-            let has_any = match declares.entry(owner) {
-                Entry::Occupied(known) => *known.get(),
-                Entry::Vacant(unknown) => {
-                    *unknown.insert(self.snapshot.scan(StatePrefix::Of(identities), None)?.next().is_some())
-                }
-            };
+            let has_any = self.has_identities(&mut declares, owner)?;
             for invoice in has_any.then(|| row.undeclared_invoices()).into_iter().flatten() {
                 let prefix = identities.then(&row.subject_of(&invoice));
                 self.read_orders(owner, prefix, NAMESAKES_MAX, &|paid| is_counterparty(row, paid))?;
