@@ -37,7 +37,7 @@ pub use payout::{bind_identities, chunk_roots, payout_header, payout_totals};
 pub use reading::{AccountEvent, AccountEvents, Entry, Statement};
 pub use requests::{
     Capture, Collect, GrantMandate, Hold, IssueVoucher, MandateName, OpenAccount, Pay, PayOut, PayoutLine,
-    PresentVoucher, RedeemVoucher, Release, Request, ReturnPayment, Split, SplitPart,
+    PresentVoucher, RedeemVoucher, RefundOrder, Release, Request, ReturnPayment, Split, SplitPart,
 };
 pub use result::{TaskOutcome, TaskResult};
 pub use run::Call;

@@ -23,9 +23,10 @@ pub fn keys_digest(state: &impl StateRead, actor: Actor) -> Result<Option<Digest
     authority::keys_digest(&mut Overlay::new(state), actor)
 }
 
-/// Whether two officers can approve a request in place of its owner's own keys.
+/// Whether two officers can approve a request in place of its owner's own keys, under the newest protocol.
 pub fn officers_can_approve(terms: &approvals::Terms) -> bool {
-    staff::officers_can_approve(terms)
+    use syndic_types::protocol::{PROTOCOL_NEWEST, ProtocolConfig};
+    staff::officers_can_approve(terms, ProtocolConfig::for_version(PROTOCOL_NEWEST))
 }
 
 /// Whether a key is void because it is an officer's of a cash account, but not of that account's bank.

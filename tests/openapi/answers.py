@@ -88,6 +88,8 @@ QUERIES = [
     f"/v1/mandates/allowance?payer={ALICE}&creditor={BOB}&reference=GYM",
     f"/v1/checkout-plan?account={SHOP}&order=1&asset=DEM&amount=900&reference=club&period=month&time_zone=Asia/Tokyo",
     f"/v1/shop-order?account={SHOP}&order=1",
+    f"/v1/shop-report?account={SHOP}&lines=100&time_zone=Asia/Tokyo",
+    f"/v1/shop-points?account={SHOP}&from=0",
     *(f"/v1/catalogue?section={name}&ended=true" for name in ("points", "currencies", "offers", "auctions")),
     f"/v1/vouchers/SPRING/availability?holder={ALICE}",
     f"/v1/payment-checks/run?account={FIRM}&run=lines",

@@ -86,6 +86,10 @@ as carol request create DEM 5 --to $SHOP --invoice R-2 --hold-for 1d --return-ur
 keep CHECKOUT '.transaction + ":0"'
 as alice request accept "$CHECKOUT" --by $A
 as carol request create DEM 6 --to $SHOP --invoice R-3 --every month
+as carol request create DEM 7 --to $SHOP --invoice R-4 --accept-vouchers
+keep COMBINED '.request'
+as alice request pay "$COMBINED" --by $A
+as carol request refund "$COMBINED" 2 --name R-4
 as alice gift create 8 DEM --from $A --shares 2
 keep LINK .link
 as '' gift claim "$LINK" --to $B

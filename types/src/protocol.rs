@@ -124,6 +124,8 @@ pub struct ProtocolConfig {
     pub checkouts_change_plans: bool,
     /// Whether an exchange is refused, and an auction ends unsold, if the rest of a voucher's budget cannot pay it.
     pub exchanges_need_budget: bool,
+    /// Whether two officers can end a tariff between two kinds of points.
+    pub officers_end_tariffs: bool,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -181,6 +183,7 @@ const V1: ProtocolConfig = ProtocolConfig {
     cancellations_report_payments: false,
     checkouts_change_plans: false,
     exchanges_need_budget: false,
+    officers_end_tariffs: false,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -255,6 +258,7 @@ const V6: ProtocolConfig = ProtocolConfig {
     cancellations_report_payments: true,
     checkouts_change_plans: true,
     exchanges_need_budget: true,
+    officers_end_tariffs: true,
     ..V5
 };
 

@@ -2,6 +2,7 @@
 //!
 //! - No configuration key enables it. It needs a genesis with a test network's name, and an unprotected key file that
 //!   `syndic-node dev` or `syndic testnet` names.
+//! - The key files of the network's other banks lie beside that one. The page gets one of them, for a second shop.
 //! - Only the loopback listener serves it, and not to a request that shows a proxy. Only its own origin gets the key.
 
 use super::{guarded, pages};
@@ -20,34 +21,52 @@ use std::path::Path;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::test_network;
 use syndic_service::failure::Failure;
+use syndic_types::institution::InstitutionCode;
 
 /// The routes to add to a listener of the network with this name: none, unless all conditions hold.
 pub(crate) fn routes(listener: Listener, network: &str, key_file: Option<&Path>) -> Router {
     let Some(key_file) = key_file.filter(|_| listener == Listener::Local && network == test_network::NAME) else {
         return Router::new();
     };
-    let text = std::fs::read_to_string(key_file).unwrap_or_default();
-    if !text.lines().any(|line| line.starts_with("protection: none")) {
+    let Some(text) = unprotected(key_file) else {
         tracing::warn!("there is no start page: {} is not a readable, unprotected key file", key_file.display());
         return Router::new();
-    }
+    };
+    let keys = json!({ "key_file": text, "partner": partner_of(key_file) });
     // For the commands that other pages print.
     let network = json!({ "operator_key_path": key_file.to_string_lossy() });
-    let routes = pages::start_routes::<String>()
+    let routes = pages::start_routes::<Value>()
         .route("/start/network", get(move || std::future::ready(Json(network.clone()))))
         .route("/start/operator", post(answering(operator)));
     let routes = routes.method_not_allowed_fallback(answering(no_such_method)).route_layer(from_fn(refuse_proxies));
-    guarded(routes.with_state(text), Hosts::loopback())
+    guarded(routes.with_state(keys), Hosts::loopback())
 }
 
-async fn operator(State(key_file): State<String>, headers: HeaderMap) -> Result<Json<Value>, Failure> {
+fn unprotected(key_file: &Path) -> Option<String> {
+    let text = std::fs::read_to_string(key_file).ok()?;
+    text.lines().any(|line| line.starts_with("protection: none")).then_some(text)
+}
+
+/// The code and the key file of the first other bank. An operator's key file is named after its bank.
+fn partner_of(own: &Path) -> Option<Value> {
+    let bank_of = |file: &Path| {
+        let name = file.file_name()?.to_str()?.strip_suffix(".key")?;
+        name.parse::<InstitutionCode>().ok().filter(|code| code.to_string() == name)
+    };
+    let bank = bank_of(own)?;
+    let files = std::fs::read_dir(own.parent()?).ok()?.filter_map(|entry| Some(entry.ok()?.path()));
+    let others = files.filter_map(|file| Some((bank_of(&file).filter(|other| *other != bank)?, unprotected(&file)?)));
+    others.min().map(|(code, text)| json!({ "institution": code.to_string(), "key_file": text }))
+}
+
+async fn operator(State(keys): State<Value>, headers: HeaderMap) -> Result<Json<Value>, Failure> {
     let text = |name: HeaderName| headers.get(name).and_then(|value| value.to_str().ok());
     // A proxy that rewrites the Host header leaves its own address in the origin.
     let origin = text(header::ORIGIN).and_then(|origin| origin.strip_prefix("http://"));
     if origin.is_none() || origin != text(header::HOST) {
         return Err(not_local());
     }
-    Ok(Json(json!({ "key_file": key_file })))
+    Ok(Json(keys))
 }
 
 async fn refuse_proxies(request: Request, next: Next) -> Response {

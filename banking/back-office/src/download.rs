@@ -11,6 +11,7 @@ use syndic_client::api::approval_request::ApprovalPage;
 use syndic_client::api::asset::AssetKind;
 use syndic_client::api::bank_records::{BankCase, BankCasePage, CASES, CasesQuery};
 use syndic_client::api::booking::{BOOKINGS, BookingPage, BookingsQuery};
+use syndic_client::api::catalogue::VoucherCard;
 use syndic_client::api::coverage::MissingHistory;
 use syndic_client::api::families::approvals::{APPROVALS, ApprovalsQuery};
 use syndic_client::api::families::direct::views::{DEPOSIT, DepositStatus};
@@ -170,6 +171,11 @@ impl Source for Download<'_> {
 
     async fn vouchers(&self) -> Result<Vec<Voucher>> {
         Ok(self.0.vouchers().await.map_err(unread)?.vouchers)
+    }
+
+    /// A node without reviews cannot try a redemption either.
+    async fn vouchers_on_sale(&self, _: PaymentId, _: AccountId) -> Result<Vec<VoucherCard>> {
+        Ok(Vec::new())
     }
 
     async fn key_recovery(&self, account: AccountId) -> Result<KeyRecovery> {

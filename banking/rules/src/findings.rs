@@ -1,6 +1,7 @@
 //! Every finding, with its code, severity, values and English text. The pages translate them by code.
 
 use crate::assets::Decimals;
+use syndic_api_schema::catalogue::{VoucherCard, VoucherObstacle, VoucherStatus};
 use syndic_api_schema::reason::{PAID_BEFORE, Reason};
 use syndic_api_schema::review::FindingSeverity::{self, Note, Stop, Warning};
 use syndic_api_schema::review::{ALLOW_UNPAID, Finding, TO_BANK};
@@ -97,6 +98,36 @@ pub(crate) fn condition_on_settlement_account(account: AccountId, protocol: u32)
         .value("bank", bank)
         .value("protocol", protocol)
         .advice("name another account")
+}
+
+/// Why a voucher cannot be used, as a clause.
+pub const fn obstacle_text(obstacle: VoucherObstacle) -> &'static str {
+    match obstacle {
+        VoucherObstacle::NotYetValid => "its period has not begun",
+        VoucherObstacle::FundCannotPay => "its funding account cannot pay",
+        VoucherObstacle::ShopUnavailable => "the shop cannot be paid",
+        VoucherObstacle::HolderRestricted => "the holder is frozen or closed",
+        VoucherObstacle::Expired => "it has expired",
+        VoucherObstacle::BudgetSpent => "the rest of its budget is too small",
+        VoucherObstacle::HolderLimit => "the holder has redeemed as many as one account may",
+        VoucherObstacle::ShopClosed => "the shop's account is closed",
+        VoucherObstacle::FundClosed => "its funding account is closed",
+        _ => "a redemption would be refused",
+    }
+}
+
+pub(crate) fn voucher_has_obstacle(card: &VoucherCard, obstacle: VoucherObstacle) -> Draft {
+    let (status, when) = match card.status {
+        VoucherStatus::Now => ("now", "can be used only in part"),
+        VoucherStatus::Later => ("later", "cannot be used now"),
+        _ => ("never", "can never be used"),
+    };
+    let asset = card.asset.0;
+    Draft::new("voucher_has_obstacle", Warning, format!("voucher {asset} {when}: {}", obstacle_text(obstacle)))
+        .value("asset", asset)
+        .value("status", status)
+        .value("owed_by", &card.owed_by.account)
+        .advice("see `syndic voucher check` before you pay for it")
 }
 
 pub(crate) fn account_out_of_reach(account: AccountId, is_mandate: bool) -> Draft {

@@ -4,6 +4,7 @@ mod closure;
 mod conditions;
 mod reach;
 mod refunds;
+mod vouchers;
 
 use crate::findings::{self, Draft, NOT_CHECKED};
 use crate::source::{Result, Source, visible};
@@ -70,6 +71,7 @@ pub async fn review(source: &dyn Source, plan: &Plan) -> Result<Review> {
     reach::check(source, plan, &mut findings).await?;
     refunds::check(source, plan, &mut findings).await?;
     conditions::check(source, plan, &mut findings).await?;
+    vouchers::check(source, plan, &mut findings).await?;
     closure::check(source, plan, &mut findings).await?;
     if !source.head().await?.is_current {
         let unchecked = findings::not_checked(

@@ -6,6 +6,7 @@ use syndic_api_schema::account::{AccountsAnswer, AccountsRequest};
 use syndic_api_schema::approval_request::ApprovalPage;
 use syndic_api_schema::bank_records::{BankCase, BankCasePage, CasesQuery};
 use syndic_api_schema::booking::{BookingPage, BookingsQuery};
+use syndic_api_schema::catalogue::VoucherCard;
 use syndic_api_schema::coverage::MissingHistory;
 use syndic_api_schema::families::approvals::ApprovalsQuery;
 use syndic_api_schema::families::direct::views::DepositStatus;
@@ -126,6 +127,8 @@ pub trait Source: Send + Sync {
     async fn mandates(&self, query: MandatesQuery) -> Result<MandatePage>;
     async fn restricted_keys(&self, query: RestrictedKeysQuery) -> Result<RestrictedKeyPage>;
     async fn vouchers(&self) -> Result<Vec<Voucher>>;
+    /// The cards of the vouchers that an offer or an auction gives, for a buyer.
+    async fn vouchers_on_sale(&self, sale: PaymentId, buyer: AccountId) -> Result<Vec<VoucherCard>>;
     async fn key_recovery(&self, account: AccountId) -> Result<KeyRecovery>;
     /// The state of each order key, in order. The keys of collections belong to their creditors.
     async fn order_states(&self, orders: &[OrderQuery], are_collections: bool) -> Result<Vec<OrderState>>;

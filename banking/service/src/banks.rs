@@ -9,6 +9,7 @@ pub mod kyc;
 pub mod locations;
 pub mod outbound;
 pub mod own;
+pub mod point_terms;
 pub mod profile;
 pub mod quotes;
 pub mod settlement;

@@ -19,6 +19,7 @@ pub mod objects;
 pub mod reports;
 pub mod review;
 pub mod search_index;
+pub mod shop;
 mod source;
 pub mod state;
 pub mod statuses;

@@ -17,6 +17,7 @@ use syndic_api_schema::account::{AccountsAnswer, AccountsRequest};
 use syndic_api_schema::approval_request::ApprovalPage;
 use syndic_api_schema::bank_records::{BankCase, BankCasePage, CasesQuery};
 use syndic_api_schema::booking::{BookingPage, BookingsQuery};
+use syndic_api_schema::catalogue::VoucherCard;
 use syndic_api_schema::coverage::MissingHistory;
 use syndic_api_schema::duplicates::LACKS_HISTORY_STATUS;
 use syndic_api_schema::families::approvals::ApprovalsQuery;
@@ -240,6 +241,10 @@ impl Source for NodeSource {
     async fn vouchers(&self) -> Result<Vec<Voucher>> {
         let all = self.service()?.scan(vouchers::all_vouchers).await?;
         self.count(all.len()).map(|()| all)
+    }
+
+    async fn vouchers_on_sale(&self, sale: PaymentId, buyer: AccountId) -> Result<Vec<VoucherCard>> {
+        Ok(crate::market::cards::cards_on_sale(self.service()?, self.caller(), sale, buyer).await?)
     }
 
     async fn key_recovery(&self, account: AccountId) -> Result<KeyRecovery> {

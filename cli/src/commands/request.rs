@@ -1,6 +1,7 @@
 //! `syndic request`: ask for a payment, and pay what is asked for.
 
 mod checkout;
+mod tenders;
 
 use super::other_ledger;
 use crate::context::{GlobalArguments, amount_text, pages_url};
@@ -57,6 +58,8 @@ pub(crate) enum RequestCommand {
         #[command(flatten)]
         signing: SigningArguments,
     },
+    /// Refund a paid request: first to its gift cards, then as money, and last its vouchers
+    Refund(tenders::Refund),
     /// Cancel a payment request
     Cancel {
         /// Request link or id
@@ -112,6 +115,9 @@ pub(crate) struct Pay {
     /// Amount to pay, if the request has no fixed amount
     #[arg(long, value_name = "AMOUNT", value_parser = amount_text)]
     amount: Option<String>,
+    /// Voucher or gift card that pays a part, if the request accepts vouchers; up to three
+    #[arg(long, value_name = "ASSET", conflicts_with = "amount")]
+    voucher: Vec<String>,
     #[command(flatten)]
     signing: SigningArguments,
 }
@@ -139,6 +145,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &RequestCommand) -> R
             global.answer(&request, || describe(&request, &book));
             Ok(())
         }
+        RequestCommand::Refund(refund) => refund.run(global, &client, &book).await,
+        RequestCommand::Pay(pay) if !pay.voucher.is_empty() => tenders::pay(global, &client, &book, pay).await,
         RequestCommand::Pay(pay) => {
             let id = id_of(&pay.request)?;
             let (request, is_elsewhere) = find(&client, &pay.request).await?;

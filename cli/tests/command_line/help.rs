@@ -171,6 +171,7 @@ const COMMANDS: &[&str] = &[
     "request show",
     "request outcome",
     "request pay",
+    "request refund",
     "request accept",
     "request cancel",
     "hold",

@@ -81,7 +81,8 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn request_payment(&self, request: Request<'_>, call: Call<'_>) -> Result<RequestResult, TaskError> {
-        within(call.timeout, self.ask_customer(request, Kind::Payment, &call)).await
+        let kind = if request.accept_vouchers == Some(true) { Kind::WithVouchers } else { Kind::Payment };
+        within(call.timeout, self.ask_customer(request, kind, &call)).await
     }
 
     /// Asks for a hold, which lasts for `hold_for` after the request's deadline; 7 days by default.
@@ -153,6 +154,9 @@ impl Client {
         call: &Call<'_>,
     ) -> Result<RequestResult, TaskError> {
         let Request { payee, asset, .. } = request;
+        if request.accept_vouchers == Some(true) && kind != Kind::WithVouchers {
+            return Err(TaskError::input("accept_vouchers", "only a payment can accept vouchers"));
+        }
         let valid_for = milliseconds("valid_for", request.valid_for.unwrap_or(VALIDITY))?;
         let return_url = optional("return_url", request.return_url)?;
         let offer = |utc_offset: Option<i16>| {
@@ -179,7 +183,10 @@ impl Client {
         if let Some(offer) = offer(None)
             && self.moment().await?.protocol < offer.since()
         {
-            return Err(TaskError::input("request", "a return address, a hold or a mandate needs protocol 5"));
+            return Err(match kind {
+                Kind::WithVouchers => TaskError::input("accept_vouchers", "it needs protocol 6"),
+                _ => TaskError::input("request", "a return address, a hold or a mandate needs protocol 5"),
+            });
         }
         let create = |now: Timestamp, utc_offset| {
             let terms = PaymentRequest { until: now.saturating_add(valid_for), ..terms.clone() };
@@ -254,6 +261,7 @@ fn plan_query(terms: &PaymentRequest, kind: Kind, return_url: Option<checkout::R
     match kind {
         Kind::Hold { lasts } => query.hold_for = Some(Whole(lasts)),
         Kind::Mandate { period } | Kind::Subscription { period, .. } => query.period = Some(PeriodText(period)),
+        Kind::WithVouchers => query.accept_vouchers = Some(true),
         Kind::Payment => {}
     }
     query

@@ -268,6 +268,20 @@ requests! {
         time_zone: &'a str,
         /// With `time_zone`: for how many later periods an amount that was not collected can still be; at most 12.
         arrears: u8,
+        /// For a payment: the customer's vouchers and gift cards may pay any part of it. Needs protocol 6.
+        accept_vouchers: bool,
+    }
+
+    /// Refunds an order to the gift cards, money and vouchers that paid it. The shop signs.
+    #[derive(Debug)]
+    RefundOrder<'a> {
+        /// The shop's account.
+        payee: AccountId,
+        /// The shop's order.
+        order: &'a str,
+    } optional {
+        /// The amount; all that is left by default.
+        amount: &'a str,
     }
 
     /// Gives some or all of a payment back. Its payee signs.

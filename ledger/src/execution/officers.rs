@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::restricted_key::{Key, Permission, Refusal};
 use syndic_types::families::staff::{OFFICERS_NEEDED, is_cash};
-use syndic_types::families::{approvals, hold, key_recovery};
+use syndic_types::families::{approvals, hold, key_recovery, settlement};
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Amount;
 use syndic_types::receipt::{Change, Place, RefusalReason};
@@ -44,6 +44,15 @@ impl Execution<'_, '_> {
                 let key_recovery::Action::Start { keys, .. } = &recovery.action else { return Ok(()) };
                 // The new keys would have no limit.
                 (self.is_capped(officer)? && is_banks_own(self.overlay, recovery.account)?, Some(keys))
+            }
+            // No daily limit could count what conversions later owe or are owed.
+            Instruction::Settlement(change) => {
+                let only_ends = matches!(
+                    **change,
+                    settlement::Instruction::EndTariff { .. }
+                        | settlement::Instruction::ProposeTariff { tariff: None, .. }
+                );
+                (!only_ends && self.is_capped(officer)?, None)
             }
             Instruction::Hold(step)
                 if is_cash(step.hold.payee) && matches!(step.action, hold::Action::Capture { .. }) =>

@@ -13,7 +13,7 @@ use crate::state::{Overlay, Unreadable};
 use syndic_types::account::{AccountId, FreezeGrade, KeySet};
 use syndic_types::families::restricted_key::{self, Key, Permission, Terms};
 use syndic_types::families::staff::{OFFICER_PREFIX, OFFICERS_NEEDED, is_cash, is_internal, shop_prefix};
-use syndic_types::families::{approvals, hold, idempotency, key_recovery, rights};
+use syndic_types::families::{approvals, hold, idempotency, key_recovery, rights, settlement};
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
 use syndic_types::protocol::ProtocolConfig;
@@ -22,12 +22,19 @@ use syndic_types::signature::PublicKey;
 use syndic_types::state::AccountStatus;
 
 /// Whether two officers can approve a request in place of its owner's own keys.
-pub(crate) fn officers_can_approve(terms: &approvals::Terms) -> bool {
-    terms.decoded().is_some_and(|all| all.iter().all(|instruction| is_for_officers(terms.owner, instruction)))
+pub(crate) fn officers_can_approve(terms: &approvals::Terms, config: &ProtocolConfig) -> bool {
+    terms.decoded().is_some_and(|all| all.iter().all(|instruction| is_for_officers(terms.owner, instruction, config)))
 }
 
-fn is_for_officers(owner: Actor, instruction: &Instruction) -> bool {
+fn is_for_officers(owner: Actor, instruction: &Instruction, config: &ProtocolConfig) -> bool {
     match (owner, instruction) {
+        (Actor::Institution(_), Instruction::Settlement(change)) => match **change {
+            settlement::Instruction::ProposeTariff { .. }
+            | settlement::Instruction::AcceptTariff { .. }
+            | settlement::Instruction::CreditLine { .. } => instruction.since() <= config.version,
+            settlement::Instruction::EndTariff { .. } => config.officers_end_tariffs,
+            _ => false,
+        },
         (_, Instruction::RestrictedKey(change)) => match &**change {
             restricted_key::Instruction::Grant(_, terms) => is_for_campaigns_only(terms),
             restricted_key::Instruction::Revoke(_) => true,
@@ -186,7 +193,7 @@ impl Signers<'_, '_> {
                 // A node of an earlier release cannot decode the instructions of a later protocol, and must refuse alike.
                 let is_active =
                     terms.decoded().unwrap_or_default().iter().all(|each| each.since() <= self.config.version);
-                is_officer && is_active && officers_can_approve(terms)
+                is_officer && is_active && officers_can_approve(terms, self.config)
             }
             // An officer must not block the operator's requests, or a revocation.
             approvals::Instruction::Reject { .. } => {
@@ -195,7 +202,7 @@ impl Signers<'_, '_> {
                 if self.config.staff_roles_are_enforced && only_revokes(&request.terms) {
                     is_submitter && !is_target
                 } else {
-                    is_submitter || (is_officer && officers_can_approve(&request.terms) && !is_target)
+                    is_submitter || (is_officer && officers_can_approve(&request.terms, self.config) && !is_target)
                 }
             }
             approvals::Instruction::Execute { .. } => false,

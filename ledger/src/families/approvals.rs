@@ -214,7 +214,7 @@ fn is_approved(
 ) -> Result<bool, Unreadable> {
     Ok(is_approved_by_owner(overlay, terms.owner, approvals)?
         || (officers_among(overlay, terms.owner, approvals, now, config)?.len() >= OFFICERS_NEEDED
-            && officers_can_approve(terms)))
+            && officers_can_approve(terms, config)))
 }
 
 fn is_approved_by_owner(overlay: &mut Overlay<'_>, owner: Actor, approvals: &[PublicKey]) -> Result<bool, Unreadable> {

@@ -5,6 +5,7 @@
 //! - it moves no value: a refused acceptance undoes the hold or the mandate of the same transaction.
 
 mod history;
+mod vouchers;
 
 use super::{Class, Family, Nothing, Profile};
 use crate::checks::{Rule, TransactionChange};
@@ -64,8 +65,10 @@ const fn refused(refusal: Refusal) -> Stop {
 impl Execution<'_, '_> {
     fn checkout_offer(&mut self, payee: AccountId, kind: Kind, return_url: &ReturnUrl) -> Result<(), Stop> {
         let Some(Any::RequestCreate(request)) = self.previous() else { return Err(refused(Refusal::Malformed)) };
-        let is_single = request.times == Some(1) && request.amount.is_some() && request.from.is_none();
-        let fits_kind = kind == Kind::Payment || kind.acceptance::<Any>(request, self.now, payee).is_some();
+        let may_name_payer = kind == Kind::WithVouchers;
+        let is_single =
+            request.times == Some(1) && request.amount.is_some() && (request.from.is_none() || may_name_payer);
+        let fits_kind = kind.is_payment() || kind.acceptance::<Any>(request, self.now, payee).is_some();
         if request.to != payee || !is_single || !fits_kind {
             return Err(refused(Refusal::Malformed));
         }
@@ -116,7 +119,7 @@ impl Execution<'_, '_> {
     pub(super) fn pay_checkout(&mut self, id: PaymentId, by: AccountId) -> Result<(), Stop> {
         match self.stored_checkout(id)? {
             None => Ok(()),
-            Some(checkout) if checkout.kind == Kind::Payment => self.complete_checkout(id, checkout, by),
+            Some(checkout) if checkout.kind.is_payment() => self.complete_checkout(id, checkout, by),
             Some(_) => Err(refused(Refusal::TermsDiffer)),
         }
     }
@@ -171,3 +174,5 @@ fn checkouts_complete_once(change: &TransactionChange<'_>) -> bool {
 mod subscription_tests;
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod voucher_tests;

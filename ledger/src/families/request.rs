@@ -167,11 +167,15 @@ impl Execution<'_, '_> {
         if let Some(from) = state.request.from.filter(|from| *from != by) {
             return Err(RefusalReason::RequestForAnother(from).into());
         }
-        if let Some(amount) = state.request.amount.filter(|wanted| *wanted != amount) {
+        let covered = self.paid_by_vouchers(id, &state.request, by)?;
+        let due = state.request.amount.map(|total| total.saturating_sub(covered.get()));
+        if let Some(amount) = due.filter(|wanted| *wanted != amount) {
             return Err(RefusalReason::RequestAmount { amount }.into());
         }
         self.pay_checkout(id, by)?;
-        self.pay((by, state.request.to), state.request.asset, amount)?;
+        if covered.is_zero() || !amount.is_zero() {
+            self.pay((by, state.request.to), state.request.asset, amount)?;
+        }
         state.paid = state.paid.saturating_add(1);
         state.last = Some((by, self.now));
         self.put_request(id, state)

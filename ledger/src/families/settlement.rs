@@ -70,6 +70,9 @@ impl Family for Rules {
             Instruction::Leave { institution: by, .. } | Instruction::EndTariff { by, .. } => {
                 signers.administrator_of(by)
             }
+            Instruction::ProposeTariff { by, .. }
+            | Instruction::AcceptTariff { by, .. }
+            | Instruction::CreditLine { by, .. } => signers.institution(by),
             Instruction::Owe { currency, debtor: member, .. }
             | Instruction::Reprioritise { currency, debtor: member, .. }
             | Instruction::Waive { currency, creditor: member, .. }
@@ -96,14 +99,18 @@ impl Family for Rules {
             Instruction::Waive { currency, debtor, number, creditor } => {
                 execution.amend(currency, debtor, number, Amendment::Waiver(creditor))
             }
-            Instruction::Limit { currency, by, counterparty, net_debit, credit_line } => {
-                let mut member = execution.clearing_member(currency, by)?;
-                execution.clearing_member(currency, counterparty)?;
-                check_form(by != counterparty)?;
-                change_bilateral(&mut member, counterparty, |own| {
+            Instruction::Limit { currency, by, counterparty, net_debit, credit_line } => execution
+                .set_bilateral_limits(currency, (by, counterparty), |own| {
                     (own.net_debit, own.credit_line) = (net_debit, credit_line)
-                });
-                execution.put_settlement(Key::Member(currency, by), Some(State::Member(member)))
+                }),
+            Instruction::CreditLine { currency, by, counterparty, amount } => {
+                execution.set_bilateral_limits(currency, (by, counterparty), |own| own.credit_line = amount)
+            }
+            Instruction::ProposeTariff { currency, by, from_asset, to_asset, tariff } => {
+                execution.propose_tariff(currency, by, (from_asset, to_asset), tariff)
+            }
+            Instruction::AcceptTariff { currency, by, from_asset, to_asset, tariff } => {
+                execution.accept_tariff(currency, by, (from_asset, to_asset), tariff)
             }
             Instruction::CloseOut { currency, by, defaulter } => execution.close_out(currency, by, defaulter),
             Instruction::Close { currency, cycle } => {
@@ -179,6 +186,19 @@ enum Amendment {
 impl Execution<'_, '_> {
     fn put_settlement(&mut self, key: Key, state: Option<State>) -> Result<(), Stop> {
         Ok(self.overlay.set(StateKey::Settlement(key), state.map(|state| StateValue::Settlement(Box::new(state))))?)
+    }
+
+    fn set_bilateral_limits(
+        &mut self,
+        currency: AssetCode,
+        (by, counterparty): (InstitutionCode, InstitutionCode),
+        change: impl FnOnce(&mut Bilateral),
+    ) -> Result<(), Stop> {
+        let mut member = self.clearing_member(currency, by)?;
+        self.clearing_member(currency, counterparty)?;
+        check_form(by != counterparty)?;
+        change_bilateral(&mut member, counterparty, change);
+        self.put_settlement(Key::Member(currency, by), Some(State::Member(member)))
     }
 
     fn clearing(&mut self, currency: AssetCode) -> Result<Clearing, Stop> {

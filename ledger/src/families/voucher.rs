@@ -87,7 +87,9 @@ impl Family for Rules {
             }
             VoucherInstruction::VoucherShow { from, .. } => signers.account(*from),
             VoucherInstruction::VoucherAccept { code, by, .. } => {
-                signers.account(*by)?;
+                if !signers.redeems_for_checkout()? {
+                    signers.account(*by)?;
+                }
                 signers.link(*code)
             }
             VoucherInstruction::VoucherReverse { code } => match known_shown(signers.overlay, *code, signers.now)? {

@@ -187,13 +187,14 @@ fn request(to: &str, what: &str, from: &str, times: &str, offset: &str) -> Payme
     }
 }
 
-/// `payment`, the milliseconds of a hold, the period of a mandate, or a subscription as `PERIOD/OFFSET/ARREARS`.
+/// `payment`, `vouchers`, the milliseconds of a hold, the period of a mandate, or a subscription as `PERIOD/OFFSET/ARREARS`.
 fn checkout_kind(word: &str) -> Kind {
     if let [period, offset, arrears] = word.split('/').collect::<Vec<_>>()[..] {
         let (period, utc_offset) = (period.parse().unwrap(), offset.parse().unwrap());
         return Kind::Subscription { period, utc_offset, arrears: arrears.parse().unwrap() };
     }
     match word.parse() {
+        _ if word == "vouchers" => Kind::WithVouchers,
         Ok(lasts) => Kind::Hold { lasts },
         Err(_) => word.parse().map_or(Kind::Payment, |period| Kind::Mandate { period }),
     }

@@ -2942,6 +2942,17 @@ func decodeCheckoutKindSubscription(d *decoder) (v CheckoutKindSubscription) {
 func (CheckoutKindSubscription) isCheckoutKind() {
 }
 
+func (v CheckoutKindWithVouchers) encode(e *encoder) {
+	putUint[uint32](4, e)
+}
+
+func decodeCheckoutKindWithVouchers(d *decoder) (v CheckoutKindWithVouchers) {
+	return v
+}
+
+func (CheckoutKindWithVouchers) isCheckoutKind() {
+}
+
 func decodeCheckoutKind(d *decoder) CheckoutKind {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -2953,6 +2964,8 @@ func decodeCheckoutKind(d *decoder) CheckoutKind {
 		return decodeCheckoutKindMandate(d)
 	case 3:
 		return decodeCheckoutKindSubscription(d)
+	case 4:
+		return decodeCheckoutKindWithVouchers(d)
 	default:
 		d.fail(checkTag("CheckoutKind", tag))
 		return nil
@@ -18468,6 +18481,67 @@ func decodeSettlementInstructionCloseOut(d *decoder) (v SettlementInstructionClo
 func (SettlementInstructionCloseOut) isSettlementInstruction() {
 }
 
+func (v SettlementInstructionProposeTariff) encode(e *encoder) {
+	putUint[uint32](13, e)
+	put(e, "Currency", v.Currency, putAsset)
+	put(e, "By", v.By, putInstitution)
+	put(e, "FromAsset", v.FromAsset, putAsset)
+	put(e, "ToAsset", v.ToAsset, putAsset)
+	put(e, "Tariff", v.Tariff, putOption(SettlementTariff.encode))
+}
+
+func decodeSettlementInstructionProposeTariff(d *decoder) (v SettlementInstructionProposeTariff) {
+	v.Currency = getAsset(d)
+	v.By = getInstitution(d)
+	v.FromAsset = getAsset(d)
+	v.ToAsset = getAsset(d)
+	v.Tariff = getOption(decodeSettlementTariff)(d)
+	return v
+}
+
+func (SettlementInstructionProposeTariff) isSettlementInstruction() {
+}
+
+func (v SettlementInstructionAcceptTariff) encode(e *encoder) {
+	putUint[uint32](14, e)
+	put(e, "Currency", v.Currency, putAsset)
+	put(e, "By", v.By, putInstitution)
+	put(e, "FromAsset", v.FromAsset, putAsset)
+	put(e, "ToAsset", v.ToAsset, putAsset)
+	put(e, "Tariff", v.Tariff, SettlementTariff.encode)
+}
+
+func decodeSettlementInstructionAcceptTariff(d *decoder) (v SettlementInstructionAcceptTariff) {
+	v.Currency = getAsset(d)
+	v.By = getInstitution(d)
+	v.FromAsset = getAsset(d)
+	v.ToAsset = getAsset(d)
+	v.Tariff = decodeSettlementTariff(d)
+	return v
+}
+
+func (SettlementInstructionAcceptTariff) isSettlementInstruction() {
+}
+
+func (v SettlementInstructionCreditLine) encode(e *encoder) {
+	putUint[uint32](15, e)
+	put(e, "Currency", v.Currency, putAsset)
+	put(e, "By", v.By, putInstitution)
+	put(e, "Counterparty", v.Counterparty, putInstitution)
+	put(e, "Amount", v.Amount, Amount.encode)
+}
+
+func decodeSettlementInstructionCreditLine(d *decoder) (v SettlementInstructionCreditLine) {
+	v.Currency = getAsset(d)
+	v.By = getInstitution(d)
+	v.Counterparty = getInstitution(d)
+	v.Amount = decodeAmount(d)
+	return v
+}
+
+func (SettlementInstructionCreditLine) isSettlementInstruction() {
+}
+
 func decodeSettlementInstruction(d *decoder) SettlementInstruction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -18497,6 +18571,12 @@ func decodeSettlementInstruction(d *decoder) SettlementInstruction {
 		return decodeSettlementInstructionConvert(d)
 	case 12:
 		return decodeSettlementInstructionCloseOut(d)
+	case 13:
+		return decodeSettlementInstructionProposeTariff(d)
+	case 14:
+		return decodeSettlementInstructionAcceptTariff(d)
+	case 15:
+		return decodeSettlementInstructionCreditLine(d)
 	default:
 		d.fail(checkTag("SettlementInstruction", tag))
 		return nil
@@ -18591,6 +18671,21 @@ func decodeSettlementKeyTariff(d *decoder) (v SettlementKeyTariff) {
 func (SettlementKeyTariff) isSettlementKey() {
 }
 
+func (v SettlementKeyProposedTariff) encode(e *encoder) {
+	putUint[uint32](6, e)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Asset2", v.Asset2, putAsset)
+}
+
+func decodeSettlementKeyProposedTariff(d *decoder) (v SettlementKeyProposedTariff) {
+	v.Asset = getAsset(d)
+	v.Asset2 = getAsset(d)
+	return v
+}
+
+func (SettlementKeyProposedTariff) isSettlementKey() {
+}
+
 func decodeSettlementKey(d *decoder) SettlementKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -18606,6 +18701,8 @@ func decodeSettlementKey(d *decoder) SettlementKey {
 		return decodeSettlementKeyVoucher(d)
 	case 5:
 		return decodeSettlementKeyTariff(d)
+	case 6:
+		return decodeSettlementKeyProposedTariff(d)
 	default:
 		d.fail(checkTag("SettlementKey", tag))
 		return nil
@@ -18675,6 +18772,23 @@ func decodeSettlementPosition(d *decoder) (v SettlementPosition) {
 	v.Queued = getUint[uint32](d)
 	v.LastNumber = getUint[uint64](d)
 	v.SettledThrough = getOption(decodeSettlementPlace)(d)
+	return v
+}
+
+func (v SettlementProposedTariff) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "By", v.By, putInstitution)
+	put(e, "Keys", v.Keys, Digest.encode)
+	put(e, "Currency", v.Currency, putAsset)
+	put(e, "Tariff", v.Tariff, SettlementTariff.encode)
+}
+
+func decodeSettlementProposedTariff(d *decoder) (v SettlementProposedTariff) {
+	d.version(1)
+	v.By = getInstitution(d)
+	v.Keys = decodeDigest(d)
+	v.Currency = getAsset(d)
+	v.Tariff = decodeSettlementTariff(d)
 	return v
 }
 
@@ -18845,6 +18959,17 @@ func decodeSettlementRefusalNothingToCloseOut(d *decoder) (v SettlementRefusalNo
 func (SettlementRefusalNothingToCloseOut) isSettlementRefusal() {
 }
 
+func (v SettlementRefusalNotProposed) encode(e *encoder) {
+	putUint[uint32](12, e)
+}
+
+func decodeSettlementRefusalNotProposed(d *decoder) (v SettlementRefusalNotProposed) {
+	return v
+}
+
+func (SettlementRefusalNotProposed) isSettlementRefusal() {
+}
+
 func decodeSettlementRefusal(d *decoder) SettlementRefusal {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -18872,6 +18997,8 @@ func decodeSettlementRefusal(d *decoder) SettlementRefusal {
 		return decodeSettlementRefusalOverCreditLine(d)
 	case 11:
 		return decodeSettlementRefusalNothingToCloseOut(d)
+	case 12:
+		return decodeSettlementRefusalNotProposed(d)
 	default:
 		d.fail(checkTag("SettlementRefusal", tag))
 		return nil
@@ -18968,6 +19095,18 @@ func decodeSettlementStateTariff(d *decoder) (v SettlementStateTariff) {
 func (SettlementStateTariff) isSettlementState() {
 }
 
+func (v SettlementStateProposedTariff) encode(e *encoder) {
+	putUint[uint32](6, e)
+	SettlementProposedTariff.encode(SettlementProposedTariff(v), e)
+}
+
+func decodeSettlementStateProposedTariff(d *decoder) (v SettlementStateProposedTariff) {
+	return SettlementStateProposedTariff(decodeSettlementProposedTariff(d))
+}
+
+func (SettlementStateProposedTariff) isSettlementState() {
+}
+
 func decodeSettlementState(d *decoder) SettlementState {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -18983,6 +19122,8 @@ func decodeSettlementState(d *decoder) SettlementState {
 		return decodeSettlementStateVoucher(d)
 	case 5:
 		return decodeSettlementStateTariff(d)
+	case 6:
+		return decodeSettlementStateProposedTariff(d)
 	default:
 		d.fail(checkTag("SettlementState", tag))
 		return nil
@@ -22657,6 +22798,8 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeSettlementPlace(d)
 	case *SettlementPosition:
 		*target = decodeSettlementPosition(d)
+	case *SettlementProposedTariff:
+		*target = decodeSettlementProposedTariff(d)
 	case *SettlementQueued:
 		*target = decodeSettlementQueued(d)
 	case *SettlementRefusal:

@@ -1388,7 +1388,7 @@ type CheckoutInstructionAccept struct {
 type CheckoutKey PaymentID
 
 // CheckoutKind: What a checkout asks for. It is one of [CheckoutKindPayment], [CheckoutKindHold],
-// [CheckoutKindMandate], [CheckoutKindSubscription].
+// [CheckoutKindMandate], [CheckoutKindSubscription], [CheckoutKindWithVouchers].
 type CheckoutKind interface {
 	Value
 	isCheckoutKind()
@@ -1418,6 +1418,10 @@ type CheckoutKindSubscription struct {
 	// For how many later periods an amount that was not collected in its own can still be collected.
 	Arrears uint8
 }
+
+// CheckoutKindWithVouchers: A payment of the request's amount, of which the payer's vouchers and gift cards may
+// pay any part. Needs protocol 6.
+type CheckoutKindWithVouchers struct{}
 
 // CheckoutRefusal: Why an instruction is refused.
 type CheckoutRefusal uint32
@@ -8435,7 +8439,8 @@ type SettlementEventClosed struct {
 // [SettlementInstructionLeave], [SettlementInstructionOwe], [SettlementInstructionReprioritise],
 // [SettlementInstructionWaive], [SettlementInstructionLimit], [SettlementInstructionClose],
 // [SettlementInstructionVoucher], [SettlementInstructionTariff], [SettlementInstructionEndTariff],
-// [SettlementInstructionConvert], [SettlementInstructionCloseOut].
+// [SettlementInstructionConvert], [SettlementInstructionCloseOut], [SettlementInstructionProposeTariff],
+// [SettlementInstructionAcceptTariff], [SettlementInstructionCreditLine].
 type SettlementInstruction interface {
 	Value
 	isSettlementInstruction()
@@ -8544,9 +8549,37 @@ type SettlementInstructionCloseOut struct {
 	Defaulter Institution
 }
 
-// SettlementKey: A state key. The first asset is the currency, except for the last two. It is one of
+// SettlementInstructionProposeTariff: One of the two issuers proposes a tariff to the other. Without one, it
+// withdraws or declines the proposal. It signs.
+type SettlementInstructionProposeTariff struct {
+	Currency  Asset
+	By        Institution
+	FromAsset Asset
+	ToAsset   Asset
+	Tariff    *SettlementTariff
+}
+
+// SettlementInstructionAcceptTariff: The other issuer accepts the proposal, which it restates. It signs.
+type SettlementInstructionAcceptTariff struct {
+	Currency  Asset
+	By        Institution
+	FromAsset Asset
+	ToAsset   Asset
+	Tariff    SettlementTariff
+}
+
+// SettlementInstructionCreditLine: A member sets the credit line that it grants another, and keeps its other
+// limit. The institution signs.
+type SettlementInstructionCreditLine struct {
+	Currency     Asset
+	By           Institution
+	Counterparty Institution
+	Amount       Amount
+}
+
+// SettlementKey: A state key. The first asset is the currency, except for the last three. It is one of
 // [SettlementKeyClearing], [SettlementKeyMember], [SettlementKeyPage], [SettlementKeyReport],
-// [SettlementKeyVoucher], [SettlementKeyTariff].
+// [SettlementKeyVoucher], [SettlementKeyTariff], [SettlementKeyProposedTariff].
 type SettlementKey interface {
 	Value
 	isSettlementKey()
@@ -8583,6 +8616,12 @@ type SettlementKeyVoucher struct {
 
 // SettlementKeyTariff: The tariff from one kind of points to another.
 type SettlementKeyTariff struct {
+	Asset  Asset
+	Asset2 Asset
+}
+
+// SettlementKeyProposedTariff: The tariff that one of their issuers has proposed.
+type SettlementKeyProposedTariff struct {
 	Asset  Asset
 	Asset2 Asset
 }
@@ -8639,6 +8678,18 @@ type SettlementPosition struct {
 	SettledThrough *SettlementPlace
 }
 
+// SettlementProposedTariff: A tariff that awaits the other issuer. Internal to Syndic's crates.
+type SettlementProposedTariff struct {
+	// The issuer that proposed it.
+	By Institution
+	// The digest of that issuer's keys at the time. A change of them voids the proposal.
+	Keys Digest
+	// The currency of its price.
+	Currency Asset
+	// Its terms.
+	Tariff SettlementTariff
+}
+
 // SettlementQueued: An obligation in a queue.
 type SettlementQueued struct {
 	// Its number among its debtor's, from 1.
@@ -8651,7 +8702,7 @@ type SettlementQueued struct {
 // [SettlementRefusalNoClearing], [SettlementRefusalNoMember], [SettlementRefusalTooManyMembers],
 // [SettlementRefusalStillOwing], [SettlementRefusalQueueFull], [SettlementRefusalNoObligation],
 // [SettlementRefusalNotDue], [SettlementRefusalNoTariff], [SettlementRefusalOffTariff],
-// [SettlementRefusalOverCreditLine], [SettlementRefusalNothingToCloseOut].
+// [SettlementRefusalOverCreditLine], [SettlementRefusalNothingToCloseOut], [SettlementRefusalNotProposed].
 type SettlementRefusal interface {
 	Value
 	isSettlementRefusal()
@@ -8714,6 +8765,9 @@ type SettlementRefusalOverCreditLine struct {
 // SettlementRefusalNothingToCloseOut: A close-out would change nothing.
 type SettlementRefusalNothingToCloseOut struct{}
 
+// SettlementRefusalNotProposed: The other issuer has not proposed this tariff.
+type SettlementRefusalNotProposed struct{}
+
 // SettlementReport: The report of a cycle.
 type SettlementReport struct {
 	// When it closed.
@@ -8725,7 +8779,8 @@ type SettlementReport struct {
 }
 
 // SettlementState: A state entry. It is one of [SettlementStateClearing], [SettlementStateMember],
-// [SettlementStatePage], [SettlementStateReport], [SettlementStateVoucher], [SettlementStateTariff].
+// [SettlementStatePage], [SettlementStateReport], [SettlementStateVoucher], [SettlementStateTariff],
+// [SettlementStateProposedTariff].
 type SettlementState interface {
 	Value
 	isSettlementState()
@@ -8753,6 +8808,9 @@ type SettlementStateTariff struct {
 	Asset  Asset
 	Tariff SettlementTariff
 }
+
+// SettlementStateProposedTariff: Of `Key::ProposedTariff`.
+type SettlementStateProposedTariff SettlementProposedTariff
 
 // SettlementTariff: The terms on which two issuers convert points.
 type SettlementTariff struct {

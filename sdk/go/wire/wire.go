@@ -16,6 +16,9 @@ import (
 // maxEncodedSize is the size of the largest encoding that a node sends or accepts.
 const maxEncodedSize = 16 << 20
 
+// maxInstructions is the most that a transaction has.
+const maxInstructions = 64
+
 // ErrMalformed is returned for bytes that are not the canonical encoding of a value.
 var ErrMalformed = errors.New("malformed encoding")
 
@@ -49,12 +52,24 @@ func Encode(v Value) ([]byte, error) {
 
 // Decode returns the value that data encodes. It accepts only the canonical encoding, with nothing after it.
 func Decode[T Value](data []byte) (T, error) {
-	var v, zero T
+	return decodeAll(data, func(d *decoder) (v T) {
+		decodeInto(d, &v)
+		return v
+	})
+}
+
+// DecodeInstructions is like [Decode], for the list of a transaction's instructions.
+func DecodeInstructions(data []byte) ([]Instruction, error) {
+	return decodeAll(data, getList(maxInstructions, decodeInstruction))
+}
+
+func decodeAll[T any](data []byte, get getFunc[T]) (T, error) {
+	var zero T
 	if len(data) > maxEncodedSize {
 		return zero, fmt.Errorf("%w: %d bytes, at most %d are accepted", ErrMalformed, len(data), maxEncodedSize)
 	}
 	d := decoder{rest: data}
-	decodeInto(&d, &v)
+	v := get(&d)
 	if len(d.rest) > 0 {
 		d.fail(fmt.Errorf("%d bytes follow the value", len(d.rest)))
 	}

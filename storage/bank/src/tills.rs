@@ -40,6 +40,24 @@ impl Session {
         self.page(sql, values![&query.account.0.to_string(), &start, &query.till], read)
     }
 
+    /// A page of a shop's records from `from` to before `until`, oldest first. From `changed_from` on, it also has the earlier
+    /// sales that may have a refund, a void or a cancelled card. With a customer, it has only the sales that name it.
+    pub fn till_records_of_period(
+        &self,
+        account: &str,
+        [changed_from, from, until]: [u64; 3],
+        customer: Option<&str>,
+        after: Option<String>,
+    ) -> Result<Page<TillRecord>, Error> {
+        let sql = r#"SELECT * FROM till_records WHERE account = $1 AND place > $2 AND place < $3
+            AND (time >= $4 OR kind = 'sale'
+                AND (body NOT LIKE '%"refunds":[]%' OR body LIKE '%"voidedAt":%' OR body LIKE '%"cancelledCards":{"%'))
+            AND body LIKE $5 ORDER BY place"#;
+        let start = after.unwrap_or_else(|| place(changed_from, ""));
+        let pattern = customer.map_or_else(|| "%".to_owned(), |customer| format!(r#"%"customer":"{customer}"%"#));
+        self.page(sql, values![account, &start, &place(until, ""), from, &pattern], read)
+    }
+
     /// Deletes some of the records from before a time.
     pub fn sweep_till_records(&self, before: u64) -> Result<(), Error> {
         let sql = "DELETE FROM till_records WHERE time IN (SELECT time FROM till_records WHERE time < $1 LIMIT 10000)";

@@ -231,6 +231,7 @@ impl KeyCheck {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use syndic_types::hash::{Context, hash_of};
     use syndic_types::identity::Identity;
 
     /// The invoices of one supplier differ only in the middle of their keys.
@@ -239,7 +240,7 @@ mod tests {
         let owner = "YZ17-87144583".parse().unwrap();
         let key = |invoice: u32| {
             let mut subject = [0; 12];
-            subject.copy_from_slice(&blake3::hash(&invoice.to_le_bytes()).as_bytes()[..12]);
+            subject.copy_from_slice(&hash_of(Context::Name, &invoice).as_bytes()[..12]);
             UsedKeys::encode_key(&used_keys::paid(owner, Identity::new(subject, [7; 8], 1).slot()))
         };
         let mut recent = RecentKeys::default();

@@ -18,11 +18,15 @@ enum Bound {
 const LEADER_TIMEOUT: Bound = Bound::AtMost(Parameters::DEFAULT.leader_timeout as f64);
 
 /// The figures by their places in the report (RFC 6901).
-const GOALS: [(&str, Bound); 34] = [
+const GOALS: [(&str, Bound); 38] = [
     ("/file/ratio", Bound::AtLeast(5.0)),
     ("/file/large/time_per_order_ratio", Bound::AtMost(1.5)),
     ("/file/large/client_peak_rss_mb", Bound::AtMost(500.0)),
     ("/declared/ratio", Bound::AtLeast(1.0)),
+    ("/market/page/bytes_ratio", Bound::AtMost(2.0)),
+    ("/market/page/time_ratio", Bound::AtMost(2.0)),
+    ("/market/desk/bytes_ratio", Bound::AtMost(2.0)),
+    ("/market/desk/time_ratio", Bound::AtMost(2.0)),
     ("/tls/ratio", Bound::AtLeast(0.9)),
     ("/grpc/ratio", Bound::AtLeast(1.0)),
     ("/mirror/ratio", Bound::AtLeast(1.0)),

@@ -20,6 +20,7 @@ pub mod join;
 pub mod lean;
 pub mod links;
 pub mod load;
+pub mod market;
 pub mod members;
 pub mod mirror;
 pub mod replica;

@@ -25,12 +25,22 @@ pub(crate) struct Line {
 /// An entry of a work list: its kind and its amount in cents.
 pub(crate) type Item = (String, i64);
 
+/// A shop's figures for one day, in cents.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) struct Takings {
+    pub(crate) gross: i64,
+    pub(crate) refunds: i64,
+    pub(crate) fees: i64,
+}
+
 #[derive(Default)]
 pub(crate) struct Books {
     day: u64,
     pub(crate) lines: BTreeMap<Party, Vec<Line>>,
     pub(crate) unfinished: BTreeMap<Party, Vec<Item>>,
     pub(crate) redeemed: BTreeMap<Party, i64>,
+    /// By shop and day: its sales, refunds and fees.
+    pub(crate) takings: BTreeMap<(Party, u64), Takings>,
     /// What the nodes pay by themselves, by day.
     due: BTreeMap<u64, Vec<Payment>>,
     /// By shop and day of sale.
@@ -76,6 +86,7 @@ impl Books {
         match kind {
             Use::Wages | Use::Invoice | Use::Sale | Use::Collection => {
                 self.pay(payment);
+                self.takings_of(payee).gross += cents;
                 self.bill(payee, fee(cents));
             }
             Use::Obligation if cents == UNAFFORDABLE_CENTS => self.list(payer, "obligation", cents),
@@ -117,6 +128,7 @@ impl Books {
             }
             Use::Voucher => {
                 *self.redeemed.entry(payer).or_default() += 1;
+                self.takings_of(payee).gross += VOUCHER_CENTS;
                 let (sponsor, debtor, creditor) =
                     (Sponsor.at(payer.bank), Settlement.at(payer.bank), Settlement.at(payee.bank));
                 if debtor == creditor {
@@ -161,13 +173,19 @@ impl Books {
 
     fn give_back(&mut self, original: &Payment, cents: i64) {
         self.pay(&Payment { payer: original.payee, payee: original.payer, cents, ..original.clone() });
+        self.takings_of(original.payee).refunds += cents;
         self.bill(original.payee, -(fee(original.cents) * cents / original.cents));
     }
 
     fn bill(&mut self, payee: Party, cents: i64) {
         if payee.role == Shop {
             *self.bills.entry((payee, self.day)).or_default() += cents;
+            self.takings_of(payee).fees += cents;
         }
+    }
+
+    fn takings_of(&mut self, payee: Party) -> &mut Takings {
+        self.takings.entry((payee, self.day)).or_default()
     }
 
     fn defer(&mut self, days: u64, payment: Payment) {

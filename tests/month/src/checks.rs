@@ -1,6 +1,6 @@
 //! Compares balances, statements and work lists with the scenario's books.
 
-use crate::books::{Books, Item, Line};
+use crate::books::{Books, Item, Line, Takings};
 use crate::parties::{CD, EF, Home, LEDGER_BANKS, Party, Role, cents_of};
 use crate::plan::VOUCHERS;
 use crate::programs::{PATIENCE, within};
@@ -85,6 +85,24 @@ async fn statement(world: &World, books: &Books, party: Party) -> Outcome {
     compare(&books.lines[&party], lines)
 }
 
+/// Compares a shop's report with the books, for each day and for the whole month.
+async fn shop_report(world: &World, books: &Books, shop: Party) -> Outcome {
+    let today = world.report.day.get();
+    for (first, last) in (0..=today).map(|day| (day, day)).chain([(0, today)]) {
+        let query = format!("account={shop}&from={}&to={}", world.date(first), world.date(last));
+        let report = get_json(&format!("{}/v1/shop-report?{query}", world.public_url(shop))).await?;
+        let totals = list(&report, "totals").into_iter().find(|totals| totals["asset"] == "EUR");
+        let cents = |name| totals.as_ref().map_or(0, |totals| text(totals, name).parse().unwrap_or(i64::MIN));
+        let found = Takings { gross: cents("gross"), refunds: cents("refunds"), fees: cents("fees") };
+        let expected = books.takings.range((shop, first)..=(shop, last)).fold(Takings::default(), |sum, (_, day)| {
+            Takings { gross: sum.gross + day.gross, refunds: sum.refunds + day.refunds, fees: sum.fees + day.fees }
+        });
+        compare(&[expected], vec![found]).map_err(|error| format!("{query}: {error}; gaps {}", report["gaps"]))?;
+        world.report.count("shop reports", 1);
+    }
+    Ok(())
+}
+
 fn item(exception: &Value) -> Item {
     (text(exception, "kind"), cents_of(&text(exception, "amount")))
 }
@@ -123,6 +141,9 @@ pub(crate) async fn closing(world: &World, books: &Books) {
     };
     join_all(books.lines.keys().map(async |party| {
         note(Check::Statement, party, statement(world, books, *party).await);
+        if party.role == Role::Shop && party.home() != Home::Core {
+            note(Check::Statement, party, shop_report(world, books, *party).await);
+        }
         note(Check::WorkList, party, work_list(world, books, *party).await);
     }))
     .await;

@@ -79,6 +79,7 @@ mod dev {
     mod reviewed_files;
     mod rights;
     mod settlement_accounts;
+    mod shop_books;
     mod shop_orders;
     mod signing;
     mod simulations;

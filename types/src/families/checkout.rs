@@ -2,6 +2,7 @@
 
 use super::declared::{Declared, Purpose, Visibility};
 use super::request::PaymentRequest;
+use super::voucher::SALE_BYTES_MAX;
 use super::{Described, hold, mandate};
 use crate::account::AccountId;
 use crate::calendar::{DAY, Period, Series, UTC_OFFSET_MAX};
@@ -43,9 +44,23 @@ pub enum Kind {
         /// For how many later periods an amount that was not collected in its own can still be collected.
         arrears: u8,
     },
+    /// A payment of the request's amount, of which the payer's vouchers and gift cards may pay any part. Needs protocol 6.
+    WithVouchers,
+}
+
+/// The sale number of a checkout's redemptions if they do not use its reference. Internal to Syndic's crates.
+#[doc(hidden)]
+pub fn own_sale_number(request: PaymentId) -> Text<SALE_BYTES_MAX> {
+    format!("{:.30}:{}", request.transaction.to_string(), request.instruction).parse().unwrap_or_default()
 }
 
 impl Kind {
+    /// Whether `request-pay` completes it. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub const fn is_payment(self) -> bool {
+        matches!(self, Self::Payment | Self::WithVouchers)
+    }
+
     /// The instruction with which a payer accepts a request of this kind; none for a payment, or if the request does not fit
     /// the kind. Internal to Syndic's crates.
     #[doc(hidden)]
@@ -56,7 +71,7 @@ impl Kind {
         let (asset, amount) = (request.asset, request.amount?);
         let reference = Some(request.reference.as_str()).filter(|text| !text.is_empty())?;
         match self {
-            Self::Payment | Self::Hold { lasts: 0 } => None,
+            Self::Payment | Self::WithVouchers | Self::Hold { lasts: 0 } => None,
             Self::Hold { lasts } => {
                 let terms = hold::Terms {
                     asset,
@@ -77,7 +92,7 @@ impl Kind {
                         let days = is_valid.then(|| Series::of_calendar(Period::Day, utc_offset))?;
                         (days.start(days.index_at(created)), utc_offset)
                     }
-                    Self::Payment | Self::Hold { .. } | Self::Mandate { .. } => (created, 0),
+                    Self::Payment | Self::WithVouchers | Self::Hold { .. } | Self::Mandate { .. } => (created, 0),
                 };
                 let terms = mandate::Terms {
                     asset,
@@ -137,7 +152,7 @@ pub enum Instruction {
 
 impl Described for Instruction {
     fn since(&self) -> u32 {
-        if matches!(self, Self::Offer { kind: Kind::Subscription { .. }, .. }) { 6 } else { 5 }
+        if matches!(self, Self::Offer { kind: Kind::Subscription { .. } | Kind::WithVouchers, .. }) { 6 } else { 5 }
     }
 
     fn steps(&self) -> usize {

@@ -7,6 +7,7 @@ use crate::account::AccountId;
 use crate::asset::AssetCode;
 use crate::codec::{Decode, Encode, List, Text, Version};
 use crate::families::refusal::refusals;
+use crate::hash::Digest;
 use crate::ids::Actor;
 use crate::ids::TransactionId;
 use crate::institution::InstitutionCode;
@@ -89,11 +90,35 @@ pub enum Instruction {
     /// A member sets off its obligations with a removed member, and pays its net debt. Then the defaulter's available funds go
     /// to all its net creditors in proportion, and what each is still owed stays queued as one obligation.
     CloseOut { currency: AssetCode, by: InstitutionCode, defaulter: InstitutionCode },
+    /// One of the two issuers proposes a tariff to the other. Without one, it withdraws or declines the proposal. It signs.
+    ProposeTariff {
+        currency: AssetCode,
+        by: InstitutionCode,
+        from_asset: AssetCode,
+        to_asset: AssetCode,
+        tariff: Option<Tariff>,
+    },
+    /// The other issuer accepts the proposal, which it restates. It signs.
+    AcceptTariff {
+        currency: AssetCode,
+        by: InstitutionCode,
+        from_asset: AssetCode,
+        to_asset: AssetCode,
+        tariff: Tariff,
+    },
+    /// A member sets the credit line that it grants another, and keeps its other limit. The institution signs.
+    CreditLine { currency: AssetCode, by: InstitutionCode, counterparty: InstitutionCode, amount: Amount },
 }
 
 impl Described for Instruction {
     fn since(&self) -> u32 {
-        if let Self::CloseOut { .. } = self { 4 } else { 3 }
+        if let Self::ProposeTariff { .. } | Self::AcceptTariff { .. } | Self::CreditLine { .. } = self {
+            6
+        } else if let Self::CloseOut { .. } = self {
+            4
+        } else {
+            3
+        }
     }
 
     fn steps(&self) -> usize {
@@ -105,9 +130,9 @@ impl<'a> Declared<'a> for &'a Instruction {
     fn visibility(self) -> Visibility {
         match *self {
             // A list of obligations is its debtor's, whoever is owed.
-            Instruction::Owe { debtor: member, .. } | Instruction::Limit { by: member, .. } => {
-                Visibility::Only(vec![Actor::Institution(member)])
-            }
+            Instruction::Owe { debtor: member, .. }
+            | Instruction::Limit { by: member, .. }
+            | Instruction::CreditLine { by: member, .. } => Visibility::Only(vec![Actor::Institution(member)]),
             Instruction::Open { .. }
             | Instruction::Join { .. }
             | Instruction::Leave { .. }
@@ -116,6 +141,8 @@ impl<'a> Declared<'a> for &'a Instruction {
             | Instruction::Voucher { .. }
             | Instruction::Tariff { .. }
             | Instruction::EndTariff { .. }
+            | Instruction::ProposeTariff { .. }
+            | Instruction::AcceptTariff { .. }
             | Instruction::Close { .. }
             | Instruction::Convert { .. }
             | Instruction::CloseOut { .. } => Visibility::AllParties,
@@ -142,13 +169,16 @@ impl<'a> Declared<'a> for &'a Instruction {
             | Instruction::Voucher { .. }
             | Instruction::Tariff { .. }
             | Instruction::EndTariff { .. }
+            | Instruction::ProposeTariff { .. }
+            | Instruction::AcceptTariff { .. }
             | Instruction::Owe { .. }
+            | Instruction::CreditLine { .. }
             | Instruction::Limit { .. } => None,
         }
     }
 }
 
-/// A state key. The first asset is the currency, except for the last two.
+/// A state key. The first asset is the currency, except for the last three.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Key {
     /// A clearing.
@@ -163,6 +193,24 @@ pub enum Key {
     Voucher(AssetCode),
     /// The tariff from one kind of points to another.
     Tariff(AssetCode, AssetCode),
+    /// The tariff that one of their issuers has proposed.
+    ProposedTariff(AssetCode, AssetCode),
+}
+
+/// A tariff that awaits the other issuer. Internal to Syndic's crates.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
+pub struct ProposedTariff {
+    /// The format.
+    pub version: Version<1>,
+    /// The issuer that proposed it.
+    pub by: InstitutionCode,
+    /// The digest of that issuer's keys at the time. A change of them voids the proposal.
+    pub keys: Digest,
+    /// The currency of its price.
+    pub currency: AssetCode,
+    /// Its terms.
+    pub tariff: Tariff,
 }
 
 /// The clearing of a currency.
@@ -293,6 +341,8 @@ pub enum State {
     Voucher,
     /// Of [`Key::Tariff`]: the currency of its price, and its terms.
     Tariff(AssetCode, Tariff),
+    /// Of [`Key::ProposedTariff`].
+    ProposedTariff(ProposedTariff),
 }
 
 /// Why an instruction is refused.
@@ -322,6 +372,8 @@ pub enum Refusal {
     OverCreditLine(InstitutionCode, InstitutionCode),
     /// A close-out would change nothing.
     NothingToCloseOut,
+    /// The other issuer has not proposed this tariff.
+    NotProposed,
 }
 
 refusals! { Refusal, money;
@@ -343,6 +395,8 @@ refusals! { Refusal, money;
         "{debtor} would owe {creditor} more than the credit line that {creditor} has granted it";
     NothingToCloseOut => "nothing_to_close_out", Transient, Public,
         "the member has nothing to set off, and the defaulter has no funds that can be paid to its creditors";
+    NotProposed => "tariff_not_proposed", Transient, Public,
+        "the other issuer has not proposed exactly this tariff, or its proposal has ended";
 }
 
 /// An event.

@@ -73,6 +73,18 @@ pub enum InstructionJson {
         /// For how many later periods an amount that was not collected can still be; at most 12.
         arrears: u8,
     },
+    /// `checkout-offer` for a payment of which the payer's vouchers and gift cards may pay any part. The payee signs. Needs
+    /// protocol 6.
+    #[serde(rename = "checkout-with-vouchers")]
+    #[schema(examples(json!({
+        "kind": "checkout-with-vouchers", "payee": "AB11-1001", "return_url": "https://shop.example/orders/17"
+    })))]
+    WithVouchers {
+        /// The request's payee.
+        payee: AccountText,
+        /// Where the customer goes afterwards. Every member can read it.
+        return_url: Option<ReturnUrlText>,
+    },
 }
 
 impl Written<Instruction> for InstructionJson {
@@ -87,6 +99,9 @@ impl Written<Instruction> for InstructionJson {
                     utc_offset,
                     arrears,
                 }
+            }
+            Instruction::Offer { payee, kind: Kind::WithVouchers, return_url } => {
+                Self::WithVouchers { payee: AccountText(*payee), return_url: given(return_url).map(ReturnUrlText) }
             }
             Instruction::Offer { payee, kind, return_url } => Self::Offer {
                 payee: AccountText(*payee),
@@ -118,6 +133,11 @@ impl Read<Instruction> for InstructionJson {
                 Instruction::Offer { payee: payee.0, kind, return_url }
             }
             Self::Accept { request, by } => Instruction::Accept { request: request.0, by: by.0 },
+            Self::WithVouchers { payee, return_url } => Instruction::Offer {
+                payee: payee.0,
+                kind: Kind::WithVouchers,
+                return_url: return_url.as_ref().map(|url| url.0.clone()).unwrap_or_default(),
+            },
             Self::Subscription { payee, return_url, period, utc_offset, arrears } => Instruction::Offer {
                 payee: payee.0,
                 kind: Kind::Subscription { period: period.0, utc_offset: *utc_offset, arrears: *arrears },
@@ -140,6 +160,7 @@ impl FamilyJson for InstructionJson {
             Instruction::Offer { payee, kind, return_url } => {
                 let wanted = match kind {
                     Kind::Payment => "a payment".to_owned(),
+                    Kind::WithVouchers => "a payment in money, vouchers or both".to_owned(),
                     Kind::Hold { lasts } => format!("a hold until {} seconds after the deadline", lasts / 1000),
                     Kind::Mandate { period } | Kind::Subscription { period, arrears: 0, .. } => {
                         format!("a mandate for that amount each {period}")
@@ -251,6 +272,8 @@ pub struct Checkout {
     pub utc_offset: Option<i16>,
     /// For a subscription: for how many later periods an amount that was not collected can still be.
     pub arrears: Option<u8>,
+    /// True if the payer's vouchers and gift cards may pay any part of `amount`.
+    pub accepts_vouchers: Option<bool>,
     /// When it was done.
     pub done_at: Option<Whole>,
     /// The account that completed it. Only for a caller who may read that account or the payee's.
@@ -272,7 +295,7 @@ impl Checkout {
     ) -> Self {
         let (request, status) = (&state.request, CheckoutStatus::at(block_time, state, checkout));
         let (kind, hold_expires, mandate_period) = match checkout.map_or(Kind::Payment, |own| own.kind) {
-            Kind::Payment => (CheckoutKind::Payment, None, None),
+            Kind::Payment | Kind::WithVouchers => (CheckoutKind::Payment, None, None),
             Kind::Hold { lasts } => (CheckoutKind::Hold, Some(Whole(request.until.saturating_add(lasts).get())), None),
             Kind::Mandate { period } | Kind::Subscription { period, .. } => {
                 (CheckoutKind::Mandate, None, Some(period.to_string()))
@@ -303,6 +326,7 @@ impl Checkout {
             mandate_period,
             utc_offset,
             arrears,
+            accepts_vouchers: checkout.is_some_and(|own| own.kind == Kind::WithVouchers).then_some(true),
             done_at: done.map(|(_, at)| Whole(at.get())),
             payer: done.map(|(by, _)| by.to_string()),
             payment: completion.filter(|_| kind == CheckoutKind::Payment).map(|own| own.instruction.to_string()),

@@ -243,6 +243,54 @@ mirror! {
             /// The removed member.
             defaulter: InstitutionText,
         }
+        /// Proposes a tariff to the other issuer. Without `tariff`, it withdraws or declines the proposal. Needs protocol 6.
+        #[schema(examples(json!({
+            "kind": "settlement-propose-tariff", "currency": "EUR", "by": "AB", "from_asset": "STARS", "to_asset": "MILES",
+            "tariff": {"takes": "100", "gives": "50", "price": "40"}
+        })))]
+        "settlement-propose-tariff" ProposeTariff {
+            /// The currency.
+            currency: AssetText,
+            /// One of the two issuers, which signs.
+            by: InstitutionText,
+            /// The asset that is given.
+            from_asset: AssetText,
+            /// The asset that is received.
+            to_asset: AssetText,
+            /// The terms.
+            tariff: Option<SettlementTariff>,
+        }
+        /// Accepts the tariff that the other issuer has proposed. Needs protocol 6.
+        #[schema(examples(json!({
+            "kind": "settlement-accept-tariff", "currency": "EUR", "by": "CD", "from_asset": "STARS", "to_asset": "MILES",
+            "tariff": {"takes": "100", "gives": "50", "price": "40"}
+        })))]
+        "settlement-accept-tariff" AcceptTariff {
+            /// The currency.
+            currency: AssetText,
+            /// The issuer that did not propose it, which signs.
+            by: InstitutionText,
+            /// The asset that is given.
+            from_asset: AssetText,
+            /// The asset that is received.
+            to_asset: AssetText,
+            /// The proposed terms.
+            tariff: SettlementTariff,
+        }
+        /// Sets the credit line that a member grants another, and keeps its other limit. Needs protocol 6.
+        #[schema(examples(json!({
+            "kind": "settlement-credit-line", "currency": "EUR", "by": "AB", "counterparty": "CD", "amount": "100000"
+        })))]
+        "settlement-credit-line" CreditLine {
+            /// The currency.
+            currency: AssetText,
+            /// The member, which signs as an institution.
+            by: InstitutionText,
+            /// The other member.
+            counterparty: InstitutionText,
+            /// Up to what debt of it voucher redemptions and point conversions are cleared.
+            amount: Whole,
+        }
     }
 }
 
@@ -350,6 +398,20 @@ impl FamilyJson for InstructionJson {
                 money.of(tariff.gives, *to_asset),
                 money.of(tariff.price, *currency)
             ),
+            Instruction::ProposeTariff { by, from_asset, to_asset, tariff: None, .. } => {
+                format!("{by} ends the proposal of a tariff from {from_asset} to {to_asset}")
+            }
+            Instruction::ProposeTariff { currency, by, from_asset, to_asset, tariff: Some(tariff) }
+            | Instruction::AcceptTariff { currency, by, from_asset, to_asset, tariff } => format!(
+                "{by} {} that {} convert to {}, for which the first issuer owes the second {}",
+                if matches!(instruction, Instruction::AcceptTariff { .. }) { "accepts" } else { "proposes" },
+                money.of(tariff.takes, *from_asset),
+                money.of(tariff.gives, *to_asset),
+                money.of(tariff.price, *currency)
+            ),
+            Instruction::CreditLine { currency, by, counterparty, amount } => {
+                format!("{by} grants {counterparty} a credit line of {}", money.of(*amount, *currency))
+            }
             Instruction::EndTariff { by, from_asset, to_asset } => {
                 format!("{by} ends the tariff from {from_asset} to {to_asset}")
             }

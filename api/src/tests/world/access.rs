@@ -189,7 +189,8 @@ const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balan
     /v1/payment-checks/order /v1/payment-checks/recent /v1/approvals /v1/approval /v1/stored-files /v1/stored-files/lines \
     /v1/bank/cases /v1/till-records /v1/notices /v1/pulls/{pull} \
     /v1/bank-requests /v1/holds /v1/payment-checks/run /v1/returned-payments /v1/outstanding-payments \
-    /v1/shop-order /v1/checkout-plan /v1/mandates/allowance /v1/stored-files/review";
+    /v1/shop-order /v1/checkout-plan /v1/mandates/allowance /v1/stored-files/review \
+    /v1/shop-report /v1/shop-points /v1/point-conversions /v1/payment-plan /v1/refund-plan";
 const PUBLIC: &str = "/v1/checkouts/{request} /v1/cards/{card} /v1/gifts/{gift}/claimants /v1/gifts/{gift}/delivery \
     /v1/status /v1/transactions /v1/transactions/prepare /v1/transactions/{transaction} /v1/assets \
     /v1/assets/{asset} /v1/proofs/steps /v1/gifts/{gift} /v1/offers /v1/offers/{offer} /v1/vouchers /v1/vouchers/{asset} \
@@ -206,7 +207,7 @@ const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v
     /v1/payment-checks /v1/payment-checks/keys /v1/payment-checks/recent/query /v1/payment-checks/payers \
     /v1/payment-details /v1/payment-identities \
     /v1/history /v1/names/check /v1/names/query /v1/payment-statuses /v1/open-items /v1/agreements/awards /v1/node \
-    /v1/interbank/channels /v1/interbank/bundles /v1/deposits /v1/direct/{id} /v1/returns/prepare";
+    /v1/interbank/channels /v1/interbank/bundles /v1/deposits /v1/direct/{id} /v1/returns/prepare /v1/settlement/points";
 
 #[tokio::test]
 async fn every_route_refuses_a_missing_wrong_expired_or_revoked_credential() {

@@ -100,9 +100,9 @@ impl Cards<'_> {
     }
 }
 
-/// The units of an asset that an offer or an auction gives. Nobody reserves a wanted amount, which could therefore be chosen to
+/// What an offer or an auction gives. Nobody reserves a wanted amount, which could therefore be chosen to
 /// probe the fund's balance.
-fn units_of_sale(snapshot: &StateSnapshot<'_>, id: PaymentId, asset: AssetCode) -> Result<Amount, Failure> {
+fn on_sale(snapshot: &StateSnapshot<'_>, id: PaymentId) -> Result<Vec<(AssetCode, Amount)>, Failure> {
     let legs: Vec<(AssetCode, Amount)> =
         match (snapshot.get(&StateKey::Offer(id))?, snapshot.get(&StateKey::Auction(id))?) {
             (Some(StateValue::Offer(state)), _) => {
@@ -114,7 +114,33 @@ fn units_of_sale(snapshot: &StateSnapshot<'_>, id: PaymentId, asset: AssetCode) 
             (_, Some(_)) => Vec::new(),
             _ => return Err(Failure::not_found("sale: there is no such offer or auction").with_field("sale")),
         };
-    Ok(legs.into_iter().find(|(own, _)| *own == asset).map_or(Amount::ZERO, |(_, units)| units))
+    Ok(legs)
+}
+
+fn units_of_sale(snapshot: &StateSnapshot<'_>, id: PaymentId, asset: AssetCode) -> Result<Amount, Failure> {
+    Ok(on_sale(snapshot, id)?.into_iter().find(|(own, _)| *own == asset).map_or(Amount::ZERO, |(_, units)| units))
+}
+
+/// The cards of the vouchers that an offer or an auction gives. A buyer outside the caller's scope counts as any buyer.
+pub(crate) async fn cards_on_sale(
+    service: Arc<Service>,
+    caller: Caller,
+    sale: PaymentId,
+    buyer: AccountId,
+) -> Result<Vec<VoucherCard>, Failure> {
+    let read = move |service: &Service| {
+        let view = LedgerView::of(service)?;
+        let is_known = caller.scope.has(buyer) && view.snapshot.get(&StateKey::Account(buyer))?.is_some();
+        let mut cards = Vec::new();
+        for (asset, units) in on_sale(&view.snapshot, sale)? {
+            if view.snapshot.get(&StateKey::VoucherTerms(asset))?.is_some() {
+                let reader = Cards { service, view: &view, caller: &caller };
+                cards.push(reader.card(asset, is_known.then_some(buyer), units)?);
+            }
+        }
+        Ok(cards)
+    };
+    service.long_read(read).await
 }
 
 /// Says whether a voucher can be used, where, and why not.

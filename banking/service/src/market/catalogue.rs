@@ -54,8 +54,7 @@ fn key_of(cursor: &str) -> Option<SortKey<'_>> {
 /// Whether an item meets a query, as far as the index knows.
 fn matches(index: &Index, item: &Item, query: &CatalogueQuery, words: &[String]) -> bool {
     let has = |test: &dyn Fn(&Good) -> bool| item.goods.iter().filter_map(|place| index.goods.get(*place)).any(test);
-    query.seller.as_ref().is_none_or(|seller| item.seller == Some(seller.0))
-        && query.includes.as_ref().is_none_or(|asset| has(&|good| good.code == asset.0))
+    query.includes.as_ref().is_none_or(|asset| has(&|good| good.code == asset.0))
         && query
             .shop
             .as_ref()
@@ -153,7 +152,8 @@ pub async fn list_catalogue(
         let is_shown = |item: &&Item| {
             item.buyer.is_none() || item.buyer.iter().chain(&item.seller).any(|own| caller.scope.has(*own))
         };
-        let found = index.items(query.section.unwrap_or_default(), order, after).filter(is_shown);
+        let seller = query.seller.as_ref().map(|seller| seller.0);
+        let found = index.items(query.section.unwrap_or_default(), order, seller, after).filter(is_shown);
         let mut found =
             found.filter(|item| (with_ended || now < item.ends) && matches(&index, item, &query, &words)).peekable();
         let mut page = CataloguePage::default();

@@ -71,6 +71,8 @@ pub(super) struct Section {
     pub(super) items: Vec<Item>,
     /// The places of the items in each of the `ORDERS`.
     orders: [Vec<u32>; 4],
+    /// The same by seller first, so that a shop's desk reads only its own.
+    orders_by_seller: [Vec<u32>; 4],
 }
 
 #[derive(Default)]
@@ -92,17 +94,24 @@ impl Index {
         (text, number, &item.name)
     }
 
-    /// A section's items in an order, from behind a key.
+    /// A section's items, or one seller's, in an order and from behind a key.
     pub(super) fn items(
         &self,
         section: CatalogueSection,
         order: CatalogueOrder,
+        seller: Option<AccountId>,
         after: Option<SortKey<'_>>,
     ) -> impl Iterator<Item = &Item> + use<'_> {
         let section = self.sections.get(&section);
-        let places = section.and_then(|own| ORDERS.iter().zip(&own.orders).find(|(each, _)| **each == order));
-        let places = places.map_or(&[][..], |(_, places)| places.as_slice());
+        let orders = section.map(|own| if seller.is_some() { &own.orders_by_seller } else { &own.orders });
+        let places = orders.and_then(|orders| ORDERS.iter().zip(orders).find(|(each, _)| **each == order));
+        let mut places = places.map_or(&[][..], |(_, places)| places.as_slice());
         let item = move |place: &u32| section?.items.get(*place as usize);
+        if seller.is_some() {
+            let start = places.partition_point(|place| item(place).is_some_and(|own| own.seller < seller));
+            let end = places.partition_point(|place| item(place).is_some_and(|own| own.seller <= seller));
+            places = places.get(start..end).unwrap_or_default();
+        }
         let start = places.partition_point(|place| item(place).is_some_and(|own| Some(self.key(own, order)) <= after));
         places.iter().skip(start).filter_map(item)
     }
@@ -115,6 +124,10 @@ impl Index {
                     section.items.iter().map(|item| self.key(item, order)).zip(0..u32::MAX).collect();
                 keys.sort_unstable();
                 keys.into_iter().map(|(_, place)| place).collect()
+            });
+            section.orders_by_seller = section.orders.clone().map(|mut places| {
+                places.sort_by_cached_key(|place| section.items.get(*place as usize).and_then(|item| item.seller));
+                places
             });
         }
         self.sections = sections;
@@ -293,6 +306,11 @@ struct Built {
 pub(crate) struct Cache(Mutex<Option<Built>>);
 
 impl Cache {
+    /// The vouchers that a shop owes, and its points.
+    pub(crate) fn assets_of(&self, service: &Service, shop: AccountId) -> Result<Vec<AssetCode>, Failure> {
+        Ok(self.index(service)?.goods.iter().filter(|good| good.owner == Some(shop)).map(|good| good.code).collect())
+    }
+
     pub(super) fn index(&self, service: &Service) -> Result<Arc<Index>, Failure> {
         // Concurrent requests wait for this rebuild instead of starting their own.
         let mut built = self.0.lock().unwrap_or_else(PoisonError::into_inner);

@@ -8,6 +8,7 @@ use crate::Service;
 use crate::access::caller::{Caller, Scope};
 use crate::failure::Failure;
 use crate::history::missing::missing_history;
+use crate::shop::refund_plan::Parts;
 use crate::statuses::tracking::Tracker;
 use http::StatusCode;
 use std::sync::Arc;
@@ -26,10 +27,11 @@ use syndic_node_core::process::clock;
 use syndic_storage::StateSnapshot;
 use syndic_types::account::AccountId;
 use syndic_types::calendar::DAY;
-use syndic_types::families::checkout::Kind;
+use syndic_types::codec::Text;
+use syndic_types::families::checkout::{self, Kind};
 use syndic_types::families::{hold, idempotency, mandate};
 use syndic_types::hash::{self, Context};
-use syndic_types::instruction::{Actor, PaymentId};
+use syndic_types::instruction::{Actor, Instruction, PaymentId};
 use syndic_types::numbers::Timestamp;
 use syndic_types::protocol::ProtocolConfig;
 use syndic_types::request::RequestState;
@@ -103,7 +105,17 @@ fn kind_of(service: &Service, query: &CheckoutPlanQuery) -> Result<Kind, Failure
         return Err(invalid("arrears", format_args!("expected at most {} periods", mandate::ARREARS_MAX)));
     }
     let protocol = service.shared.epoch().terms.parameters.protocol;
+    let accepts_vouchers = query.accept_vouchers == Some(true);
+    let offer =
+        checkout::Instruction::Offer { payee: query.account.0, kind: Kind::WithVouchers, return_url: Text::default() };
+    let since = Instruction::from(offer).since();
     match (query.hold_for, &query.period, &query.time_zone) {
+        _ if accepts_vouchers && protocol < since => Err(invalid(
+            "accept_vouchers",
+            format_args!("it needs protocol {since}, but protocol {protocol} is in force"),
+        )),
+        (None, None, None) if accepts_vouchers && arrears == 0 => Ok(Kind::WithVouchers),
+        _ if accepts_vouchers => Err(invalid("accept_vouchers", "only a payment can accept vouchers")),
         (.., None) if arrears > 0 => Err(invalid("arrears", "it needs `time_zone`")),
         (None, None, None) => Ok(Kind::Payment),
         (Some(lasts), None, None) => Ok(Kind::Hold { lasts: lasts.0 }),
@@ -207,6 +219,9 @@ pub async fn get_order(
         order.status = match (checkout.status, checkout.kind) {
             (CheckoutStatus::Open, _) => ShopOrderStatus::Open,
             (CheckoutStatus::Done, CheckoutKind::Mandate) => ShopOrderStatus::Authorised,
+            (CheckoutStatus::Done, _) if checkout.accepts_vouchers == Some(true) => {
+                add_parts(service, &checkout, &state, &mut order)?
+            }
             (CheckoutStatus::Done, _) => {
                 add_amounts(service, &snapshot, &caller.scope, (&checkout, &state), &mut order)?
             }
@@ -223,6 +238,27 @@ fn lacks_history(service: &Service) -> Failure {
     Failure::malformed(missing.unwrap_or_else(|| "this node lacks the order's payment or its refunds".to_owned()))
         .with_status(StatusCode::from_u16(LACKS_HISTORY_STATUS).unwrap_or(StatusCode::BAD_REQUEST))
         .with_hint(MISSING_HISTORY_HINT)
+}
+
+/// Fills in the amounts of a paid order that accepts vouchers, and gives its status.
+fn add_parts(
+    service: &Service,
+    checkout: &Checkout,
+    state: &RequestState,
+    order: &mut ShopOrder,
+) -> Result<ShopOrderStatus, Failure> {
+    let paying: PaymentId =
+        checkout.payment.as_deref().and_then(|id| id.parse().ok()).ok_or_else(|| lacks_history(service))?;
+    let parts = match Parts::of(service, state.request.to, paying) {
+        Err(failure) if failure.0.code == ProblemKind::NotFound => return Err(lacks_history(service)),
+        read => read?.all,
+    };
+    let left = parts.iter().map(|part| part.left.0).fold(0, u64::saturating_add);
+    order.payment = Some(paying.to_string());
+    order.paid = checkout.amount.unwrap_or_default();
+    order.refunded = Whole(order.paid.0.saturating_sub(left));
+    order.refundable = Whole(syndic_rules::tenders::refundable(&parts));
+    Ok(if left == 0 { ShopOrderStatus::Refunded } else { ShopOrderStatus::Paid })
 }
 
 /// Fills in the amounts of an order whose payment or hold is done, and gives its status.

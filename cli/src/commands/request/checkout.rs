@@ -27,6 +27,9 @@ pub(super) struct CheckoutArguments {
     /// Ask for a mandate for at most the amount in each period, such as week, month or year. Needs --invoice and protocol 5
     #[arg(long, value_name = "PERIOD", requires = "amount", conflicts_with = "from")]
     every: Option<Period>,
+    /// Let the payer's vouchers and gift cards pay any part of the amount. Needs protocol 6
+    #[arg(long, requires = "amount", conflicts_with_all = ["hold_for", "every"])]
+    accept_vouchers: bool,
 }
 
 impl CheckoutArguments {
@@ -35,6 +38,7 @@ impl CheckoutArguments {
         let kind = match (self.hold_for, self.every) {
             (Some(lasts), _) => Kind::Hold { lasts },
             (None, Some(period)) => Kind::Mandate { period },
+            (None, None) if self.accept_vouchers => Kind::WithVouchers,
             (None, None) if self.return_url.is_some() => Kind::Payment,
             (None, None) => return Ok(None),
         };
@@ -101,6 +105,7 @@ pub(super) fn describe(found: &Checkout, book: &AssetBook) -> String {
                 .map(|periods| format!(", which can be collected up to {periods} periods late"));
             format!("a mandate for up to {amount} each {period}{}", late.unwrap_or_default())
         }
+        (None, None) if found.accepts_vouchers == Some(true) => format!("{amount}, in money or vouchers"),
         (None, None) => amount,
     };
     let status = match found.status {

@@ -6,12 +6,11 @@ use clap::Args;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::failure::{Failure, parse};
 use syndic_back_office::tables::text::{table, text};
-use syndic_client::api::catalogue::{
-    AvailabilityQuery, VOUCHER_AVAILABILITY, VoucherCard, VoucherObstacle, VoucherStatus,
-};
+use syndic_client::api::catalogue::{AvailabilityQuery, VOUCHER_AVAILABILITY, VoucherCard, VoucherStatus};
 use syndic_client::api::routes::path;
 use syndic_client::api::text::AccountText;
 use syndic_client::client::Client;
+use syndic_rules::findings::obstacle_text;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::idempotency::Instruction::Claim;
@@ -47,21 +46,6 @@ async fn card(client: &Client, asset: &str, holder: Option<AccountId>) -> Result
     Ok(client.fetch(&path(VOUCHER_AVAILABILITY, asset.as_str()), &query).await?)
 }
 
-const fn words(obstacle: VoucherObstacle) -> &'static str {
-    match obstacle {
-        VoucherObstacle::NotYetValid => "its period has not begun",
-        VoucherObstacle::FundCannotPay => "its funding account cannot pay",
-        VoucherObstacle::ShopUnavailable => "the shop cannot be paid",
-        VoucherObstacle::HolderRestricted => "the holder is frozen or closed",
-        VoucherObstacle::Expired => "it has expired",
-        VoucherObstacle::BudgetSpent => "the rest of its budget is too small",
-        VoucherObstacle::HolderLimit => "the holder has redeemed as many as one account may",
-        VoucherObstacle::ShopClosed => "the shop's account is closed",
-        VoucherObstacle::FundClosed => "its funding account is closed",
-        _ => "a redemption would be refused",
-    }
-}
-
 fn describe(card: &VoucherCard) -> String {
     let when = match (card.status, card.obstacle) {
         (VoucherStatus::Now, None) => "can be used now",
@@ -69,14 +53,14 @@ fn describe(card: &VoucherCard) -> String {
         (VoucherStatus::Never, _) => "can no longer be used",
         _ => "cannot be used at present",
     };
-    let reason = card.obstacle.map(|obstacle| format!(": {}", words(obstacle))).unwrap_or_default();
+    let reason = card.obstacle.map(|obstacle| format!(": {}", obstacle_text(obstacle))).unwrap_or_default();
     let mut shops = table(["shop", "name", "has agreed", "obstacle"]);
     for shop in &card.shops {
         shops.add_row([
             shop.account.0.to_string(),
             shop.label.clone().unwrap_or_default(),
             if shop.has_agreed { "yes" } else { "no" }.to_owned(),
-            shop.obstacle.map_or("", words).to_owned(),
+            shop.obstacle.map_or("", obstacle_text).to_owned(),
         ]);
     }
     format!("{}, owed by {}, {when}{reason}\n{}", card.asset.0, card.owed_by.account, text(&shops))

@@ -29,7 +29,7 @@ impl Rebuild for Facts {
             entries.change(key(request), |facts| facts.completion = Some((by, applied.now, id)));
         };
         match applied.instruction {
-            Any::RequestCreate(request) if request.times == Some(1) && request.from.is_none() => {
+            Any::RequestCreate(request) if request.times == Some(1) => {
                 entries.put(key(id), Self { until: request.until, terms: None, completion: None });
             }
             Any::RequestPay { request, by, .. } => complete(entries, *request, *by),

@@ -9,7 +9,7 @@ use syndic_types::families::{hold, key_recovery};
 use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
 
 /// `submit NAME KEY`, `approve NAME KEY`, `reject NAME KEY` and `execute NAME` are about the requests of [`terms`].
-/// `unrecover A` withdraws a key recovery.
+/// `unrecover A` withdraws a key recovery. The verbs of settlement follow the word `clear`.
 const SCRIPT: Script = Script { protocol: 4, verbs };
 /// At YZ, `ann` and `bob` are tellers and officers, `eve` is only an officer and `tom` only a teller. A is the bank's cash
 /// account, of which `ann` and `bob` are officers.
@@ -21,6 +21,10 @@ const SHOP: &str = "open D10000";
 
 fn key_verb(text: &str) -> Instruction {
     (super::tests::SCRIPT.verbs)(&text.split(' ').collect::<Vec<_>>()).unwrap()
+}
+
+fn settlement_verb(text: &str) -> Instruction {
+    crate::testing::families::settlement::verbs(&text.split(' ').collect::<Vec<_>>()).unwrap()
 }
 
 fn terms(name: &str) -> Terms {
@@ -36,6 +40,8 @@ fn terms(name: &str) -> Terms {
         "hire" => ("YZ", vec![mint(), key_verb("grant YZ friend officer - until 60000")]),
         "stand" => ("YZ", vec![Instruction::Stand { by: "YZ".parse().unwrap(), candidate: None }]),
         "seize" => ("A", vec![Instruction::AccountSetKeys { account: account("A"), keys: KeySet::single(key("ann")) }]),
+        "tariff" => ("YZ", vec![settlement_verb("offer-tariff YZ 10 3 2"), settlement_verb("credit-line YZ BK 9")]),
+        "untariff" => ("YZ", vec![settlement_verb("untariff YZ")]),
         "pay" => ("A", vec![payment("A")]),
         "theft" => ("A", vec![payment("B")]),
         "cash-out" => {
@@ -77,6 +83,7 @@ fn verbs(words: &[&str]) -> Option<Instruction> {
             Step::Reject { owner, reference, by: key(by) }
         }
         ["execute", name] => terms(name).execute(),
+        ["clear", ref rest @ ..] => return crate::testing::families::settlement::verbs(rest),
         ["unrecover", name] => {
             let action = key_recovery::Action::Withdraw;
             return Some(key_recovery::Instruction { account: account(name), action }.into());
@@ -186,6 +193,19 @@ fn officers_unfreeze_vote_and_grant_campaigns() {
          propose BK stake:YZ:5 | {vote} | show proposal 1 => open | nodes | show proposal 1 => enacted
          {renew} | nodes | by shop create TEA YZ 0 voucher"
     ));
+}
+
+#[test]
+fn from_protocol_6_officers_without_a_limit_set_tariffs_and_credit_lines() {
+    let points = "open E; clear clearing 100000; create GEM YZ 0; create ORE BK 0 | clear join A; clear join E";
+    let (propose, end) = (approved("tariff"), approved("untariff"));
+    Script { protocol: 6, ..SCRIPT }.play(STAFF).play(points).play(&format!(
+        "grant YZ cap officer,capped 10CZK until 60000 | {propose} | by cap approve tariff cap => key_not_permitted | nodes
+         by BK clear take-tariff BK 10 3 2 | {end} | nodes | clear untariff BK => no_tariff"
+    ));
+    Script { protocol: 5, ..SCRIPT }
+        .play(STAFF)
+        .play("by ann submit untariff ann | by ann approve untariff ann => key_not_permitted");
 }
 
 #[test]

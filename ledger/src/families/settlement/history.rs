@@ -6,6 +6,7 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::settlement::{Event, Instruction, Key, REPORTS_KEPT, State, Tariff};
 use syndic_types::hash::Digest;
+use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction as Any;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::EventKind;
@@ -23,6 +24,7 @@ pub(crate) enum Facts {
     Report(Digest),
     Voucher,
     Tariff(AssetCode, Tariff),
+    ProposedTariff(InstitutionCode, AssetCode, Tariff),
 }
 
 #[derive(Debug, PartialEq)]
@@ -64,6 +66,14 @@ fn take_instruction(entries: &mut Replay, instruction: &Instruction) {
             entries.set(key(Key::Voucher(voucher)), is_cleared.then_some(Facts::Voucher))
         }
         Instruction::Tariff { currency, from_asset, to_asset, tariff } => {
+            entries.put(key(Key::Tariff(from_asset, to_asset)), Facts::Tariff(currency, tariff));
+        }
+        Instruction::ProposeTariff { currency, by, from_asset, to_asset, tariff } => entries.set(
+            key(Key::ProposedTariff(from_asset, to_asset)),
+            tariff.map(|tariff| Facts::ProposedTariff(by, currency, tariff)),
+        ),
+        Instruction::AcceptTariff { currency, from_asset, to_asset, tariff, .. } => {
+            entries.set(key(Key::ProposedTariff(from_asset, to_asset)), None);
             entries.put(key(Key::Tariff(from_asset, to_asset)), Facts::Tariff(currency, tariff));
         }
         Instruction::EndTariff { from_asset, to_asset, .. } => {
@@ -121,6 +131,7 @@ impl Rebuild for Facts {
             State::Report(report) => Self::Report(digest(&(report.transaction, &report.positions))),
             State::Voucher => Self::Voucher,
             State::Tariff(currency, tariff) => Self::Tariff(*currency, *tariff),
+            State::ProposedTariff(own) => Self::ProposedTariff(own.by, own.currency, own.tariff),
             State::Page(_) => return None,
         })
     }

@@ -3,11 +3,14 @@
 //! The creditor institution gives value at once, so each needs room under the credit line that it has granted the debtor.
 
 use super::{check_form, refused};
+use crate::execution::authority::keys_digest;
 use crate::execution::{Execution, Stop, attempted, not_zero};
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
-use syndic_types::families::settlement::{Key, Obligation, PRIORITY_NORMAL, Refusal, State, Tariff};
+use syndic_types::codec::Version;
+use syndic_types::families::settlement::{Key, Obligation, PRIORITY_NORMAL, ProposedTariff, Refusal, State, Tariff};
 use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::Actor;
 use syndic_types::numbers::Amount;
 use syndic_types::receipt::RefusalReason;
 
@@ -76,14 +79,61 @@ impl Execution<'_, '_> {
         Ok((currency, tariff, (self.issuer_of_points(from)?, self.issuer_of_points(to)?)))
     }
 
-    pub(super) fn set_tariff(&mut self, currency: AssetCode, (from, to): Pair, tariff: Tariff) -> Result<(), Stop> {
+    fn check_tariff(&mut self, currency: AssetCode, (from, to): Pair, tariff: Tariff) -> Result<(), Stop> {
         self.clearing(currency)?;
         let issuers = [self.issuer_of_points(from)?, self.issuer_of_points(to)?];
         check_form(
             issuers.first() != issuers.last() && ![tariff.takes, tariff.gives, tariff.price].contains(&Amount::ZERO),
         )?;
-        issuers.into_iter().try_for_each(|issuer| self.clearing_member(currency, issuer).map(drop))?;
+        issuers.into_iter().try_for_each(|issuer| self.clearing_member(currency, issuer).map(drop))
+    }
+
+    pub(super) fn set_tariff(&mut self, currency: AssetCode, (from, to): Pair, tariff: Tariff) -> Result<(), Stop> {
+        self.check_tariff(currency, (from, to), tariff)?;
         self.put_settlement(Key::Tariff(from, to), Some(State::Tariff(currency, tariff)))
+    }
+
+    fn check_issuer(&mut self, by: InstitutionCode, (from, to): Pair) -> Result<(), Stop> {
+        check_form([self.issuer_of_points(from)?, self.issuer_of_points(to)?].contains(&by))
+    }
+
+    pub(super) fn propose_tariff(
+        &mut self,
+        currency: AssetCode,
+        by: InstitutionCode,
+        (from, to): Pair,
+        tariff: Option<Tariff>,
+    ) -> Result<(), Stop> {
+        self.check_issuer(by, (from, to))?;
+        let key = Key::ProposedTariff(from, to);
+        let Some(tariff) = tariff else {
+            self.overlay.settlement(key)?.ok_or(refused(Refusal::NotProposed))?;
+            return self.put_settlement(key, None);
+        };
+        self.check_tariff(currency, (from, to), tariff)?;
+        let keys = keys_digest(self.overlay, Actor::Institution(by))?.ok_or(RefusalReason::NoInstitution(by))?;
+        let proposed = ProposedTariff { version: Version, by, keys, currency, tariff };
+        self.put_settlement(key, Some(State::ProposedTariff(proposed)))
+    }
+
+    pub(super) fn accept_tariff(
+        &mut self,
+        currency: AssetCode,
+        by: InstitutionCode,
+        (from, to): Pair,
+        tariff: Tariff,
+    ) -> Result<(), Stop> {
+        self.check_issuer(by, (from, to))?;
+        let key = Key::ProposedTariff(from, to);
+        let Some(&State::ProposedTariff(proposed)) = self.overlay.settlement(key)? else {
+            return Err(refused(Refusal::NotProposed));
+        };
+        let has_same_keys = keys_digest(self.overlay, Actor::Institution(proposed.by))? == Some(proposed.keys);
+        if proposed.by == by || (proposed.currency, proposed.tariff) != (currency, tariff) || !has_same_keys {
+            return Err(refused(Refusal::NotProposed));
+        }
+        self.put_settlement(key, None)?;
+        self.set_tariff(currency, (from, to), tariff)
     }
 
     pub(super) fn end_tariff(&mut self, by: InstitutionCode, pair: Pair) -> Result<(), Stop> {

@@ -189,6 +189,27 @@ fn points_convert_in_blocks_and_their_issuers_settle_the_price() {
 }
 
 #[test]
+fn one_issuer_proposes_a_tariff_and_the_other_accepts_exactly_that() {
+    const POINTS: &str = "open E; clearing 100000; create GEM YZ 0; create ORE BK 0 | join A; join E; mint 50 GEM B";
+    let script = Script { protocol: 6, ..SCRIPT };
+    script.play(POINTS).play(
+        "by BK take-tariff BK 10 3 2 => tariff_not_proposed | by BK offer-tariff YZ 10 3 2 => unauthorised
+         by YZ offer-tariff YZ 10 0 2 => settlement_malformed | by YZ offer-tariff YZ 10 3 2 | convert B 10 3 => no_tariff
+         by YZ take-tariff YZ 10 3 2 => tariff_not_proposed | by BK take-tariff BK 10 3 9 => tariff_not_proposed
+         by BK offer-tariff BK none | by BK take-tariff BK 10 3 2 => tariff_not_proposed
+         by YZ offer-tariff YZ none => tariff_not_proposed | by YZ offer-tariff YZ 10 3 2 | by BK take-tariff BK 10 3 2
+         convert B 10 3 => credit_line_exceeded | by E credit-line BK YZ 2 => unauthorised | by BK credit-line BK YZ 2
+         convert B 10 3 | convert B 10 3 => credit_line_exceeded
+         by YZ untariff YZ | by BK take-tariff BK 10 3 2 => tariff_not_proposed",
+    );
+    let limited = "limit YZ BK 1 0 | credit-line YZ BK 9 | owe YZ BK:5 | at +100000 cycle 1 | show CZK of E => 0";
+    script.play(POINTS).play(limited);
+    Script { protocol: 5, ..SCRIPT }.play(POINTS).play("offer-tariff YZ 10 3 2 => protocol_not_active");
+    let history = format!("{POINTS} | offer-tariff YZ 10 3 2 | take-tariff BK 10 3 2 | offer-tariff BK 10 3 4");
+    assert_eq!(script.audit_history(&history, |_| {}), Vec::<String>::new());
+}
+
+#[test]
 fn the_audit_notices_an_obligation_that_has_left_its_queue() {
     let found = three_members().play("owe YZ BK:5 BK:7").audit_after(|value| {
         if let StateValue::Settlement(state) = value

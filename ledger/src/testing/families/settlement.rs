@@ -2,6 +2,7 @@
 //! closes. `owe YZ BK:5 BK:7@1 BK:1*70` queues 5, then 7 with priority 1, then 70 times 1.
 //! `prioritise YZ NUMBER PRIORITY`; `waive YZ NUMBER BK`; `limit YZ BK NET_DEBIT CREDIT_LINE`; `clear YZ TEA` and
 //! `unclear`. `tariff TAKES GIVES PRICE`, `untariff BK` and `convert A AMOUNT RECEIVE` are from GEM to ORE.
+//! So are `offer-tariff YZ TAKES GIVES PRICE`, `offer-tariff YZ none` and `take-tariff BK TAKES GIVES PRICE`. `credit-line YZ BK 6`.
 //! `closeout YZ NEW` is the default procedure against NEW. `in GEM` at the end names another currency.
 
 use crate::execution::listed;
@@ -56,6 +57,19 @@ pub(crate) fn verbs(words: &[&str]) -> Option<Any> {
         ["tariff", takes, gives, price] => {
             let tariff = Tariff { takes: amount(takes), gives: amount(gives), price: amount(price) };
             Instruction::Tariff { currency, from_asset, to_asset, tariff }
+        }
+        ["offer-tariff", by, "none"] => {
+            Instruction::ProposeTariff { currency, by: code(by), from_asset, to_asset, tariff: None }
+        }
+        [verb @ ("offer-tariff" | "take-tariff"), by, takes, gives, price] => {
+            let (by, tariff) = (code(by), Tariff { takes: amount(takes), gives: amount(gives), price: amount(price) });
+            match verb {
+                "take-tariff" => Instruction::AcceptTariff { currency, by, from_asset, to_asset, tariff },
+                _ => Instruction::ProposeTariff { currency, by, from_asset, to_asset, tariff: Some(tariff) },
+            }
+        }
+        ["credit-line", by, other, line] => {
+            Instruction::CreditLine { currency, by: code(by), counterparty: code(other), amount: amount(line) }
         }
         ["untariff", by] => Instruction::EndTariff { by: code(by), from_asset, to_asset },
         ["convert", name, units, receive] => {

@@ -226,7 +226,10 @@ impl Model {
                 }
                 settlement::Instruction::Convert { account, .. } => holder(account),
                 settlement::Instruction::Close { .. } => return vec![],
-                settlement::Instruction::CloseOut { .. } => unreachable!("the model is of protocol 3"),
+                settlement::Instruction::CloseOut { .. }
+                | settlement::Instruction::ProposeTariff { .. }
+                | settlement::Instruction::AcceptTariff { .. }
+                | settlement::Instruction::CreditLine { .. } => unreachable!("the model is of protocol 3"),
             },
             Any::StandingOrder(own) => match own.action {
                 families::standing_order::Action::Run(..) => return vec![],

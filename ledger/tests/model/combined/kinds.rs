@@ -46,7 +46,12 @@ macro_rules! kinds {
                     | policy::Instruction::Abandon { .. }
                     | policy::Instruction::Trust { .. }
                 )
-                | Family::Settlement(settlement::Instruction::CloseOut { .. })
+                | Family::Settlement(
+                    settlement::Instruction::CloseOut { .. }
+                    | settlement::Instruction::ProposeTariff { .. }
+                    | settlement::Instruction::AcceptTariff { .. }
+                    | settlement::Instruction::CreditLine { .. }
+                )
                 | Family::StandingOrder(standing_order::Instruction {
                     action: standing_order::Action::Resume, ..
                 }) => None,

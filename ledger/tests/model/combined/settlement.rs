@@ -199,7 +199,10 @@ impl Model {
                 refuse_if(by == counterparty, "settlement_malformed")?;
                 clearing.limits.insert((by, counterparty), (net_debit.map(Amount::get), credit_line.get()));
             }
-            Instruction::CloseOut { .. } => unreachable!("the model is of protocol 3"),
+            Instruction::CloseOut { .. }
+            | Instruction::ProposeTariff { .. }
+            | Instruction::AcceptTariff { .. }
+            | Instruction::CreditLine { .. } => unreachable!("the model is of protocol 3"),
             Instruction::Close { currency, cycle } => self.close_cycle(currency, cycle, place)?,
             Instruction::Voucher { currency, by, voucher, is_cleared } => {
                 let fits = (voucher, currency, by) == (asset(VOU), asset(EUR), account(FUND).institution);

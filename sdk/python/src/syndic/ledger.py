@@ -3581,7 +3581,15 @@ class SettlementKeyTariff:
     asset2: str
 
 
-#: A state key. The first asset is the currency, except for the last two.
+@dataclass(frozen=True, kw_only=True)
+class SettlementKeyProposedTariff:
+    """The tariff that one of their issuers has proposed."""
+
+    asset: str
+    asset2: str
+
+
+#: A state key. The first asset is the currency, except for the last three.
 SettlementKey: TypeAlias = (
     SettlementKeyClearing
     | SettlementKeyMember
@@ -3589,6 +3597,7 @@ SettlementKey: TypeAlias = (
     | SettlementKeyReport
     | SettlementKeyVoucher
     | SettlementKeyTariff
+    | SettlementKeyProposedTariff
 )
 SETTLEMENT_KEY: codec.Codec[SettlementKey] = codec.Union(
     "SettlementKey",
@@ -3599,6 +3608,7 @@ SETTLEMENT_KEY: codec.Codec[SettlementKey] = codec.Union(
         3: codec.Struct(SettlementKeyReport, asset=codec.ASSET, value=codec.U64),
         4: codec.Struct(SettlementKeyVoucher, value=codec.ASSET),
         5: codec.Struct(SettlementKeyTariff, asset=codec.ASSET, asset2=codec.ASSET),
+        6: codec.Struct(SettlementKeyProposedTariff, asset=codec.ASSET, asset2=codec.ASSET),
     },
 )
 
@@ -7874,6 +7884,11 @@ class SettlementRefusalNothingToCloseOut:
     """A close-out would change nothing."""
 
 
+@dataclass(frozen=True)
+class SettlementRefusalNotProposed:
+    """The other issuer has not proposed this tariff."""
+
+
 #: Why an instruction is refused.
 SettlementRefusal: TypeAlias = (
     SettlementRefusalMalformed
@@ -7888,6 +7903,7 @@ SettlementRefusal: TypeAlias = (
     | SettlementRefusalOffTariff
     | SettlementRefusalOverCreditLine
     | SettlementRefusalNothingToCloseOut
+    | SettlementRefusalNotProposed
 )
 SETTLEMENT_REFUSAL: codec.Codec[SettlementRefusal] = codec.Union(
     "SettlementRefusal",
@@ -7908,6 +7924,7 @@ SETTLEMENT_REFUSAL: codec.Codec[SettlementRefusal] = codec.Union(
             institution2=codec.INSTITUTION,
         ),
         11: codec.Struct(SettlementRefusalNothingToCloseOut),
+        12: codec.Struct(SettlementRefusalNotProposed),
     },
 )
 
@@ -10853,6 +10870,30 @@ SETTLEMENT_MEMBER: codec.Codec[SettlementMember] = codec.Struct(
 
 
 @dataclass(frozen=True, kw_only=True)
+class SettlementProposedTariff:
+    """A tariff that awaits the other issuer. Internal to Syndic's crates."""
+
+    #: The issuer that proposed it.
+    by: str
+    #: The digest of that issuer's keys at the time. A change of them voids the proposal.
+    keys: Digest
+    #: The currency of its price.
+    currency: str
+    #: Its terms.
+    tariff: SettlementTariff
+
+
+SETTLEMENT_PROPOSED_TARIFF: codec.Codec[SettlementProposedTariff] = codec.Struct(
+    SettlementProposedTariff,
+    version=codec.Version(1),
+    by=codec.INSTITUTION,
+    keys=DIGEST,
+    currency=codec.ASSET,
+    tariff=SETTLEMENT_TARIFF,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
 class SettlementQueued:
     """An obligation in a queue."""
 
@@ -10931,6 +10972,13 @@ class SettlementStateTariff:
     tariff: SettlementTariff
 
 
+@dataclass(frozen=True)
+class SettlementStateProposedTariff:
+    """Of `Key::ProposedTariff`."""
+
+    value: SettlementProposedTariff
+
+
 #: A state entry.
 SettlementState: TypeAlias = (
     SettlementStateClearing
@@ -10939,6 +10987,7 @@ SettlementState: TypeAlias = (
     | SettlementStateReport
     | SettlementStateVoucher
     | SettlementStateTariff
+    | SettlementStateProposedTariff
 )
 SETTLEMENT_STATE: codec.Codec[SettlementState] = codec.Union(
     "SettlementState",
@@ -10949,6 +10998,7 @@ SETTLEMENT_STATE: codec.Codec[SettlementState] = codec.Union(
         3: codec.Struct(SettlementStateReport, value=SETTLEMENT_REPORT),
         4: codec.Struct(SettlementStateVoucher),
         5: codec.Struct(SettlementStateTariff, asset=codec.ASSET, tariff=SETTLEMENT_TARIFF),
+        6: codec.Struct(SettlementStateProposedTariff, value=SETTLEMENT_PROPOSED_TARIFF),
     },
 )
 

@@ -2832,6 +2832,40 @@ class SettlementInstructionCloseOut:
     defaulter: str
 
 
+@dataclass(frozen=True, kw_only=True)
+class SettlementInstructionProposeTariff:
+    """One of the two issuers proposes a tariff to the other. Without one, it withdraws or declines the proposal. It
+    signs.
+    """
+
+    currency: str
+    by: str
+    from_asset: str
+    to_asset: str
+    tariff: SettlementTariff | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class SettlementInstructionAcceptTariff:
+    """The other issuer accepts the proposal, which it restates. It signs."""
+
+    currency: str
+    by: str
+    from_asset: str
+    to_asset: str
+    tariff: SettlementTariff
+
+
+@dataclass(frozen=True, kw_only=True)
+class SettlementInstructionCreditLine:
+    """A member sets the credit line that it grants another, and keeps its other limit. The institution signs."""
+
+    currency: str
+    by: str
+    counterparty: str
+    amount: Amount
+
+
 #: An instruction about the clearing of a currency. A member's settlement account signs for it, except where noted.
 SettlementInstruction: TypeAlias = (
     SettlementInstructionOpen
@@ -2847,6 +2881,9 @@ SettlementInstruction: TypeAlias = (
     | SettlementInstructionEndTariff
     | SettlementInstructionConvert
     | SettlementInstructionCloseOut
+    | SettlementInstructionProposeTariff
+    | SettlementInstructionAcceptTariff
+    | SettlementInstructionCreditLine
 )
 SETTLEMENT_INSTRUCTION: codec.Codec[SettlementInstruction] = codec.Union(
     "SettlementInstruction",
@@ -2916,6 +2953,29 @@ SETTLEMENT_INSTRUCTION: codec.Codec[SettlementInstruction] = codec.Union(
             currency=codec.ASSET,
             by=codec.INSTITUTION,
             defaulter=codec.INSTITUTION,
+        ),
+        13: codec.Struct(
+            SettlementInstructionProposeTariff,
+            currency=codec.ASSET,
+            by=codec.INSTITUTION,
+            from_asset=codec.ASSET,
+            to_asset=codec.ASSET,
+            tariff=codec.Option(SETTLEMENT_TARIFF),
+        ),
+        14: codec.Struct(
+            SettlementInstructionAcceptTariff,
+            currency=codec.ASSET,
+            by=codec.INSTITUTION,
+            from_asset=codec.ASSET,
+            to_asset=codec.ASSET,
+            tariff=SETTLEMENT_TARIFF,
+        ),
+        15: codec.Struct(
+            SettlementInstructionCreditLine,
+            currency=codec.ASSET,
+            by=codec.INSTITUTION,
+            counterparty=codec.INSTITUTION,
+            amount=AMOUNT,
         ),
     },
 )
@@ -4221,8 +4281,17 @@ class CheckoutKindSubscription:
     arrears: int
 
 
+@dataclass(frozen=True)
+class CheckoutKindWithVouchers:
+    """A payment of the request's amount, of which the payer's vouchers and gift cards may pay any part. Needs
+    protocol 6.
+    """
+
+
 #: What a checkout asks for.
-CheckoutKind: TypeAlias = CheckoutKindPayment | CheckoutKindHold | CheckoutKindMandate | CheckoutKindSubscription
+CheckoutKind: TypeAlias = (
+    CheckoutKindPayment | CheckoutKindHold | CheckoutKindMandate | CheckoutKindSubscription | CheckoutKindWithVouchers
+)
 CHECKOUT_KIND: codec.Codec[CheckoutKind] = codec.Union(
     "CheckoutKind",
     {
@@ -4230,6 +4299,7 @@ CHECKOUT_KIND: codec.Codec[CheckoutKind] = codec.Union(
         1: codec.Struct(CheckoutKindHold, lasts=codec.U64),
         2: codec.Struct(CheckoutKindMandate, period=PERIOD),
         3: codec.Struct(CheckoutKindSubscription, period=PERIOD, utc_offset=codec.I16, arrears=codec.U8),
+        4: codec.Struct(CheckoutKindWithVouchers),
     },
 )
 

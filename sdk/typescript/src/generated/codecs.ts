@@ -641,6 +641,7 @@ export const CheckoutKind: c.Codec<t.CheckoutKind> = /* @__PURE__ */ c.lazy(() =
     Hold: [1, c.struct({ lasts: c.u64 })],
     Mandate: [2, c.struct({ period: Period })],
     Subscription: [3, c.struct({ period: Period, utcOffset: c.i16, arrears: c.u8 })],
+    WithVouchers: [4],
   }),
 );
 
@@ -3637,6 +3638,26 @@ export const SettlementInstruction: c.Codec<t.SettlementInstruction> = /* @__PUR
       receive: Amount,
     })],
     CloseOut: [12, c.struct({ currency: w.asset, by: w.institution, defaulter: w.institution })],
+    ProposeTariff: [13, c.struct({
+      currency: w.asset,
+      by: w.institution,
+      fromAsset: w.asset,
+      toAsset: w.asset,
+      tariff: c.option(SettlementTariff),
+    })],
+    AcceptTariff: [14, c.struct({
+      currency: w.asset,
+      by: w.institution,
+      fromAsset: w.asset,
+      toAsset: w.asset,
+      tariff: SettlementTariff,
+    })],
+    CreditLine: [15, c.struct({
+      currency: w.asset,
+      by: w.institution,
+      counterparty: w.institution,
+      amount: Amount,
+    })],
   }),
 );
 
@@ -3648,6 +3669,7 @@ export const SettlementKey: c.Codec<t.SettlementKey> = /* @__PURE__ */ c.lazy(()
     Report: [3, c.struct({ asset: w.asset, value: c.u64 })],
     Voucher: [4, c.struct({ value: w.asset })],
     Tariff: [5, c.struct({ asset: w.asset, asset2: w.asset })],
+    ProposedTariff: [6, c.struct({ asset: w.asset, asset2: w.asset })],
   }),
 );
 
@@ -3687,6 +3709,16 @@ export const SettlementPosition: c.Codec<t.SettlementPosition> = /* @__PURE__ */
   }),
 );
 
+export const SettlementProposedTariff: c.Codec<t.SettlementProposedTariff> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    by: w.institution,
+    keys: Digest,
+    currency: w.asset,
+    tariff: SettlementTariff,
+  }),
+);
+
 export const SettlementQueued: c.Codec<t.SettlementQueued> = /* @__PURE__ */ c.lazy(() =>
   c.struct({ number: c.u64, obligation: SettlementObligation }),
 );
@@ -3705,6 +3737,7 @@ export const SettlementRefusal: c.Codec<t.SettlementRefusal> = /* @__PURE__ */ c
     OffTariff: [9, c.struct({ asset: w.asset, amount: Amount })],
     OverCreditLine: [10, c.struct({ institution: w.institution, institution2: w.institution })],
     NothingToCloseOut: [11],
+    NotProposed: [12],
   }),
 );
 
@@ -3725,6 +3758,7 @@ export const SettlementState: c.Codec<t.SettlementState> = /* @__PURE__ */ c.laz
     Report: [3, SettlementReport],
     Voucher: [4],
     Tariff: [5, c.struct({ asset: w.asset, tariff: SettlementTariff })],
+    ProposedTariff: [6, SettlementProposedTariff],
   }),
 );
 

@@ -2097,6 +2097,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/payment-plan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Says which of a customer's vouchers can pay a request, and what is left for money. */
+        get: operations["plan_payment"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/payment-statuses": {
         parameters: {
             query?: never;
@@ -2169,6 +2186,23 @@ export interface paths {
          * @description Only the payer sees them. The filters are those of bookings, and the period is that of the due time.
          */
         get: operations["list_pending_payments"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/point-conversions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the conversions of the points that an account holds. */
+        get: operations["list_point_conversions"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2450,6 +2484,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/refund-plan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Says what a shop has to send to refund a payment to the gift cards, money and vouchers that made it. */
+        get: operations["plan_refund"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/refused-payments": {
         parameters: {
             query?: never;
@@ -2683,6 +2734,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/settlement/points": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns a bank's tariffs for points, the proposals that concern it, and its credit lines. */
+        get: operations["get_point_terms"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/settlement/reports": {
         parameters: {
             query?: never;
@@ -2748,6 +2816,43 @@ export interface paths {
         };
         /** Returns the state of a shop's order, with what was paid, refunded and is left to refund. */
         get: operations["get_shop_order"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/shop-points": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns a shop's rule for points, and the awards that are due. */
+        get: operations["get_shop_points"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/shop-report": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns a shop's sales, refunds, fees, discounts, gift cards and closes for a period.
+         * @description It includes the cash and card terminal sales that the tills have stored at this bank. Check `gaps` before you rely on it.
+         */
+        get: operations["get_shop_report"];
         put?: never;
         post?: never;
         delete?: never;
@@ -5204,6 +5309,19 @@ export interface components {
          * @enum {string}
          */
         CardStatus: "active" | "moved" | "cancelled" | "replaced" | "expired";
+        /** @description One of a shop's gift card campaigns. */
+        CardTotals: {
+            /** @description Its asset. */
+            asset: string;
+            /** @description The currency of its balances. */
+            currency: string;
+            /** @description Its name. */
+            name: string;
+            /** @description The balances in customers' hands now; zero once it has expired. */
+            owed: string;
+            /** @description The cards sold in the period, less those taken back. */
+            sold: string;
+        };
         /** @description A note, such as a destination or the reference of a payment outside the ledger. */
         CaseNote: {
             /** @description 1 to 500 bytes. Repeating one's own last note adds nothing. */
@@ -5357,6 +5475,8 @@ export interface components {
         CheckedKeyKind: "order" | "collection" | "standing-order" | "hold" | "idempotency-key";
         /** @description The terms and the outcome of a payment request. */
         Checkout: {
+            /** @description True if the payer's vouchers and gift cards may pay any part of `amount`. */
+            accepts_vouchers?: boolean;
             /** @description What is paid, held, or at most collected in a period, in minor units; absent if the payer chooses it. */
             amount?: components["schemas"]["Whole"];
             /**
@@ -5522,6 +5642,26 @@ export interface components {
              * @description The offset of the local day from UTC, in minutes.
              */
             utc_offset: number;
+        };
+        /**
+         * @description `checkout-offer` for a payment of which the payer's vouchers and gift cards may pay any part. The payee signs. Needs
+         *     protocol 6.
+         * @example {
+         *       "kind": "checkout-with-vouchers",
+         *       "payee": "AB11-1001",
+         *       "return_url": "https://shop.example/orders/17"
+         *     }
+         */
+        CheckoutWithVouchersInstruction: {
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "checkout-with-vouchers";
+            /** @description The request's payee. */
+            payee: components["schemas"]["AccountText"];
+            /** @description Where the customer goes afterwards. Every member can read it. */
+            return_url?: components["schemas"]["ReturnUrlText"];
         };
         /** @description The name of a claim, as `GET /v1/claims` gives it. */
         ClaimName: {
@@ -5944,6 +6084,24 @@ export interface components {
             kind: "contract-withdraw";
             /** @description The party's account. */
             party: components["schemas"]["AccountText"];
+        };
+        /** @description The tariffs from the points that a customer holds, without their prices. */
+        ConversionList: {
+            /** @description At most 1,000. */
+            conversions: components["schemas"]["PointConversion"][];
+        };
+        /** @description The credit lines between a bank and another member of a clearing, in minor units. */
+        CreditLines: {
+            /** @description The other member. */
+            counterparty: string;
+            /** @description The clearing's currency. */
+            currency: string;
+            /** @description The line that the bank grants it. */
+            granted: components["schemas"]["Whole"];
+            /** @description What the bank owes it. */
+            payable: components["schemas"]["Whole"];
+            /** @description What it owes the bank in queued obligations. */
+            receivable: components["schemas"]["Whole"];
         };
         /** @description The holder of an account. */
         Customer: {
@@ -6695,6 +6853,35 @@ export interface components {
             principal?: components["schemas"]["Whole"];
             /** @description The end-to-end id of the payments. */
             reference: components["schemas"]["IdText"];
+        };
+        /** @description The count of a till's drawer in one currency. */
+        DrawerCount: {
+            /** @description The currency. */
+            asset: string;
+            /** @description The cash that was counted. */
+            counted: string;
+            /**
+             * Format: int32
+             * @description Its number of decimal places.
+             */
+            decimals: number;
+            /** @description `counted` less `expected`. */
+            difference: string;
+            /** @description The float and the cash sales, less the cash refunds. */
+            expected: string;
+            /** @description The opening float. */
+            float: string;
+        };
+        /** @description A purchase earns `points` for each whole `per`. */
+        EarningRule: {
+            /** @description The points. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The currency of the purchases. */
+            currency: components["schemas"]["AssetText"];
+            /** @description The amount that earns them, in minor units. */
+            per: components["schemas"]["Whole"];
+            /** @description How many, in minor units. */
+            points: components["schemas"]["Whole"];
         };
         /** @description A validator that would be elected. */
         Elected: {
@@ -8191,7 +8378,7 @@ export interface components {
             institution: string;
         };
         /** @description An instruction, by its `kind`. Later versions add kinds. */
-        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["ApprovalsApproveInstruction"] | components["schemas"]["ApprovalsExecuteInstruction"] | components["schemas"]["ApprovalsRejectInstruction"] | components["schemas"]["ApprovalsSubmitInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["CardCancelInstruction"] | components["schemas"]["CardConvertInstruction"] | components["schemas"]["CardIssueInstruction"] | components["schemas"]["CardPayInstruction"] | components["schemas"]["CardRefundInstruction"] | components["schemas"]["CardReissueInstruction"] | components["schemas"]["CheckoutAcceptInstruction"] | components["schemas"]["CheckoutOfferInstruction"] | components["schemas"]["CheckoutSubscriptionInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DirectAcceptInstruction"] | components["schemas"]["DirectClaimInstruction"] | components["schemas"]["DirectCreditInstruction"] | components["schemas"]["DirectDepositInstruction"] | components["schemas"]["DirectExpireInstruction"] | components["schemas"]["DirectMessageInstruction"] | components["schemas"]["DirectRefuseInstruction"] | components["schemas"]["DirectRejectInstruction"] | components["schemas"]["DirectoryAdoptInstruction"] | components["schemas"]["DirectoryAnnounceInstruction"] | components["schemas"]["DirectoryOpenProxyInstruction"] | components["schemas"]["DirectoryPublishInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["InterbankAcceptInstruction"] | components["schemas"]["InterbankExpireInstruction"] | components["schemas"]["InterbankRejectInstruction"] | components["schemas"]["InterbankSendInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["NoticePullCodeInstruction"] | components["schemas"]["NoticePullMandateInstruction"] | components["schemas"]["NoticeRefuseInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentOrderCreateDatedInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutDebitInstruction"] | components["schemas"]["PayoutIdentifiedChunkInstruction"] | components["schemas"]["PayoutIdentifiedStoreInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PayoutOpenDebitsInstruction"] | components["schemas"]["PayoutPrepareInstruction"] | components["schemas"]["PayoutPrepareDebitsInstruction"] | components["schemas"]["PayoutReleaseInstruction"] | components["schemas"]["PayoutReleaseDebitsInstruction"] | components["schemas"]["PayoutStoreInstruction"] | components["schemas"]["PayoutStoreDebitsInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["RightsConsentInstruction"] | components["schemas"]["RightsGrantInstruction"] | components["schemas"]["RightsRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandbySetInstruction"] | components["schemas"]["StandbyTakeOverInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
+        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["ApprovalsApproveInstruction"] | components["schemas"]["ApprovalsExecuteInstruction"] | components["schemas"]["ApprovalsRejectInstruction"] | components["schemas"]["ApprovalsSubmitInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["CardCancelInstruction"] | components["schemas"]["CardConvertInstruction"] | components["schemas"]["CardIssueInstruction"] | components["schemas"]["CardPayInstruction"] | components["schemas"]["CardRefundInstruction"] | components["schemas"]["CardReissueInstruction"] | components["schemas"]["CheckoutAcceptInstruction"] | components["schemas"]["CheckoutOfferInstruction"] | components["schemas"]["CheckoutSubscriptionInstruction"] | components["schemas"]["CheckoutWithVouchersInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DirectAcceptInstruction"] | components["schemas"]["DirectClaimInstruction"] | components["schemas"]["DirectCreditInstruction"] | components["schemas"]["DirectDepositInstruction"] | components["schemas"]["DirectExpireInstruction"] | components["schemas"]["DirectMessageInstruction"] | components["schemas"]["DirectRefuseInstruction"] | components["schemas"]["DirectRejectInstruction"] | components["schemas"]["DirectoryAdoptInstruction"] | components["schemas"]["DirectoryAnnounceInstruction"] | components["schemas"]["DirectoryOpenProxyInstruction"] | components["schemas"]["DirectoryPublishInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["InterbankAcceptInstruction"] | components["schemas"]["InterbankExpireInstruction"] | components["schemas"]["InterbankRejectInstruction"] | components["schemas"]["InterbankSendInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["NoticePullCodeInstruction"] | components["schemas"]["NoticePullMandateInstruction"] | components["schemas"]["NoticeRefuseInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentOrderCreateDatedInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutDebitInstruction"] | components["schemas"]["PayoutIdentifiedChunkInstruction"] | components["schemas"]["PayoutIdentifiedStoreInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PayoutOpenDebitsInstruction"] | components["schemas"]["PayoutPrepareInstruction"] | components["schemas"]["PayoutPrepareDebitsInstruction"] | components["schemas"]["PayoutReleaseInstruction"] | components["schemas"]["PayoutReleaseDebitsInstruction"] | components["schemas"]["PayoutStoreInstruction"] | components["schemas"]["PayoutStoreDebitsInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["RightsConsentInstruction"] | components["schemas"]["RightsGrantInstruction"] | components["schemas"]["RightsRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementAcceptTariffInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementCreditLineInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementProposeTariffInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandbySetInstruction"] | components["schemas"]["StandbyTakeOverInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
         /**
          * @description An instruction: its `kind`, and the fields that `InstructionKind` lists for that kind. Any other field is
          *     rejected. Amounts are in minor units, and times are in milliseconds since 1970.
@@ -8267,7 +8454,7 @@ export interface components {
             keep?: components["schemas"]["Whole"];
             keys?: components["schemas"]["WeightedKey"][] | unknown;
             /** @enum {string} */
-            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "card-cancel" | "card-convert" | "card-issue" | "card-pay" | "card-refund" | "card-reissue" | "checkout-accept" | "checkout-offer" | "checkout-subscription" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "direct-accept" | "direct-claim" | "direct-credit" | "direct-deposit" | "direct-expire" | "direct-message" | "direct-refuse" | "direct-reject" | "directory-adopt" | "directory-announce" | "directory-open-proxy" | "directory-publish" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "interbank-accept" | "interbank-expire" | "interbank-reject" | "interbank-send" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "notice-pull-code" | "notice-pull-mandate" | "notice-refuse" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-debit" | "payout-identified-chunk" | "payout-identified-store" | "payout-line" | "payout-open" | "payout-open-debits" | "payout-prepare" | "payout-prepare-debits" | "payout-release" | "payout-release-debits" | "payout-store" | "payout-store-debits" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "rights-consent" | "rights-grant" | "rights-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standby-set" | "standby-take-over" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
+            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "card-cancel" | "card-convert" | "card-issue" | "card-pay" | "card-refund" | "card-reissue" | "checkout-accept" | "checkout-offer" | "checkout-subscription" | "checkout-with-vouchers" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "direct-accept" | "direct-claim" | "direct-credit" | "direct-deposit" | "direct-expire" | "direct-message" | "direct-refuse" | "direct-reject" | "directory-adopt" | "directory-announce" | "directory-open-proxy" | "directory-publish" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "interbank-accept" | "interbank-expire" | "interbank-reject" | "interbank-send" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "notice-pull-code" | "notice-pull-mandate" | "notice-refuse" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-debit" | "payout-identified-chunk" | "payout-identified-store" | "payout-line" | "payout-open" | "payout-open-debits" | "payout-prepare" | "payout-prepare-debits" | "payout-release" | "payout-release-debits" | "payout-store" | "payout-store-debits" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "rights-consent" | "rights-grant" | "rights-revoke" | "sealed-attach" | "sealed-register" | "settlement-accept-tariff" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-credit-line" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-propose-tariff" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standby-set" | "standby-take-over" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
             /** @description The account's display name. */
             label?: string;
             /** @description The asset's display name. */
@@ -9051,6 +9238,23 @@ export interface components {
             quote: components["schemas"]["FxQuote"];
             /** @description The asset that is received. */
             to_asset: components["schemas"]["AssetText"];
+        };
+        /** @description A tariff that is in force or proposed. */
+        ListedTariff: {
+            /** @description The currency of the price. */
+            currency: components["schemas"]["AssetText"];
+            /** @description The points that are given. */
+            from_asset: components["schemas"]["AssetText"];
+            /** @description Their issuer, which owes the price. */
+            from_issuer: components["schemas"]["InstitutionText"];
+            /** @description The issuer that has proposed it; absent if it is in force. */
+            proposed_by?: components["schemas"]["InstitutionText"];
+            /** @description Its terms. */
+            tariff: components["schemas"]["SettlementTariff"];
+            /** @description The points that are received. */
+            to_asset: components["schemas"]["AssetText"];
+            /** @description Their issuer, which must grant the first a credit line. */
+            to_issuer: components["schemas"]["InstitutionText"];
         };
         /** @description A mandate. */
         Mandate: {
@@ -10574,6 +10778,22 @@ export interface components {
             /** @description The payments. */
             payments: components["schemas"]["PaymentRecord"][];
         };
+        /**
+         * @description The customer's transaction: for each of `parts`, `voucher-show` and then `voucher-accept` with the request's payee, its whole
+         *     amount as `spend`, and `sale`; and last `request-pay` of `money`. The customer and the codes' keys sign.
+         */
+        PaymentPlan: {
+            /** @description Whether the shop accepts vouchers for this request. */
+            accepts_vouchers: boolean;
+            /** @description The rest, which money pays. It can be zero. */
+            money: components["schemas"]["Whole"];
+            /** @description The chosen ones, in the order of their redemption. */
+            parts: components["schemas"]["VoucherPart"][];
+            /** @description The sale number of the redemptions. */
+            sale: string;
+            /** @description The customer's vouchers and gift cards that the shop can redeem now, each with what it would pay alone. */
+            usable: components["schemas"]["VoucherPart"][];
+        };
         /** @description A payment. */
         PaymentRecord: {
             /** @description The amount that the beneficiary received, in minor units. */
@@ -11484,6 +11704,17 @@ export interface components {
             /** @description The run of its order key. With `order`, it lets the node recognise a payment that was already made. */
             run?: components["schemas"]["RunText"];
         };
+        /** @description Each block of `takes` gives `gives`, in minor units. */
+        PointConversion: {
+            /** @description The points that the customer has. */
+            from_asset: components["schemas"]["AssetText"];
+            /** @description What a block gives. */
+            gives: components["schemas"]["Whole"];
+            /** @description The size of a block. */
+            takes: components["schemas"]["Whole"];
+            /** @description The points that it gets. */
+            to_asset: components["schemas"]["AssetText"];
+        };
         /** @description Points that expire together. */
         PointLot: {
             /** @description The amount, in minor units. */
@@ -11497,6 +11728,15 @@ export interface components {
             currency: components["schemas"]["AssetText"];
             /** @description Its terms. */
             tariff: components["schemas"]["SettlementTariff"];
+        };
+        /** @description A bank's terms for converting points. */
+        PointTerms: {
+            /** @description An entry for each other member of its clearings. */
+            credit_lines: components["schemas"]["CreditLines"][];
+            /** @description The currencies of the clearings that the bank has joined. */
+            currencies: components["schemas"]["AssetText"][];
+            /** @description The tariffs from and to points that it issues. */
+            tariffs: components["schemas"]["ListedTariff"][];
         };
         /** @description When points expire. */
         PointValidity: {
@@ -11512,6 +11752,27 @@ export interface components {
              * @description The offset from UTC at which periods are counted, in minutes.
              */
             utc_offset: number;
+        };
+        /** @description What one payment has earned. Amounts are in minor units of the points. */
+        PointsAward: {
+            /** @description The points. */
+            asset: components["schemas"]["AssetText"];
+            /** @description What the shop has transferred. */
+            awarded: components["schemas"]["Whole"];
+            /** @description The customer. */
+            customer: components["schemas"]["AccountText"];
+            /** @description What the shop has to transfer. */
+            due: components["schemas"]["Whole"];
+            /** @description What it earns, less its own refunds. */
+            earned: components["schemas"]["Whole"];
+            /** @description The order id, under the run `points`, of the transfer that awards them. */
+            order: string;
+            /** @description The sale number. */
+            sale?: string;
+            /** @description The part of that which makes up for refunds of other purchases. */
+            set_off: components["schemas"]["Whole"];
+            /** @description The time of the purchase. */
+            time: components["schemas"]["Whole"];
         };
         /**
          * @description Burns all available units of an account, even frozen ones, without payment. The account must be closed later in the
@@ -12410,6 +12671,56 @@ export interface components {
              */
             sequence: number;
         };
+        /** @description A part of a payment, and its share of the refund. Amounts are in minor units. */
+        RefundPart: {
+            /** @description What this refund gives back of it. */
+            amount: components["schemas"]["Whole"];
+            /** @description The code of its redemption. */
+            code?: components["schemas"]["PublicKeyText"];
+            /** @description Whether its time for refunds has not ended. */
+            is_refundable: boolean;
+            /** @description What has not been refunded of it. */
+            left: components["schemas"]["Whole"];
+            /** @description The name of the voucher or gift card. */
+            name?: string;
+            /** @description What paid it. */
+            tender: components["schemas"]["RefundTender"];
+        };
+        /** @description A refund of a payment's parts. Amounts are in minor units. */
+        RefundPlan: {
+            /** @description The payment's asset. */
+            asset: string;
+            /**
+             * Format: int32
+             * @description Its number of decimal places.
+             */
+            decimals: number;
+            /** @description The same as a list in the wire format, in hexadecimal digits. */
+            encoded?: string;
+            /**
+             * @description The transaction's instructions, if the status is `ready`. A restricted key needs `refund` for money, and `reverse` for the
+             *     other parts.
+             */
+            instructions: components["schemas"]["InstructionFields"][];
+            /** @description The parts, in the order in which they are refunded. */
+            parts: components["schemas"]["RefundPart"][];
+            /** @description What can still be refunded of all parts. */
+            refundable: components["schemas"]["Whole"];
+            /** @description What to do. */
+            status: components["schemas"]["RefundPlanStatus"];
+            /** @description The transaction that has used the idempotency key. */
+            transaction?: components["schemas"]["DigestText"];
+        };
+        /**
+         * @description What to do with a plan for a refund.
+         * @enum {string}
+         */
+        RefundPlanStatus: "ready" | "done" | "key-conflict" | "too-much" | "splits-voucher";
+        /**
+         * @description What paid a part.
+         * @enum {string}
+         */
+        RefundTender: "gift-card" | "money" | "voucher";
         /** @description Why the ledger refused a transaction. */
         Refusal: {
             /** @description The stable code of the reason, such as `short`; see `docs/reference/refusal-codes.md`. */
@@ -12438,7 +12749,7 @@ export interface components {
          * @description Why the ledger refused a transaction. Later versions add codes.
          * @enum {string}
          */
-        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "identity_paid" | "identity_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "hold_asset_not_paused" | "capture_deferred" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "payment_code_used" | "payment_code_limit" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "foreign_bank_code" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "payout_too_many_lines" | "payout_chunk_stored" | "payout_not_stored" | "payout_header_differs" | "payout_released" | "payout_chunk_not_due" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "agreement_division_uneven" | "agreement_not_only_payee" | "account_has_agreements" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "nothing_to_close_out" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "no_reservation" | "policy_instruction_misplaced" | "attesters_malformed" | "attester_not_trusted" | "delivery_expired" | "delivery_unusable" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "distribution_over_limit" | "distribution_delay_malformed" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "consent_suspended" | "institution_not_removed" | "no_claim" | "claim_units_not_free" | "principal_due" | "no_firm_quote" | "quote_is_firm" | "approval_malformed" | "no_approval_request" | "approval_repeated" | "approval_conflict" | "approval_executed" | "approval_rejected" | "approval_expired" | "approval_void" | "approval_already_given" | "approval_incomplete" | "approval_instructions_differ" | "standing_order_dates_malformed" | "standing_order_repeated" | "standing_order_conflict" | "no_standby" | "link_key_not_proved" | "take_over_wrong_epoch" | "take_over_repeated" | "interbank_malformed" | "interbank_wrong_sequence" | "interbank_channel_full" | "interbank_no_sealing_key" | "interbank_wrong_readers" | "interbank_no_bundle" | "interbank_bundle_closed" | "interbank_bundle_expired" | "interbank_bundle_not_expired" | "interbank_line_repeated" | "interbank_line_not_proved" | "interbank_rejected_above_total" | "asset_prefix_malformed" | "asset_prefix_taken" | "no_shop_grant" | "no_recovery_consent" | "key_recovery_disputed" | "staff_key_as_holder" | "cash_account_stays_open" | "checkout_malformed" | "return_url_invalid" | "checkout_terms_differ" | "card_unknown" | "card_unsuitable" | "card_ended" | "card_short" | "card_changed" | "card_refund_exceeded" | "profile_line_version" | "profile_numbers" | "profile_name_malformed" | "profile_url_malformed" | "ibans_taken" | "number_is_private" | "number_is_shared" | "pull_request_differs" | "direct_malformed" | "direct_not_settlement_account" | "direct_wrong_readers" | "direct_no_deposit" | "direct_deposit_closed" | "direct_deposit_expired" | "direct_deposit_open" | "direct_deposits_open" | "direct_no_recall" | "reference_reused";
+        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "identity_paid" | "identity_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "hold_asset_not_paused" | "capture_deferred" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "payment_code_used" | "payment_code_limit" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "foreign_bank_code" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "payout_too_many_lines" | "payout_chunk_stored" | "payout_not_stored" | "payout_header_differs" | "payout_released" | "payout_chunk_not_due" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "agreement_division_uneven" | "agreement_not_only_payee" | "account_has_agreements" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "nothing_to_close_out" | "tariff_not_proposed" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "no_reservation" | "policy_instruction_misplaced" | "attesters_malformed" | "attester_not_trusted" | "delivery_expired" | "delivery_unusable" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "distribution_over_limit" | "distribution_delay_malformed" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "consent_suspended" | "institution_not_removed" | "no_claim" | "claim_units_not_free" | "principal_due" | "no_firm_quote" | "quote_is_firm" | "approval_malformed" | "no_approval_request" | "approval_repeated" | "approval_conflict" | "approval_executed" | "approval_rejected" | "approval_expired" | "approval_void" | "approval_already_given" | "approval_incomplete" | "approval_instructions_differ" | "standing_order_dates_malformed" | "standing_order_repeated" | "standing_order_conflict" | "no_standby" | "link_key_not_proved" | "take_over_wrong_epoch" | "take_over_repeated" | "interbank_malformed" | "interbank_wrong_sequence" | "interbank_channel_full" | "interbank_no_sealing_key" | "interbank_wrong_readers" | "interbank_no_bundle" | "interbank_bundle_closed" | "interbank_bundle_expired" | "interbank_bundle_not_expired" | "interbank_line_repeated" | "interbank_line_not_proved" | "interbank_rejected_above_total" | "asset_prefix_malformed" | "asset_prefix_taken" | "no_shop_grant" | "no_recovery_consent" | "key_recovery_disputed" | "staff_key_as_holder" | "cash_account_stays_open" | "checkout_malformed" | "return_url_invalid" | "checkout_terms_differ" | "card_unknown" | "card_unsuitable" | "card_ended" | "card_short" | "card_changed" | "card_refund_exceeded" | "profile_line_version" | "profile_numbers" | "profile_name_malformed" | "profile_url_malformed" | "ibans_taken" | "number_is_private" | "number_is_shared" | "pull_request_differs" | "direct_malformed" | "direct_not_settlement_account" | "direct_wrong_readers" | "direct_no_deposit" | "direct_deposit_closed" | "direct_deposit_expired" | "direct_deposit_open" | "direct_deposits_open" | "direct_no_recall" | "reference_reused";
         /** @description A line of a bundle that the receiver rejects, with the Merkle proof of its amount. */
         RejectedBundleLine: {
             /** @description Its amount, in minor units. */
@@ -12462,6 +12773,16 @@ export interface components {
             /** @description The instruction that prepared it. */
             payout: components["schemas"]["PaymentText"];
         };
+        /**
+         * @description What a report may lack.
+         * @enum {string}
+         */
+        ReportGap: "history" | "till-records" | "unreadable-record" | "fees";
+        /**
+         * @description The length of the steps of `by_time`.
+         * @enum {string}
+         */
+        ReportStep: "hour" | "day" | "month";
         /**
          * @description Cancels a request. The payee signs.
          * @example {
@@ -12912,8 +13233,76 @@ export interface components {
         };
         /** @description The run label of an order key. At most 35 bytes of UTF-8. */
         RunText: string;
+        /**
+         * @description Where a sale was made.
+         * @enum {string}
+         */
+        SaleChannel: "till" | "online" | "market" | "direct-debit" | "transfer";
+        /**
+         * @description How a sale was paid.
+         * @enum {string}
+         */
+        SaleTender: "wallet" | "cash" | "terminal" | "partner";
         /** @description A merchant's sale number; empty for none. At most 35 bytes of UTF-8. */
         SaleText: string;
+        /** @description The sales with one tender, in one channel, or in one step of the period. */
+        SalesShare: {
+            /** @description The channel, in `by_channel`. */
+            channel?: components["schemas"]["SaleChannel"];
+            /**
+             * Format: int32
+             * @description The number of sales.
+             */
+            count: number;
+            /** @description When the step begins, in `by_time`. */
+            from?: components["schemas"]["Whole"];
+            /** @description Their sum. */
+            gross: string;
+            /** @description The refunds, less those that came back. */
+            refunds: string;
+            /** @description The tender, in `by_tender`. */
+            tender?: components["schemas"]["SaleTender"];
+        };
+        /** @description A period's totals in one currency, or in one kind of points. */
+        SalesTotals: {
+            /** @description The asset. */
+            asset: string;
+            /** @description The sales by channel. */
+            by_channel: components["schemas"]["SalesShare"][];
+            /** @description The sales by tender. */
+            by_tender: components["schemas"]["SalesShare"][];
+            /** @description The sales in each step of the period. */
+            by_time: components["schemas"]["SalesShare"][];
+            /** @description The balances of its unexpired gift cards in customers' hands now, whatever the period is. */
+            cards_owed: string;
+            /** @description The gift cards sold, less those taken back. */
+            cards_sold: string;
+            /** @description What the shop's own gift cards paid, less the refunds to them. */
+            cards_spent: string;
+            /**
+             * Format: int32
+             * @description Its number of decimal places.
+             */
+            decimals: number;
+            /** @description The discounts of the shop's own vouchers, less those given back. */
+            discounts: string;
+            /** @description The fees of the sales, less the credits of the refunds; absent if they are unknown. */
+            fees?: string;
+            /** @description The sales. */
+            gross: string;
+            /** @description Whether it is a currency. */
+            is_currency: boolean;
+            /** @description Its name. */
+            name: string;
+            /** @description `gross` less `refunds` and `fees`. */
+            net?: string;
+            /** @description What it paid other shops for its vouchers and gift cards, less what came back. */
+            paid_to_partners: string;
+            /** @description The points that it awarded. */
+            points_awarded: string;
+            /** @description The refunds, less those that came back. */
+            refunds: string;
+        };
         /**
          * @description Attaches a note to the transfer before it. The payer signs.
          * @example {
@@ -12994,6 +13383,38 @@ export interface components {
             key: components["schemas"]["HexText"];
         };
         /**
+         * @description Accepts the tariff that the other issuer has proposed. Needs protocol 6.
+         * @example {
+         *       "by": "CD",
+         *       "currency": "EUR",
+         *       "from_asset": "STARS",
+         *       "kind": "settlement-accept-tariff",
+         *       "tariff": {
+         *         "gives": "50",
+         *         "price": "40",
+         *         "takes": "100"
+         *       },
+         *       "to_asset": "MILES"
+         *     }
+         */
+        SettlementAcceptTariffInstruction: {
+            /** @description The issuer that did not propose it, which signs. */
+            by: components["schemas"]["InstitutionText"];
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /** @description The asset that is given. */
+            from_asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "settlement-accept-tariff";
+            /** @description The proposed terms. */
+            tariff: components["schemas"]["SettlementTariff"];
+            /** @description The asset that is received. */
+            to_asset: components["schemas"]["AssetText"];
+        };
+        /**
          * @description Closes a cycle whose cut-off has come. Any key may sign; nodes send it by themselves.
          * @example {
          *       "currency": "EUR",
@@ -13062,6 +13483,31 @@ export interface components {
             receive: components["schemas"]["Whole"];
             /** @description The asset that is received. */
             to_asset: components["schemas"]["AssetText"];
+        };
+        /**
+         * @description Sets the credit line that a member grants another, and keeps its other limit. Needs protocol 6.
+         * @example {
+         *       "amount": "100000",
+         *       "by": "AB",
+         *       "counterparty": "CD",
+         *       "currency": "EUR",
+         *       "kind": "settlement-credit-line"
+         *     }
+         */
+        SettlementCreditLineInstruction: {
+            /** @description Up to what debt of it voucher redemptions and point conversions are cleared. */
+            amount: components["schemas"]["Whole"];
+            /** @description The member, which signs as an institution. */
+            by: components["schemas"]["InstitutionText"];
+            /** @description The other member. */
+            counterparty: components["schemas"]["InstitutionText"];
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "settlement-credit-line";
         };
         /**
          * @description Ends a tariff.
@@ -13241,6 +13687,38 @@ export interface components {
             settled_through?: components["schemas"]["QueuePlace"];
         };
         /**
+         * @description Proposes a tariff to the other issuer. Without `tariff`, it withdraws or declines the proposal. Needs protocol 6.
+         * @example {
+         *       "by": "AB",
+         *       "currency": "EUR",
+         *       "from_asset": "STARS",
+         *       "kind": "settlement-propose-tariff",
+         *       "tariff": {
+         *         "gives": "50",
+         *         "price": "40",
+         *         "takes": "100"
+         *       },
+         *       "to_asset": "MILES"
+         *     }
+         */
+        SettlementProposeTariffInstruction: {
+            /** @description One of the two issuers, which signs. */
+            by: components["schemas"]["InstitutionText"];
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /** @description The asset that is given. */
+            from_asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "settlement-propose-tariff";
+            /** @description The terms. */
+            tariff?: components["schemas"]["SettlementTariff"];
+            /** @description The asset that is received. */
+            to_asset: components["schemas"]["AssetText"];
+        };
+        /**
          * @description Changes the priority of a queued obligation. The debtor's settlement account signs.
          * @example {
          *       "currency": "EUR",
@@ -13388,6 +13866,64 @@ export interface components {
             /** @description Pass it as `after` for the next page. Absent on the last page. */
             next?: string;
         };
+        /** @description An event in a shop's books. */
+        ShopLine: {
+            /** @description The amount. */
+            amount: components["schemas"]["Whole"];
+            /** @description The asset of the amounts. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The purchase for which the voucher was redeemed. */
+            bill?: components["schemas"]["Whole"];
+            /** @description For a sale, a redemption or the refund of either: where the sale was made. */
+            channel?: components["schemas"]["SaleChannel"];
+            /** @description The public key of the redemption code, or of the card that was sold. */
+            code?: string;
+            /** @description The instruction to ask `GET /v1/refund-plan` about, if this is a part of a payment with vouchers. */
+            combined_payment?: string;
+            /** @description The customer, or the other party of a payment that is no sale. */
+            customer?: components["schemas"]["AccountText"];
+            /** @description The payment's end-to-end id. */
+            end_to_end_id?: string;
+            /** @description Its fee, or the negative credit of a refund. Absent without `gross`, and if the fees are unknown. */
+            fee?: string;
+            /** @description What it adds to sales: negative for a refund, and absent for anything else. */
+            gross?: string;
+            /** @description Unique in the shop's books. For a payment on the ledger, its id in the payment record. */
+            id: string;
+            /** @description Whether it is a stored balance. */
+            is_gift_card?: boolean;
+            /** @description What it records. */
+            kind: components["schemas"]["ShopLineKind"];
+            /** @description Its name. */
+            name?: string;
+            /** @description `gross` less `fee`. */
+            net?: string;
+            /** @description The order id of an award of points. */
+            order?: string;
+            /** @description The other shop that owes or redeemed the voucher. */
+            partner?: components["schemas"]["AccountText"];
+            /** @description For a sale on the ledger: what can be refunded of it now. */
+            refundable?: components["schemas"]["Whole"];
+            /** @description The `id` of the line that it gives back. */
+            returns?: string;
+            /** @description The sale number, invoice number or reference. */
+            sale?: string;
+            /** @description For a sale or a refund: how it was paid. */
+            tender?: components["schemas"]["SaleTender"];
+            /** @description The payer's text, or the description of a payment link. */
+            text?: string;
+            /** @description The tag of the till: the last four characters of its key, in capitals. A refund names the till that made it. */
+            till?: string;
+            /** @description When it happened, in milliseconds since 1970. */
+            time: components["schemas"]["Whole"];
+            /** @description The voucher or gift card. */
+            voucher?: components["schemas"]["AssetText"];
+        };
+        /**
+         * @description What a line records.
+         * @enum {string}
+         */
+        ShopLineKind: "sale" | "refund" | "refund-returned" | "discount" | "discount-returned" | "card-sold" | "card-unrecorded" | "card-cancelled" | "card-spent" | "card-refund" | "paid-to-partner" | "returned-by-partner" | "points-awarded" | "void" | "fees-paid" | "fees-credited" | "deposit" | "received" | "paid";
         /** @description Those of some accounts that are shops. */
         ShopList: {
             /** @description The shops, in request order. */
@@ -13401,7 +13937,7 @@ export interface components {
             checkout?: components["schemas"]["Checkout"];
             /** @description The amount still on hold. */
             held: components["schemas"]["Whole"];
-            /** @description The amount paid or captured. The collections under a mandate do not count. */
+            /** @description The amount paid or captured, with the parts that vouchers and gift cards paid. The collections under a mandate do not count. */
             paid: components["schemas"]["Whole"];
             /** @description The payment or the capture to refund. */
             payment?: string;
@@ -13417,6 +13953,48 @@ export interface components {
          * @enum {string}
          */
         ShopOrderStatus: "unpaid" | "open" | "authorised" | "paid" | "refunded" | "released";
+        /** @description A shop's rule and awards. */
+        ShopPoints: {
+            /** @description The awards that are due, oldest first. For one customer, also the other purchases since `from`. */
+            awards: components["schemas"]["PointsAward"][];
+            /** @description Whether more are due than are listed. Make these, and ask again. */
+            has_more: boolean;
+            /**
+             * @description The BLAKE3 document hash of the record that sets the next rule. Its topic is `earn POINTS ASSET per AMOUNT CURRENCY`, in
+             *     minor units, or `earn nothing`.
+             */
+            next_record: string;
+            /** @description The rule in force. */
+            rule?: components["schemas"]["EarningRule"];
+        };
+        /** @description A shop's report. Each event counts at its own time, so a later refund does not change an earlier period. */
+        ShopReport: {
+            /** @description The shop's gift card campaigns. */
+            cards: components["schemas"]["CardTotals"][];
+            /** @description The closes of its tills, newest first. */
+            closes: components["schemas"]["TillClose"][];
+            /** @description When the period begins. */
+            from: components["schemas"]["Whole"];
+            /** @description What may be missing. The report is complete if this is empty. */
+            gaps: components["schemas"]["ReportGap"][];
+            /**
+             * Format: int32
+             * @description How many lines the period has.
+             */
+            line_count: number;
+            /** @description The newest of them, newest first. */
+            lines: components["schemas"]["ShopLine"][];
+            /** @description The length of the steps of `by_time`. */
+            step: components["schemas"]["ReportStep"];
+            /** @description The names of its present tills, and of former ones with records in the period. */
+            tills: components["schemas"]["TillName"][];
+            /** @description The time zone of its days. */
+            time_zone: string;
+            /** @description The totals in each asset that has lines or unspent gift cards; currencies first. */
+            totals: components["schemas"]["SalesTotals"][];
+            /** @description When it ends (exclusive). */
+            until: components["schemas"]["Whole"];
+        };
         /**
          * @description The status of a redemption code.
          * @enum {string}
@@ -14056,6 +14634,24 @@ export interface components {
         };
         /** @description A text document. */
         Text: string;
+        /** @description The close of a till's day. */
+        TillClose: {
+            /** @description The counts of its drawer. */
+            drawers: components["schemas"]["DrawerCount"][];
+            /** @description When its period began. */
+            from: components["schemas"]["Whole"];
+            /** @description The till's tag. */
+            till: string;
+            /** @description When it was closed. */
+            until: components["schemas"]["Whole"];
+        };
+        /** @description A till. */
+        TillName: {
+            /** @description Its name. */
+            name: string;
+            /** @description Its tag. */
+            till: string;
+        };
         /** @description A till's record of a sale, or of the close of a day. */
         TillRecord: {
             /** @description The shop's account. */
@@ -14568,6 +15164,19 @@ export interface components {
          * @enum {string}
          */
         VoucherObstacle: "not-yet-valid" | "fund-cannot-pay" | "shop-unavailable" | "holder-restricted" | "expired" | "budget-spent" | "holder-limit" | "shop-closed" | "fund-closed";
+        /** @description A voucher or gift card, and what it pays. */
+        VoucherPart: {
+            /** @description Its asset. */
+            asset: components["schemas"]["AssetText"];
+            /** @description Whether it is a stored balance. */
+            is_gift_card: boolean;
+            /** @description Its name. */
+            name: string;
+            /** @description What it pays, in minor units of the request's asset. */
+            pays: components["schemas"]["Whole"];
+            /** @description The units to present. */
+            units: components["schemas"]["Whole"];
+        };
         /**
          * @description Reverses a redemption. The merchant signs.
          * @example {
@@ -24055,6 +24664,8 @@ export interface operations {
                 time_zone?: string;
                 /** @description With `time_zone`: the number of later periods in which an uncollected amount can still be collected; at most 12. */
                 arrears?: number;
+                /** @description For a payment: whether the customer's vouchers and gift cards may pay any part of it. Needs protocol 6. */
+                accept_vouchers?: boolean;
             };
             header?: {
                 /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
@@ -35109,6 +35720,180 @@ export interface operations {
             };
         };
     };
+    plan_payment: {
+        parameters: {
+            query: {
+                /** @description The customer's account. */
+                account: components["schemas"]["AccountText"];
+                /** @description The request. */
+                request: components["schemas"]["PaymentText"];
+                /** @description The asset codes of up to 3 vouchers and gift cards, separated by commas. A voucher's code may be repeated. */
+                vouchers?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The plan. It changes nothing. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PaymentPlan"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     query_payment_statuses: {
         parameters: {
             query?: never;
@@ -35698,6 +36483,176 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["TrackedPaymentPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_point_conversions: {
+        parameters: {
+            query: {
+                /** @description The customer's account. */
+                account: components["schemas"]["AccountText"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The conversions. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ConversionList"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -38264,6 +39219,182 @@ export interface operations {
             };
         };
     };
+    plan_refund: {
+        parameters: {
+            query: {
+                /** @description The shop's account. */
+                account: components["schemas"]["AccountText"];
+                /** @description The instruction that paid a request, or the transfer at a till. */
+                payment: components["schemas"]["PaymentText"];
+                /** @description How much to give back, in minor units. By default, all that is left. */
+                amount?: components["schemas"]["Whole"];
+                /** @description Names this refund, so that it is made once. Without it, the plan has no claims. */
+                idempotency_key?: components["schemas"]["IdempotencyKeyText"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The plan. It changes nothing. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RefundPlan"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     list_refused_payments: {
         parameters: {
             query?: {
@@ -40371,6 +41502,176 @@ export interface operations {
             };
         };
     };
+    get_point_terms: {
+        parameters: {
+            query: {
+                /** @description The bank's code. The caller's scope must cover the whole bank. */
+                institution: components["schemas"]["InstitutionText"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The terms. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PointTerms"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_report: {
         parameters: {
             query: {
@@ -40911,6 +42212,358 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ShopOrder"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_shop_points: {
+        parameters: {
+            query: {
+                /** @description The shop's account. */
+                account: components["schemas"]["AccountText"];
+                /** @description This customer's. */
+                customer?: components["schemas"]["AccountText"];
+                /** @description Those of every customer with a purchase since this time, in milliseconds since 1970. */
+                from?: components["schemas"]["Whole"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The rule and the awards. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShopPoints"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_shop_report: {
+        parameters: {
+            query: {
+                /** @description The shop's account. */
+                account: components["schemas"]["AccountText"];
+                /** @description The first day, such as `2027-01-01`, or a time in milliseconds since 1970. Today by default. */
+                from?: string;
+                /** @description The last day, or the time before which the period ends. Today by default. A period has at most 400 days. */
+                to?: string;
+                /** @description The shop's time zone, such as `Europe/Berlin` or `+08:00`; UTC by default. */
+                time_zone?: string;
+                /** @description How many of the newest lines to list; none by default. */
+                lines?: number;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The report. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShopReport"];
                 };
             };
             /** @description `malformed`: the request is invalid. */

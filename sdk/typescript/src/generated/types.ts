@@ -1216,7 +1216,11 @@ export type CheckoutKind =
       utcOffset: number;
       /** For how many later periods an amount that was not collected in its own can still be collected. */
       arrears: number;
-    };
+    }
+  /**
+   * A payment of the request's amount, of which the payer's vouchers and gift cards may pay any part. Needs protocol 6.
+   */
+  | { type: 'WithVouchers' };
 
 /** Why an instruction is refused. */
 export type CheckoutRefusal =
@@ -7711,9 +7715,38 @@ export type SettlementInstruction =
       currency: string;
       by: string;
       defaulter: string;
+    }
+  /**
+   * One of the two issuers proposes a tariff to the other. Without one, it withdraws or declines the proposal. It
+   * signs.
+   */
+  | {
+      type: 'ProposeTariff';
+      currency: string;
+      by: string;
+      fromAsset: string;
+      toAsset: string;
+      tariff?: SettlementTariff | undefined;
+    }
+  /** The other issuer accepts the proposal, which it restates. It signs. */
+  | {
+      type: 'AcceptTariff';
+      currency: string;
+      by: string;
+      fromAsset: string;
+      toAsset: string;
+      tariff: SettlementTariff;
+    }
+  /** A member sets the credit line that it grants another, and keeps its other limit. The institution signs. */
+  | {
+      type: 'CreditLine';
+      currency: string;
+      by: string;
+      counterparty: string;
+      amount: Amount;
     };
 
-/** A state key. The first asset is the currency, except for the last two. */
+/** A state key. The first asset is the currency, except for the last three. */
 export type SettlementKey =
   /** A clearing. */
   | {
@@ -7747,6 +7780,12 @@ export type SettlementKey =
   /** The tariff from one kind of points to another. */
   | {
       type: 'Tariff';
+      asset: string;
+      asset2: string;
+    }
+  /** The tariff that one of their issuers has proposed. */
+  | {
+      type: 'ProposedTariff';
       asset: string;
       asset2: string;
     };
@@ -7801,6 +7840,18 @@ export interface SettlementPosition {
   lastNumber: bigint;
   /** Its queue was settled up to and including this place, except for obligations to excluded members. */
   settledThrough?: SettlementPlace | undefined;
+}
+
+/** A tariff that awaits the other issuer. Internal to Syndic's crates. */
+export interface SettlementProposedTariff {
+  /** The issuer that proposed it. */
+  by: string;
+  /** The digest of that issuer's keys at the time. A change of them voids the proposal. */
+  keys: Digest;
+  /** The currency of its price. */
+  currency: string;
+  /** Its terms. */
+  tariff: SettlementTariff;
 }
 
 /** An obligation in a queue. */
@@ -7864,7 +7915,9 @@ export type SettlementRefusal =
       institution2: string;
     }
   /** A close-out would change nothing. */
-  | { type: 'NothingToCloseOut' };
+  | { type: 'NothingToCloseOut' }
+  /** The other issuer has not proposed this tariff. */
+  | { type: 'NotProposed' };
 
 /** The report of a cycle. */
 export interface SettlementReport {
@@ -7896,7 +7949,9 @@ export type SettlementState =
       type: 'Tariff';
       asset: string;
       tariff: SettlementTariff;
-    };
+    }
+  /** Of `Key::ProposedTariff`. */
+  | ({ type: 'ProposedTariff' } & SettlementProposedTariff);
 
 /** The terms on which two issuers convert points. */
 export interface SettlementTariff {

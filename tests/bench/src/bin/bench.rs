@@ -42,6 +42,8 @@ enum Case {
     Accounts,
     /// Claims of gifts and redemptions of vouchers
     Members,
+    /// The catalogue with 100,000 offers and 10,000 campaigns, beside a tenth of them
+    Market,
     /// Calls of a contract
     Contracts,
     /// Payments during a settlement cycle and during a dividend
@@ -161,7 +163,7 @@ fn main() -> ExitCode {
     let mut report = Report::default();
     for case in Case::value_variants() {
         // A short chain is not worth a snapshot, long links take long whatever the extent, and short files compare nothing.
-        let is_slow = matches!(case, Case::Join | Case::Distance | Case::Declared);
+        let is_slow = matches!(case, Case::Join | Case::Distance | Case::Declared | Case::Market);
         let is_left_out = arguments.only.is_empty() && (*case == Case::Scale || arguments.quick && is_slow);
         if is_left_out || !arguments.only.is_empty() && !arguments.only.contains(case) {
             continue;
@@ -181,6 +183,7 @@ fn main() -> ExitCode {
             Case::Merchant => cases::merchant(&extent, &mut report),
             Case::Accounts => cases::accounts(&extent, &mut report),
             Case::Members => members::members(&extent, &mut report),
+            Case::Market => syndic_bench::market::market(&extent, &mut report),
             Case::Contracts => contracts::contracts(&extent, &mut report),
             Case::Bulk => bulk::bulk(&extent, &mut report),
             Case::Interbank => interbank::interbank(&extent, &mut report),

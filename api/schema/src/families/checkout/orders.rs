@@ -65,7 +65,7 @@ pub struct ShopOrder {
     pub checkout: Option<Checkout>,
     /// The amount still on hold.
     pub held: Whole,
-    /// The amount paid or captured. The collections under a mandate do not count.
+    /// The amount paid or captured, with the parts that vouchers and gift cards paid. The collections under a mandate do not count.
     pub paid: Whole,
     /// The amount refunded.
     pub refunded: Whole,
@@ -101,6 +101,8 @@ pub struct CheckoutPlanQuery {
     pub time_zone: Option<String>,
     /// With `time_zone`: the number of later periods in which an uncollected amount can still be collected; at most 12.
     pub arrears: Option<u8>,
+    /// For a payment: whether the customer's vouchers and gift cards may pay any part of it. Needs protocol 6.
+    pub accept_vouchers: Option<bool>,
 }
 
 impl CheckoutPlanQuery {
@@ -118,6 +120,7 @@ impl CheckoutPlanQuery {
             period: None,
             time_zone: None,
             arrears: None,
+            accept_vouchers: None,
         }
     }
 }

@@ -221,6 +221,7 @@ fn any_checkout(dice: &Dice, ledger: &Ledger) -> Vec<Any> {
     };
     let subscription = Kind::Subscription { period, utc_offset: 60, arrears: 0 };
     let kind = dice.pick(&[Kind::Payment, Kind::Hold { lasts: 1_000 }, Kind::Mandate { period }, subscription]);
+    let kind = dice.mostly(kind, 25, Kind::WithVouchers);
     vec![
         Any::RequestCreate(Box::new(request)),
         checkout::Instruction::Offer { payee, kind, return_url: text("") }.into(),

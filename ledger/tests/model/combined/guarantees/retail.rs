@@ -105,6 +105,63 @@ pub(super) fn voucher_sale(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
     cues
 }
 
+/// A voucher and money pay a checkout, without a signature of its payee.
+pub(super) fn combined_payment(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
+    use syndic_types::families::checkout;
+    if ledger.protocol < 6 {
+        return Vec::new();
+    }
+    let Any::VoucherTerms { asset, terms } = super::super::settlement::voucher_terms() else { unreachable!() };
+    let payee = dice.pick(&terms.redeemers);
+    let request = syndic_types::request::PaymentRequest {
+        to: payee,
+        asset: terms.currency,
+        amount: Some(dice.amount()),
+        from: Some(dice.other_than(payee)),
+        times: Some(1),
+        until: dice.much_later(),
+        reference: text(""),
+        note: text(""),
+    };
+    let offer = checkout::Instruction::Offer { payee, kind: checkout::Kind::WithVouchers, return_url: text("") };
+    let pay: generators::Generator = |dice, ledger| {
+        let Any::VoucherTerms { asset, terms } = super::super::settlement::voucher_terms() else { unreachable!() };
+        let addressed = select!(ledger, Request, (id, own) if own.paid == 0 => (own.created, id, own.request.clone()));
+        let Some((_, request, asked)) = addressed.into_iter().max_by_key(|each| each.0) else { return vec![] };
+        let Some((from, spend)) = asked.from.zip(asked.amount) else { return vec![] };
+        let (code, until, one) = (key(170 + dice.below(10) as u8), Timestamp::new(ledger.now + 5_000), Amount::new(1));
+        vec![
+            Any::VoucherShow { from, asset, amount: one, code, until },
+            Any::VoucherAccept { code, by: asked.to, spend, sale: checkout::own_sale_number(request) },
+            Any::RequestPay { request, by: from, amount: spend.saturating_sub(terms.worth_of(one, spend).get()) },
+        ]
+    };
+    vec![
+        send(mint(request.from.unwrap(), asset, 1)),
+        Cue::Send(vec![Any::RequestCreate(Box::new(request)), offer.into()]),
+        Cue::Generate(pay),
+    ]
+}
+
+/// Two issuers agree on a tariff in two steps, and one grants the other a credit line.
+pub(super) fn proposed_tariff(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
+    let (currency, from_asset, to_asset) = (asset(EUR), asset(PTS), asset(MILES));
+    let issuers = ledger.asset(from_asset).zip(ledger.asset(to_asset)).filter(|_| ledger.protocol >= 6);
+    let Some((first, second)) = issuers.map(|(one, other)| (one.issuer, other.issuer)) else { return Vec::new() };
+    let tariff = settlement::Tariff { takes: Amount::new(2), gives: Amount::new(1), price: Amount::new(1) };
+    vec![
+        send(settlement::Instruction::ProposeTariff {
+            currency,
+            by: first,
+            from_asset,
+            to_asset,
+            tariff: Some(tariff),
+        }),
+        send(settlement::Instruction::AcceptTariff { currency, by: second, from_asset, to_asset, tariff }),
+        send(settlement::Instruction::CreditLine { currency, by: second, counterparty: first, amount: dice.amount() }),
+    ]
+}
+
 /// A card, or a link that becomes one, pays and ends in any way. Its payment is then refunded in two parts.
 fn paper_card(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
     let Any::VoucherTerms { terms, .. } = super::super::settlement::voucher_terms() else { unreachable!() };

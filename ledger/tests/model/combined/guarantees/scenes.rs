@@ -28,7 +28,7 @@ const SCENES: [Scene; 10] =
     [dividend, dividend, pledged_redemption, long_pause, new_keys, escrow, escrow, stale_offer, departure, bank_codes];
 
 /// These bring their own [`interference`], so their cues are played without a break.
-pub(super) const UNBROKEN: [Scene; 20] = [
+pub(super) const UNBROKEN: [Scene; 22] = [
     delegation::shop,
     delegation::recovery,
     delegation::teller,
@@ -45,6 +45,8 @@ pub(super) const UNBROKEN: [Scene; 20] = [
     orders::stored_file,
     orders::stored_file,
     orders::stored_file,
+    retail::combined_payment,
+    retail::proposed_tariff,
     retail::sealed_auction,
     retail::sponsored_gift,
     retail::voucher_sale,

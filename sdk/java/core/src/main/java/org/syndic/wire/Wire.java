@@ -3783,6 +3783,7 @@ public final class Wire {
                 case 1 -> new Hold(Codecs.U64.read(in));
                 case 2 -> new Mandate(Period.CODEC.read(in));
                 case 3 -> new Subscription(Period.CODEC.read(in), Codecs.I16.read(in), Codecs.U8.read(in));
+                case 4 -> new WithVouchers();
                 default -> throw Decoder.unknownTag("CheckoutKind", tag);
             };
         }
@@ -3849,6 +3850,17 @@ public final class Wire {
                 Period.CODEC.write(out, this.period);
                 Codecs.I16.write(out, this.utcOffset);
                 Codecs.U8.write(out, this.arrears);
+            }
+        }
+
+        /**
+         * A payment of the request's amount, of which the payer's vouchers and gift cards may pay any part. Needs
+         * protocol 6.
+         */
+        record WithVouchers() implements CheckoutKind {
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
             }
         }
     }
@@ -23613,6 +23625,23 @@ public final class Wire {
                         AssetCode.CODEC.read(in),
                         InstitutionCode.CODEC.read(in),
                         InstitutionCode.CODEC.read(in));
+                case 13 -> new ProposeTariff(
+                        AssetCode.CODEC.read(in),
+                        InstitutionCode.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        Codecs.option(SettlementTariff.CODEC).read(in));
+                case 14 -> new AcceptTariff(
+                        AssetCode.CODEC.read(in),
+                        InstitutionCode.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        SettlementTariff.CODEC.read(in));
+                case 15 -> new CreditLine(
+                        AssetCode.CODEC.read(in),
+                        InstitutionCode.CODEC.read(in),
+                        InstitutionCode.CODEC.read(in),
+                        Amount.CODEC.read(in));
                 default -> throw Decoder.unknownTag("SettlementInstruction", tag);
             };
         }
@@ -23886,9 +23915,87 @@ public final class Wire {
                 InstitutionCode.CODEC.write(out, this.defaulter);
             }
         }
+
+        /**
+         * One of the two issuers proposes a tariff to the other. Without one, it withdraws or declines the proposal. It
+         * signs.
+         */
+        record ProposeTariff(
+                AssetCode currency,
+                InstitutionCode by,
+                AssetCode fromAsset,
+                AssetCode toAsset,
+                Optional<SettlementTariff> tariff) implements SettlementInstruction {
+            public ProposeTariff {
+                currency = AssetCode.CODEC.check("currency", currency);
+                by = InstitutionCode.CODEC.check("by", by);
+                fromAsset = AssetCode.CODEC.check("fromAsset", fromAsset);
+                toAsset = AssetCode.CODEC.check("toAsset", toAsset);
+                tariff = Codecs.option(SettlementTariff.CODEC).check("tariff", tariff);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(13);
+                AssetCode.CODEC.write(out, this.currency);
+                InstitutionCode.CODEC.write(out, this.by);
+                AssetCode.CODEC.write(out, this.fromAsset);
+                AssetCode.CODEC.write(out, this.toAsset);
+                Codecs.option(SettlementTariff.CODEC).write(out, this.tariff);
+            }
+        }
+
+        /** The other issuer accepts the proposal, which it restates. It signs. */
+        record AcceptTariff(
+                AssetCode currency,
+                InstitutionCode by,
+                AssetCode fromAsset,
+                AssetCode toAsset,
+                SettlementTariff tariff) implements SettlementInstruction {
+            public AcceptTariff {
+                currency = AssetCode.CODEC.check("currency", currency);
+                by = InstitutionCode.CODEC.check("by", by);
+                fromAsset = AssetCode.CODEC.check("fromAsset", fromAsset);
+                toAsset = AssetCode.CODEC.check("toAsset", toAsset);
+                tariff = SettlementTariff.CODEC.check("tariff", tariff);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(14);
+                AssetCode.CODEC.write(out, this.currency);
+                InstitutionCode.CODEC.write(out, this.by);
+                AssetCode.CODEC.write(out, this.fromAsset);
+                AssetCode.CODEC.write(out, this.toAsset);
+                SettlementTariff.CODEC.write(out, this.tariff);
+            }
+        }
+
+        /** A member sets the credit line that it grants another, and keeps its other limit. The institution signs. */
+        record CreditLine(
+                AssetCode currency,
+                InstitutionCode by,
+                InstitutionCode counterparty,
+                Amount amount) implements SettlementInstruction {
+            public CreditLine {
+                currency = AssetCode.CODEC.check("currency", currency);
+                by = InstitutionCode.CODEC.check("by", by);
+                counterparty = InstitutionCode.CODEC.check("counterparty", counterparty);
+                amount = Amount.CODEC.check("amount", amount);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(15);
+                AssetCode.CODEC.write(out, this.currency);
+                InstitutionCode.CODEC.write(out, this.by);
+                InstitutionCode.CODEC.write(out, this.counterparty);
+                Amount.CODEC.write(out, this.amount);
+            }
+        }
     }
 
-    /** A state key. The first asset is the currency, except for the last two. */
+    /** A state key. The first asset is the currency, except for the last three. */
     public sealed interface SettlementKey extends Encodable {
         Codec<SettlementKey> CODEC = Codec.of(SettlementKey::read);
 
@@ -23901,6 +24008,7 @@ public final class Wire {
                 case 3 -> new Report(AssetCode.CODEC.read(in), Codecs.U64.read(in));
                 case 4 -> new Voucher(AssetCode.CODEC.read(in));
                 case 5 -> new Tariff(AssetCode.CODEC.read(in), AssetCode.CODEC.read(in));
+                case 6 -> new ProposedTariff(AssetCode.CODEC.read(in), AssetCode.CODEC.read(in));
                 default -> throw Decoder.unknownTag("SettlementKey", tag);
             };
         }
@@ -23988,6 +24096,21 @@ public final class Wire {
             @Override
             public void write(Encoder out) {
                 out.integer(5);
+                AssetCode.CODEC.write(out, this.asset);
+                AssetCode.CODEC.write(out, this.asset2);
+            }
+        }
+
+        /** The tariff that one of their issuers has proposed. */
+        record ProposedTariff(AssetCode asset, AssetCode asset2) implements SettlementKey {
+            public ProposedTariff {
+                asset = AssetCode.CODEC.check("asset", asset);
+                asset2 = AssetCode.CODEC.check("asset2", asset2);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
                 AssetCode.CODEC.write(out, this.asset);
                 AssetCode.CODEC.write(out, this.asset2);
             }
@@ -24159,6 +24282,46 @@ public final class Wire {
     }
 
     /**
+     * A tariff that awaits the other issuer. Internal to Syndic's crates.
+     *
+     * @param by The issuer that proposed it.
+     * @param keys The digest of that issuer's keys at the time. A change of them voids the proposal.
+     * @param currency The currency of its price.
+     * @param tariff Its terms.
+     */
+    public record SettlementProposedTariff(
+            InstitutionCode by,
+            Digest keys,
+            AssetCode currency,
+            SettlementTariff tariff) implements Encodable {
+        public static final Codec<SettlementProposedTariff> CODEC = Codec.of(SettlementProposedTariff::read);
+
+        private static SettlementProposedTariff read(Decoder in) {
+            return new SettlementProposedTariff(
+                    InstitutionCode.CODEC.read(in.version(1)),
+                    Digest.CODEC.read(in),
+                    AssetCode.CODEC.read(in),
+                    SettlementTariff.CODEC.read(in));
+        }
+
+        public SettlementProposedTariff {
+            by = InstitutionCode.CODEC.check("by", by);
+            keys = Digest.CODEC.check("keys", keys);
+            currency = AssetCode.CODEC.check("currency", currency);
+            tariff = SettlementTariff.CODEC.check("tariff", tariff);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            InstitutionCode.CODEC.write(out, this.by);
+            Digest.CODEC.write(out, this.keys);
+            AssetCode.CODEC.write(out, this.currency);
+            SettlementTariff.CODEC.write(out, this.tariff);
+        }
+    }
+
+    /**
      * An obligation in a queue.
      *
      * @param number Its number among its debtor's, from 1.
@@ -24202,6 +24365,7 @@ public final class Wire {
                 case 9 -> new OffTariff(AssetCode.CODEC.read(in), Amount.CODEC.read(in));
                 case 10 -> new OverCreditLine(InstitutionCode.CODEC.read(in), InstitutionCode.CODEC.read(in));
                 case 11 -> new NothingToCloseOut();
+                case 12 -> new NotProposed();
                 default -> throw Decoder.unknownTag("SettlementRefusal", tag);
             };
         }
@@ -24349,6 +24513,14 @@ public final class Wire {
                 out.integer(11);
             }
         }
+
+        /** The other issuer has not proposed this tariff. */
+        record NotProposed() implements SettlementRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(12);
+            }
+        }
     }
 
     /**
@@ -24399,6 +24571,7 @@ public final class Wire {
                 case 3 -> new Report(SettlementReport.CODEC.read(in));
                 case 4 -> new Voucher();
                 case 5 -> new Tariff(AssetCode.CODEC.read(in), SettlementTariff.CODEC.read(in));
+                case 6 -> new ProposedTariff(SettlementProposedTariff.CODEC.read(in));
                 default -> throw Decoder.unknownTag("SettlementState", tag);
             };
         }
@@ -24475,6 +24648,19 @@ public final class Wire {
                 out.integer(5);
                 AssetCode.CODEC.write(out, this.asset);
                 SettlementTariff.CODEC.write(out, this.tariff);
+            }
+        }
+
+        /** Of <code>Key::ProposedTariff</code>. */
+        record ProposedTariff(SettlementProposedTariff value) implements SettlementState {
+            public ProposedTariff {
+                value = SettlementProposedTariff.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
+                SettlementProposedTariff.CODEC.write(out, this.value);
             }
         }
     }

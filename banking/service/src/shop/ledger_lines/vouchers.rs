@@ -1,0 +1,214 @@
+//! The lines of redemptions, their reversals, and gift cards.
+
+use super::{Content, LedgerLines, Origin};
+use crate::failure::Failure;
+use crate::history::references::redeemed_by;
+use crate::objects::cards::paper_of;
+use crate::objects::vouchers::{asset_of, kind_of};
+use crate::shop::given;
+use crate::shop::tills::{tag_in, tag_of};
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::shop_report::{SaleChannel, SaleTender, ShopLine, ShopLineKind};
+use syndic_api_schema::text::{AccountText, AssetText};
+use syndic_types::asset::AssetCode;
+use syndic_types::families::{card, idempotency};
+use syndic_types::instruction::{FamilyInstruction, Instruction};
+use syndic_types::numbers::Amount;
+use syndic_types::payment_record::{Payment, PaymentKind};
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::voucher::{Redemption, Shown, ShownCode, VoucherTerms, Worth};
+
+/// The beginning of the idempotency key with which the desk cancels a card for cash. The end of the card's key follows.
+const CASH_KEY_PREFIX: &str = "card-cash:";
+
+impl LedgerLines<'_> {
+    /// A line about a voucher, in its currency.
+    fn voucher_line(
+        &self,
+        (id, content): (String, &Content),
+        kind: ShopLineKind,
+        (asset, terms): (AssetCode, &VoucherTerms),
+        amount: Amount,
+    ) -> Result<ShopLine, Failure> {
+        let mut line =
+            ShopLine::new(id, Whole(content.time.get()), kind, AssetText(terms.currency), Whole(amount.get()));
+        line.voucher = Some(AssetText(asset));
+        line.name = Some(asset_of(self.service, asset)?.name.to_string());
+        line.is_gift_card = Some(terms.worth == Worth::Balance);
+        Ok(line)
+    }
+
+    /// The last redemption with a code, while the state has it.
+    fn stored_redemption(&self, code: ShownCode) -> Result<Option<Redemption>, Failure> {
+        let Some(StateValue::Shown(state)) = self.service.shared.store.state(&StateKey::Shown(code))? else {
+            return Ok(None);
+        };
+        Ok(if let Shown::Redeemed(own) | Shown::Reversed(own) = state.shown { Some(own) } else { None })
+    }
+
+    /// The line of a redemption. Of its payments, the burn stands for all.
+    pub(super) fn redemption(&self, content: &Content, burn: &Payment) -> Result<Option<ShopLine>, Failure> {
+        let Some(instruction) = content.instruction(burn.id.instruction).filter(|_| burn.kind == PaymentKind::Burn)
+        else {
+            return Ok(None);
+        };
+        let ((Instruction::VoucherAccept { by, spend, .. }, _)
+        | (_, FamilyInstruction::Card(card::Instruction::Pay { by, spend, .. }))) = (instruction, instruction.family())
+        else {
+            return Ok(None);
+        };
+        let terms = kind_of(self.service, burn.asset)?.terms;
+        let Some((code, sale)) = redeemed_by(instruction).filter(|_| [*by, terms.fund].contains(&self.shop)) else {
+            return Ok(None);
+        };
+        let paid = match (reimbursement(content, burn), terms.worth) {
+            (Some(money), _) => money,
+            (None, Worth::Balance) => burn.amount,
+            // Once the state has forgotten it, a discount counts as if it had been the first of its sale.
+            (None, _) => match self.stored_redemption(code)?.filter(|own| own.at == content.time) {
+                Some(own) => own.paid,
+                None => terms.worth_of(burn.amount, *spend),
+            },
+        };
+        let kind = match (*by == self.shop, terms.fund == self.shop) {
+            (true, false) => ShopLineKind::Sale,
+            (false, _) => ShopLineKind::PaidToPartner,
+            (true, true) if terms.worth == Worth::Balance => ShopLineKind::CardSpent,
+            (true, true) => ShopLineKind::Discount,
+        };
+        let mut line = self.voucher_line((burn.id.to_string(), content), kind, (burn.asset, &terms), paid)?;
+        line.tender = (kind == ShopLineKind::Sale).then_some(SaleTender::Partner);
+        line.partner = [*by, terms.fund].into_iter().find(|each| *each != self.shop).map(AccountText);
+        // A printed card's holder is the shop that sold it.
+        line.customer = burn.originator.filter(|holder| *holder != terms.fund).map(AccountText);
+        line.code = Some(code.to_string());
+        line.bill = Some(Whole(spend.get()));
+        line.sale = given(sale);
+        if *by == self.shop {
+            let combined = content.combined_payment();
+            line.combined_payment = combined.map(|id| id.to_string());
+            match combined.and_then(|id| content.instruction(id)) {
+                Some(Instruction::RequestPay { request, .. }) => self.origin_of_request(*request, given(sale))?,
+                _ => Origin { channel: SaleChannel::Till, sale: given(sale), till: tag_in(sale) },
+            }
+            .write_to(&mut line);
+        }
+        Ok(Some(line))
+    }
+
+    /// The line of a reversal, or of a refund to a gift card. Of its payments, the mint stands for all.
+    pub(super) fn reversal(&self, content: &Content, mint: &Payment, depth: u8) -> Result<Option<ShopLine>, Failure> {
+        let Some(instruction) = content.instruction(mint.id.instruction).filter(|_| mint.kind == PaymentKind::Mint)
+        else {
+            return Ok(None);
+        };
+        let ((Instruction::VoucherReverse { code }, _)
+        | (_, FamilyInstruction::Card(card::Instruction::Refund { code, .. }))) = (instruction, instruction.family())
+        else {
+            return Ok(None);
+        };
+        let terms = kind_of(self.service, mint.asset)?.terms;
+        let mut own = content.payments.iter().filter(|each| each.id.instruction == mint.id.instruction);
+        let merchant = own.find(|each| each.kind == PaymentKind::VoucherReversal).and_then(|each| each.originator);
+        let merchant = merchant.unwrap_or(terms.fund);
+        let kind = match (merchant == self.shop, terms.fund == self.shop) {
+            (false, false) => return Ok(None),
+            (true, false) => ShopLineKind::Refund,
+            (false, true) => ShopLineKind::ReturnedByPartner,
+            (true, true) if terms.worth == Worth::Balance => ShopLineKind::CardRefund,
+            (true, true) => ShopLineKind::DiscountReturned,
+        };
+        let original = self.original(mint, depth)?.flatten();
+        let amount = match (reimbursement(content, mint), terms.worth, &original) {
+            (Some(money), ..) => money,
+            (None, Worth::Balance, _) => mint.amount,
+            (None, _, Some(original)) => Amount::new(original.amount.0),
+            (None, _, None) => self.stored_redemption(*code)?.map_or(Amount::ZERO, |own| own.paid),
+        };
+        let mut line = self.voucher_line((mint.id.to_string(), content), kind, (mint.asset, &terms), amount)?;
+        line.tender = (kind == ShopLineKind::Refund).then_some(SaleTender::Partner);
+        line.partner = [merchant, terms.fund].into_iter().find(|each| *each != self.shop).map(AccountText);
+        line.customer = mint.beneficiary.filter(|holder| *holder != terms.fund).map(AccountText);
+        line.code = Some(code.to_string());
+        line.sale.clone_from(&mint.references.end_to_end_id);
+        if merchant == self.shop {
+            line.channel = Some(SaleChannel::Till);
+            line.till = self.tills.signer_of(self.service, content.id)?;
+        }
+        if let Some(original) = original {
+            line.channel = original.channel;
+            line.sale = original.sale;
+            line.returns = Some(original.id);
+        }
+        Ok(Some(line))
+    }
+
+    /// The shop's own gift cards that an offer or an auction delivered.
+    pub(super) fn sold_on_market(&self, content: &Content, payment: &Payment) -> Result<Option<ShopLine>, Failure> {
+        let is_delivery =
+            matches!(payment.kind, PaymentKind::Offer | PaymentKind::Auction) && payment.originator == Some(self.shop);
+        let Some(StateValue::VoucherTerms(kind)) =
+            self.service.shared.store.state(&StateKey::VoucherTerms(payment.asset))?
+        else {
+            return Ok(None);
+        };
+        if !is_delivery || kind.terms.fund != self.shop || kind.terms.worth != Worth::Balance {
+            return Ok(None);
+        }
+        let name = (payment.id.to_string(), content);
+        let mut line = self.voucher_line(name, ShopLineKind::CardSold, (payment.asset, &kind.terms), payment.amount)?;
+        line.channel = Some(SaleChannel::Market);
+        line.customer = payment.beneficiary.map(AccountText);
+        Ok(Some(line))
+    }
+
+    /// The cards that tills issued, and the cancelled ones. Only a till's record says that a card was paid for.
+    pub(super) fn card_lines(&self, content: &Content) -> Result<Vec<ShopLine>, Failure> {
+        let mut lines = Vec::new();
+        for (index, instruction) in content.instructions.iter().enumerate() {
+            let (key, kind, amount) = match instruction.family() {
+                FamilyInstruction::Card(card::Instruction::Issue { card, amount, till: Some(_), .. }) => {
+                    (*card, ShopLineKind::CardUnrecorded, *amount)
+                }
+                FamilyInstruction::Card(card::Instruction::Cancel { card, left }) => {
+                    (*card, ShopLineKind::CardCancelled, *left)
+                }
+                _ => continue,
+            };
+            let Some(paper) = paper_of(self.service, key)?.filter(|paper| paper.from == self.shop) else { continue };
+            let terms = kind_of(self.service, paper.asset)?.terms;
+            let id = format!("{}:{index}", content.id);
+            let mut line = self.voucher_line((id.clone(), content), kind, (paper.asset, &terms), amount)?;
+            let code = key.to_string();
+            line.sale = given(paper.note.as_str());
+            line.channel = Some(SaleChannel::Till);
+            if kind == ShopLineKind::CardUnrecorded {
+                line.till = tag_in(paper.note.as_str()).or(paper.till.map(|till| tag_of(&till.to_string())));
+            }
+            let cash_key =
+                format!("{CASH_KEY_PREFIX}{}", code.get(code.len().saturating_sub(24)..).unwrap_or_default());
+            line.code = Some(code);
+            if kind == ShopLineKind::CardCancelled && content.instructions.iter().any(|each| claims(each, &cash_key)) {
+                let mut cash = line.clone();
+                cash.id = format!("{id}:cash");
+                cash.kind = ShopLineKind::Refund;
+                cash.tender = Some(SaleTender::Cash);
+                lines.push(cash);
+            }
+            lines.push(line);
+        }
+        Ok(lines)
+    }
+}
+
+fn claims(instruction: &Instruction, wanted: &str) -> bool {
+    let Instruction::Idempotency(claim) = instruction else { return false };
+    let idempotency::Instruction::Claim { key, .. } = &**claim;
+    key.as_str() == wanted
+}
+
+/// The money that the instruction of a burn or a mint moved between a fund and a merchant.
+fn reimbursement(content: &Content, units: &Payment) -> Option<Amount> {
+    let mut own = content.payments.iter().filter(|each| each.id.instruction == units.id.instruction);
+    own.find(|each| matches!(each.kind, PaymentKind::Voucher | PaymentKind::VoucherReversal)).map(|each| each.amount)
+}

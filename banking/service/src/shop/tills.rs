@@ -1,0 +1,64 @@
+//! Which of a shop's tills did something. A till's tag is the end of its key, and is part of its sale numbers.
+
+use crate::Service;
+use crate::failure::Failure;
+use crate::history::content::BatchReader;
+use std::collections::{BTreeMap, BTreeSet};
+use syndic_storage::StatePrefix;
+use syndic_types::account::AccountId;
+use syndic_types::families::restricted_key::Permission;
+use syndic_types::instruction::Actor;
+use syndic_types::signature::PublicKey;
+use syndic_types::state::{KeyPrefix, StateKey, StateValue};
+use syndic_types::transaction::TransactionId;
+
+/// The most restricted keys of a shop that are read.
+const KEYS_MAX: usize = 10_000;
+
+pub(super) fn tag_of(key: &str) -> String {
+    key.get(key.len().saturating_sub(4)..).unwrap_or_default().to_uppercase()
+}
+
+/// The tag in a sale number that a till has made, such as `1227-9F3A-K7M2QX`.
+pub(super) fn tag_in(number: &str) -> Option<String> {
+    let [day, tag, random] = number.split('-').collect::<Vec<_>>()[..] else { return None };
+    let has = |text: &str, length: usize, radix: u32| {
+        text.len() == length && text.chars().all(|each| each.is_digit(radix) && !each.is_lowercase())
+    };
+    (has(day, 4, 10) && has(tag, 4, 16) && has(random, 6, 36)).then(|| tag.to_owned())
+}
+
+/// A shop's present keys.
+pub(super) struct Tills {
+    /// The keys that can redeem, with their labels.
+    pub(super) names: BTreeMap<PublicKey, String>,
+    others: BTreeSet<PublicKey>,
+}
+
+impl Tills {
+    pub(super) fn of(service: &Service, shop: AccountId) -> Result<Self, Failure> {
+        let others = service.account_state(shop)?.keys.keys.iter().map(|own| own.key).collect();
+        let mut tills = Self { names: BTreeMap::new(), others };
+        let snapshot = service.shared.store.snapshot()?;
+        let prefix = StatePrefix::Of(KeyPrefix::RestrictedKey.then(&Actor::Account(shop)));
+        for entry in snapshot.scan(prefix, None)?.take(KEYS_MAX) {
+            let (StateKey::RestrictedKey(key), StateValue::RestrictedKey(state)) = entry? else { continue };
+            if state.terms.permissions.contains(&Permission::Redeem) {
+                tills.names.insert(key.key, state.terms.label.as_str().to_owned());
+            } else {
+                tills.others.insert(key.key);
+            }
+        }
+        Ok(tills)
+    }
+
+    /// The tag of the till that signed one of the shop's transactions. An unknown key is that of a revoked till, unless a
+    /// known one has signed too.
+    pub(super) fn signer_of(&self, service: &Service, id: TransactionId) -> Result<Option<String>, Failure> {
+        let mut batches = BatchReader::new(service);
+        let Some(signed) = service.locate(&id)?.and_then(|at| batches.transaction(&id, &at)) else { return Ok(None) };
+        let signers: &[PublicKey] = &signed.content.signers;
+        let revoked = signers.first().filter(|_| signers.iter().all(|key| !self.others.contains(key)));
+        Ok(signers.iter().find(|key| self.names.contains_key(key)).or(revoked).map(|key| tag_of(&key.to_string())))
+    }
+}

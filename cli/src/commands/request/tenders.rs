@@ -1,0 +1,112 @@
+//! Paying a request with vouchers and money, and refunding it to each part. The node plans both.
+
+use super::{Pay, id_of};
+use crate::context::{GlobalArguments, amount_text};
+use crate::submission::acting::{Signed, SigningArguments, act, act_signed, with_reference};
+use clap::Args;
+use syndic_back_office::assets::AssetBook;
+use syndic_back_office::failure::{Failure, parse};
+use syndic_client::api::families::idempotency::IdempotencyKeyText;
+use syndic_client::api::number::Whole;
+use syndic_client::api::tenders::{
+    PAYMENT_PLAN, PaymentPlan, PaymentPlanQuery, REFUND_PLAN, RefundPlan, RefundPlanQuery, RefundPlanStatus,
+};
+use syndic_client::api::text::{AccountText, PaymentText};
+use syndic_client::client::Client;
+use syndic_types::hash::{self, Context};
+use syndic_types::instruction::Instruction;
+use syndic_types::numbers::Amount;
+use syndic_types::signature::SecretKey;
+use syndic_types::voucher::SHOWN_MILLISECONDS_MAX;
+
+#[derive(Debug, Args)]
+pub(crate) struct Refund {
+    /// Request link or id
+    request: String,
+    /// Amount to refund [default: all that is left]
+    #[arg(value_parser = amount_text)]
+    amount: Option<String>,
+    /// Name of this refund, such as the number of its credit note. A refund with one name is made once
+    #[arg(long, value_name = "NAME")]
+    name: String,
+    #[command(flatten)]
+    signing: SigningArguments,
+}
+
+pub(super) async fn pay(global: &GlobalArguments, client: &Client, book: &AssetBook, pay: &Pay) -> Result<(), Failure> {
+    let request = id_of(&pay.request)?;
+    let from = parse("--by", &pay.by)?;
+    let asked = client.checkout(&request.to_string()).await?;
+    if let Some(payer) = &asked.payer {
+        return Err(
+            Failure::usage(format!("this request has been paid by {payer}")).hint("see `syndic request outcome`")
+        );
+    }
+    let mut query = PaymentPlanQuery::new(AccountText(from), PaymentText(request));
+    query.vouchers = Some(pay.voucher.join(","));
+    let plan: PaymentPlan = client.fetch(PAYMENT_PLAN, &query).await?;
+    let signing = with_reference(client, &pay.signing).await?;
+    let mut keys = signing.keys()?;
+    // The codes follow from the reference, so that a repeated command is the same transaction.
+    let secret = signing.secret(&keys)?;
+    let until =
+        signing.begun().saturating_add(signing.valid_for.saturating_mul(1000).min(SHOWN_MILLISECONDS_MAX - 60_000));
+    let by = parse("payee", &asked.to)?;
+    let spend = Amount::new(asked.amount.unwrap_or_default().0);
+    let mut instructions = Vec::new();
+    for (number, part) in (0_u8..).zip(&plan.parts) {
+        let key = SecretKey::from_seed(hash::hash_of(Context::Name, &("redemption code", secret, number)).as_bytes());
+        let code = key.public();
+        instructions.push(Instruction::VoucherShow {
+            from,
+            asset: part.asset.0,
+            amount: Amount::new(part.units.0),
+            code,
+            until,
+        });
+        instructions.push(Instruction::VoucherAccept { code, by, spend, sale: parse("sale", &plan.sale)? });
+        keys.push(key.into());
+    }
+    instructions.push(Instruction::RequestPay { request, by: from, amount: Amount::new(plan.money.0) });
+    let signed = Signed { signing: &signing, keys, secret: None };
+    act_signed(global, client, &signed, &book.paying_in(&asked.asset), instructions).await.map(drop)
+}
+
+impl Refund {
+    pub(super) async fn run(&self, global: &GlobalArguments, client: &Client, book: &AssetBook) -> Result<(), Failure> {
+        let asked = client.checkout(&id_of(&self.request)?.to_string()).await?;
+        let payment = asked.payment.as_deref().ok_or_else(|| {
+            Failure::usage("this request has no payment that the credential may read")
+                .hint("see `syndic request outcome`")
+        })?;
+        let mut query =
+            RefundPlanQuery::new(AccountText(parse("payee", &asked.to)?), PaymentText(parse("payment", payment)?));
+        query.amount =
+            self.amount.as_ref().map(|text| book.amount(text, &asked.asset)).transpose()?.map(|own| Whole(own.get()));
+        query.idempotency_key = Some(IdempotencyKeyText(parse("--name", &self.name)?));
+        let plan: RefundPlan = client.fetch(REFUND_PLAN, &query).await?;
+        let first = plan.transaction.as_ref().map(|id| id.0.to_string()).unwrap_or_default();
+        let left = book.text(plan.refundable.0, &plan.asset);
+        match plan.status {
+            RefundPlanStatus::Ready => {}
+            RefundPlanStatus::Done => {
+                global.answer(&plan, || format!("already refunded by transaction {first}"));
+                return Ok(());
+            }
+            RefundPlanStatus::KeyConflict => {
+                return Err(Failure::usage(format!(
+                    "transaction {first} has used the name {:?} for something else",
+                    self.name
+                ))
+                .hint("give each refund a name of its own"));
+            }
+            RefundPlanStatus::SplitsVoucher => {
+                return Err(Failure::usage("this amount would take a part of a voucher, which goes back only whole")
+                    .hint(format!("refund less, or all {left}")));
+            }
+            _ => return Err(Failure::usage(format!("only {left} can still be refunded"))),
+        }
+        let instructions = plan.instructions.iter().map(Instruction::try_from).collect::<Result<_, _>>();
+        act(global, client, &self.signing, &book.paying_in(&plan.asset), instructions.map_err(Failure::usage)?).await
+    }
+}
