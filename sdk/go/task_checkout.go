@@ -3,6 +3,7 @@ package syndic
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"time"
@@ -13,6 +14,7 @@ import (
 const (
 	maxReferenceSize = 36
 	checkoutProtocol = 5
+	vouchersProtocol = 6
 )
 
 var periods = map[string]wire.Period{
@@ -43,6 +45,8 @@ type CheckoutRequest struct {
 	TimeZone string
 	// Arrears, with TimeZone, is for how many later periods an uncollected amount can still be collected; at most 12.
 	Arrears uint8
+	// AcceptVouchers, for a payment, lets the customer's vouchers and gift cards pay any part of it. It needs protocol 6.
+	AcceptVouchers bool
 }
 
 // RequestResult is done once the request exists, and then has Request and Link. [Client.RequestOutcome] says whether the
@@ -58,6 +62,9 @@ type RequestResult struct {
 
 // RequestPayment asks for a payment. The payee signs.
 func (c *Client) RequestPayment(ctx context.Context, r CheckoutRequest) (RequestResult, error) {
+	if r.AcceptVouchers {
+		return c.createRequest(ctx, r, wire.CheckoutKindWithVouchers{})
+	}
 	return c.createRequest(ctx, r, wire.CheckoutKindPayment{})
 }
 
@@ -85,6 +92,9 @@ func (c *Client) createRequest(ctx context.Context, r CheckoutRequest, kind wire
 	if err != nil {
 		return RequestResult{}, err
 	}
+	if r.AcceptVouchers && kind != (wire.CheckoutKindWithVouchers{}) {
+		return RequestResult{}, errors.New("invalid AcceptVouchers: only a payment can accept vouchers")
+	}
 	amount, err := c.amountOf(ctx, "Amount", r.Amount, r.Asset)
 	if err != nil {
 		return RequestResult{}, err
@@ -93,6 +103,8 @@ func (c *Client) createRequest(ctx context.Context, r CheckoutRequest, kind wire
 	if terms.needsOffer() {
 		if at, err := c.readTime(ctx); err != nil {
 			return RequestResult{}, err
+		} else if r.AcceptVouchers && at.protocol < vouchersProtocol {
+			return RequestResult{}, fmt.Errorf("AcceptVouchers needs protocol 6, but the network has %d", at.protocol)
 		} else if at.protocol < checkoutProtocol {
 			return RequestResult{}, fmt.Errorf("a return URL, a hold or a mandate needs protocol 5, but the network has %d", at.protocol)
 		}

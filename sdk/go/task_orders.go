@@ -54,14 +54,7 @@ func (c *Client) GetOrder(ctx context.Context, payee wire.AccountID, order strin
 	if err := checkAccount("payee", payee); err != nil {
 		return OrderState{}, err
 	}
-	type answer struct {
-		Status                           OrderStatus
-		Checkout                         *checkoutRecord
-		Held, Paid, Refunded, Refundable wire.Amount
-		Payment                          string
-	}
-	query := url.Values{"account": {payee.String()}, "order": {order}}
-	found, err := read(requireCurrent(ctx), c, request{path: "/v1/shop-order", query: query}, anyAnswer[answer])
+	found, err := c.readOrder(requireCurrent(ctx), payee, order)
 	if err != nil {
 		return OrderState{}, err
 	}
@@ -81,6 +74,18 @@ func (c *Client) GetOrder(ctx context.Context, payee wire.AccountID, order strin
 		state.Link = c.linkOf(*checkout)
 	}
 	return state, nil
+}
+
+type orderRecord struct {
+	Status                           OrderStatus
+	Checkout                         *checkoutRecord
+	Held, Paid, Refunded, Refundable wire.Amount
+	Payment                          string
+}
+
+func (c *Client) readOrder(ctx context.Context, payee wire.AccountID, order string) (orderRecord, error) {
+	query := url.Values{"account": {payee.String()}, "order": {order}}
+	return read(ctx, c, request{path: "/v1/shop-order", query: query}, anyAnswer[orderRecord])
 }
 
 // checkoutPlan is what the node tells a shop to send. The ledger refuses that if the order has changed since.
@@ -108,6 +113,8 @@ func (c *Client) plan(ctx context.Context, terms checkoutTerms) (checkoutPlan, e
 		query.Set("arrears", fmt.Sprint(terms.Arrears))
 	}
 	switch kind := terms.kind.(type) {
+	case wire.CheckoutKindWithVouchers:
+		query.Set("accept_vouchers", "true")
 	case wire.CheckoutKindHold:
 		query.Set("hold_for", fmt.Sprint(kind.Lasts))
 	case wire.CheckoutKindMandate:

@@ -3,6 +3,9 @@ package syndictest_test
 import (
 	"fmt"
 	"math"
+	"os"
+	"os/exec"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -53,6 +56,66 @@ func order(t *testing.T, w world) {
 		Payee: shop.ID, Payment: expectState("paid 12.00 0.00 12.00").Payment, Amount: "5", IdempotencyKey: "refund 7", Signers: shop.Signers(),
 	}))
 	expectState("paid 12.00 5.00 7.00")
+}
+
+// run runs the command syndic, which lies beside the node's program.
+func (w world) run(t *testing.T, arguments ...string) {
+	t.Helper()
+	directory, _ := filepath.Split(os.Getenv("SYNDIC_DEV_PROGRAM"))
+	command := exec.CommandContext(t.Context(), directory+"syndic", arguments...)
+	command.Env = []string{"SYNDIC_NODE=" + w.URL}
+	if output, err := command.CombinedOutput(); err != nil {
+		t.Fatalf("syndic %v: %v: %s", arguments, err, output)
+	}
+}
+
+func vouchers(t *testing.T, w world) {
+	ctx, client, shop := t.Context(), w.Client(), w.Account(t, "shop")
+	issuer := "--key=" + filepath.Join(w.Directory, "keys", "AB.key")
+	give := func(asset, worth, units string) {
+		w.run(t, "voucher", "create", asset, worth, "--issuer=AB", "--name="+asset, "--for=90d",
+			"--redeemers="+shop.ID.String(), "--fund="+shop.ID.String(), "--key="+shop.KeyFile, issuer)
+		w.run(t, "asset", "mint", asset, units, "--to="+w.payer.ID.String(), issuer)
+	}
+	give("TEA", "--worth=5 DEM", "1")
+	give("CARD", "--balance=DEM", "30")
+	refund := func(key, amount string, outcome syndic.TaskOutcome, code string) syndic.TaskResult {
+		t.Helper()
+		result, err := client.RefundOrder(ctx, syndic.RefundOrderRequest{
+			Payee: shop.ID, Order: "order 8", Amount: amount, IdempotencyKey: key, Signers: shop.Signers(),
+		})
+		if (err == nil) != result.IsDone() || result.Outcome == "" {
+			t.Fatalf("got %v, %v", result, err)
+		}
+		expectResult(t, result, outcome, code)
+		return result
+	}
+	basket := syndic.CheckoutRequest{
+		Payee: shop.ID, Order: "order 8", Reference: "8", Asset: "DEM", Amount: "48", AcceptVouchers: true, Signers: shop.Signers(),
+	}
+	asked := must(client.RequestPayment(ctx, basket))
+	expectResult(t, must(client.RequestPayment(ctx, basket)).TaskResult, syndic.TaskAlreadyDone, "")
+	if hold, err := client.RequestHold(ctx, basket, 0); err == nil || hold.Outcome != "" {
+		t.Errorf("a hold that accepts vouchers gave %v, %v", hold, err)
+	}
+	refund("a", "", syndic.TaskRefused, "order_not_paid")
+	w.run(t, "request", "pay", asked.Link, "--voucher=CARD", "--voucher=TEA", "--by="+w.payer.ID.String(), "--key="+w.payer.KeyFile)
+	w.expectAvailable(t, "87.00")
+
+	first, again := refund("a", "35", syndic.TaskDone, ""), refund("a", "35", syndic.TaskAlreadyDone, "")
+	if *again.Transaction != *first.Transaction {
+		t.Errorf("got %v after %v", again, first)
+	}
+	w.expectAvailable(t, "92.00")
+	refund("a", "1", syndic.TaskKeyConflict, "idempotency_key_conflict")
+	refund("b", "10", syndic.TaskRefused, "refund_splits_voucher")
+	refund("b", "14", syndic.TaskRefused, "return_exceeds_payment")
+	refund("b", "", syndic.TaskDone, "")
+	refund("b", "", syndic.TaskAlreadyDone, "")
+	w.expectAvailable(t, "100.00")
+	if state := must(client.GetOrder(ctx, shop.ID, "order 8")); state.Status != syndic.OrderRefunded || state.Paid != "48.00" {
+		t.Errorf("got %v", state)
+	}
 }
 
 func subscription(t *testing.T, w world) {

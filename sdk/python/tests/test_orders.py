@@ -34,13 +34,23 @@ class Shop:
         self.ask = partial(self.client.request_payment, **self.terms)
         self.order = partial(self.client.get_order, payee=self.own.id, order="7")
 
-    def complete(self, action: str, result: RequestResult) -> None:
-        """The customer's `syndic request pay` or `accept`."""
-        command = [Path(os.environ["SYNDIC_BIN"], "syndic"), "request", action, str(result.require_done().link)]
+    def run(self, *arguments: str) -> None:
+        command = [Path(os.environ["SYNDIC_BIN"], "syndic"), *arguments]
         time = self.network._control("GET", "clock")["chain_time"]
         environment = {"SYNDIC_NODE": self.network.url, **({"SYNDIC_CHAIN_TIME": time} if time else {})}
-        options = [f"--by={self.customer.id}", f"--key={self.customer.key_file}"]
-        subprocess.run([*map(str, command), *options], env=environment, stdin=subprocess.DEVNULL, check=True)
+        subprocess.run(list(map(str, command)), env=environment, stdin=subprocess.DEVNULL, check=True)
+
+    def complete(self, action: str, result: RequestResult, *options: str) -> None:
+        """The customer's `syndic request pay` or `accept`."""
+        payer = [f"--by={self.customer.id}", f"--key={self.customer.key_file}"]
+        self.run("request", action, str(result.require_done().link), *payer, *options)
+
+    def give(self, asset: str, worth: str, units: str) -> None:
+        """Gives the customer a voucher or gift card of the shop."""
+        issuer = f"--key={self.network.genesis_file.parent / 'keys/AB.key'}"
+        terms = ["--issuer=AB", f"--name={asset}", "--for=90d", f"--redeemers={self.own.id}", f"--fund={self.own.id}"]
+        self.run("voucher", "create", asset, worth, *terms, issuer, f"--key={self.own.key_file}")
+        self.run("asset", "mint", asset, units, f"--to={self.customer.id}", issuer)
 
     def status(self, result: RequestResult) -> str:
         return self.client.request_outcome(request=str(result.request)).status
@@ -98,6 +108,37 @@ def test_a_paid_order_gets_no_link_and_says_what_is_left_to_refund(shop: Shop) -
     state = shop.order()
     assert (state.status, state.payer, state.link) == ("paid", shop.customer.id, None)
     assert [state.amount, state.paid, state.refunded, state.refundable] == list(map(Decimal, [10, 10, 4, 6]))
+
+
+def test_an_order_is_paid_with_a_card_a_voucher_and_money_and_refunded_to_each(shop: Shop) -> None:
+    shop.give("TEA", "--worth=5 DEM", "1")
+    shop.give("CARD", "--balance=DEM", "30")
+    refund = partial(shop.client.refund_order, payee=shop.own.id, order="7", signers=shop.own.key)
+    ask = partial(shop.ask, order="7", amount="48", return_url=None, accept_vouchers=True)
+    asked = ask()
+    assert ask().request == asked.request
+    assert ending(refund(idempotency_key="a")) == ("refused", "order_not_paid")
+    shop.complete("pay", asked, "--voucher=CARD", "--voucher=TEA")
+    assert (shop.order().paid, shop.client.balance(shop.own.id, "DEM").available) == (Decimal(48), 1300)
+
+    first, again = refund(idempotency_key="a", amount="35"), refund(idempotency_key="a", amount="35")
+    assert (first.outcome, again.outcome, again.transaction) == ("done", "already_done", first.transaction)
+    assert ending(refund(idempotency_key="a", amount="1")) == ("key_conflict", "idempotency_key_conflict")
+    assert ending(refund(idempotency_key="b", amount="10")) == ("refused", "refund_splits_voucher")
+    assert ending(refund(idempotency_key="b", amount="14")) == ("refused", "return_exceeds_payment")
+    assert [refund(idempotency_key="b").outcome for _ in range(2)] == ["done", "already_done"]
+    assert (shop.order().status, shop.order().refunded) == ("refunded", Decimal(48))
+    held = [shop.client.balance(shop.customer.id, asset).available for asset in ("DEM", "CARD", "TEA")]
+    assert held == [100_000_000, 3000, 1]
+
+
+def test_refunds_of_an_order_in_money_that_run_at_once_are_each_made_once(shop: Shop) -> None:
+    shop.complete("pay", shop.ask(order="7"))
+    refund = partial(shop.client.refund_order, payee=shop.own.id, order="7", amount="3", signers=shop.own.key)
+    with ThreadPoolExecutor(3) as pool:
+        race = list(pool.map(lambda key: refund(idempotency_key=key), "aab"))
+    assert sorted(str(each.outcome) for each in race) == ["already_done", "done", "done"]
+    assert shop.order().refunded == Decimal(6)
 
 
 def test_an_order_keeps_the_link_of_a_hold_and_says_what_is_held(shop: Shop) -> None:

@@ -117,6 +117,11 @@ export class TaskClient extends Client {
     return checkout.getOrder(this.ledger(), request);
   }
 
+  /** Refunds a paid order: first its gift cards, then its money, and last its vouchers, whole. The payee signs. */
+  refundOrder(request: requests.RefundOrderRequest): Promise<TaskResult> {
+    return checkout.refundOrder(this.ledger(), request);
+  }
+
   /** Ends an open request. The payee signs. */
   cancelRequest(request: requests.CancelRequestRequest): Promise<TaskResult> {
     return checkout.cancelRequest(this.ledger(), request);

@@ -159,3 +159,31 @@ test("the timeout ends a task's reads, and keeps time for each node", { timeout:
   await assert.rejects(client.pay({ ...payment, timeout: { milliseconds: 1 } }), /timed out/);
   assert.deepEqual([...asked], nodes);
 });
+
+test('a plan must only refund the payment, and no more than was asked', async () => {
+  const id = `${FIRST}:4`;
+  const money = (of: string): sdk.Instruction => ({
+    type: 'PaymentReturn',
+    original: { id: of, payer: ALICE, payee: BOB, asset: 'DEM', amount: 900n, time: 0n },
+    action: { type: 'Return', amount: 300n, sequence: 1 },
+    code: '',
+    reason: '',
+  });
+  const refund = (...planned: sdk.Instruction[]): Promise<sdk.TaskResult> => {
+    const encoded = planned.map((each) => sdk.toHex(sdk.encode(sdk.codecs.Instruction, each)));
+    const { client } = scriptedClient(applied, undefined, undefined, {
+      '/v1/shop-order': () => ({ checkout: { kind: 'payment', asset: 'DEM' }, payment: id }),
+      '/v1/refund-plan': () => ({ status: 'ready', encoded: `0${planned.length}${encoded.join('')}` }),
+    });
+    return client.refundOrder({ payee: BOB, order: '7', amount: '5.99', signers, idempotencyKey: 'r' });
+  };
+  assert.equal((await refund(money(id))).outcome, 'done');
+  await assert.rejects(refund(money(id), money(id)), /no refund/);
+  await assert.rejects(refund(money(`${FIRST}:3`)), /no refund/);
+  await assert.rejects(refund(money(id), { type: 'RequestCancel', request: id }), /no refund/);
+});
+
+test('vouchers need protocol 6', async () => {
+  const terms = { payee: BOB, order: '7', reference: '7', asset: 'DEM', amount: '9', signers, acceptVouchers: true };
+  await assert.rejects(scriptedClient(applied).client.requestPayment(terms), /acceptVouchers needs protocol 6/);
+});

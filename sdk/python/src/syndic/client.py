@@ -150,6 +150,7 @@ class Client:
     request_mandate = _blocking(Tasks.request_mandate)
     request_outcome = _blocking(Tasks.request_outcome)
     get_order = _blocking(Tasks.get_order)
+    refund_order = _blocking(Tasks.refund_order)
     cancel_request = _blocking(Tasks.cancel_request)
     return_payment = _blocking(Tasks.return_payment)
     issue_voucher = _blocking(Tasks.issue_voucher)

@@ -138,14 +138,16 @@ export interface RequestPaymentRequest extends TaskOptions {
   validFor?: Duration | undefined;
   /** The shop's order, in 1 to 128 bytes. It has at most one payable link, and needs no `idempotencyKey`. */
   order?: string | undefined;
+  /** Lets the customer's vouchers and gift cards pay any part of the amount. It needs protocol 6. */
+  acceptVouchers?: boolean | undefined;
 }
 
-export interface RequestHoldRequest extends RequestPaymentRequest {
+export interface RequestHoldRequest extends Omit<RequestPaymentRequest, 'acceptVouchers'> {
   /** How long the hold lasts after the request's deadline. The default is 7 days. */
   holdFor?: Duration | undefined;
 }
 
-export interface RequestMandateRequest extends RequestPaymentRequest {
+export interface RequestMandateRequest extends Omit<RequestPaymentRequest, 'acceptVouchers'> {
   /** `amount` is the limit of each such period. The default is `month`. */
   period?: Api['PeriodText'] | undefined;
   /** The IANA time zone whose days begin the periods, such as `Europe/Berlin`. It needs protocol 6. */
@@ -161,6 +163,13 @@ export type KeyOrOrder<Request extends RequestPaymentRequest> =
 export interface GetOrderRequest extends Pick<TaskOptions, 'signal'> {
   payee: string;
   order: string;
+}
+
+export interface RefundOrderRequest extends TaskOptions {
+  payee: string;
+  order: string;
+  /** The default is all that is left. */
+  amount?: string | undefined;
 }
 
 export interface RequestOutcomeRequest extends Pick<TaskOptions, 'signal'> {

@@ -25,7 +25,40 @@ const statusOf = async ({ request = '' }: sdk.RequestResult): Promise<string> =>
 
 const ending = ({ outcome, code }: sdk.TaskResult): string => [outcome, code].join(' ').trim();
 
-// It comes first, because the command needs the real clock.
+// The first two tests run commands, which need the real clock.
+test('an order is paid with a card, a voucher and money, and refunded to each', TIMEOUT, async () => {
+  const [shop, buyer] = [await network.newAccount({ balances: {} }), await network.newAccount()];
+  const { account: payee, signer: signers } = shop;
+  const syndic = (...parameters: string[]): Promise<string> => run('syndic', ...parameters, `--node=${network.url}`);
+  const issuer = `--key=${network.directory}/keys/AB.key`;
+  const terms = ['--issuer=AB', '--for=90d', `--redeemers=${payee}`, `--fund=${payee}`, `--key=${shop.keyFile}`];
+  const give = async (code: string, worth: string, units: string): Promise<void> => {
+    await syndic('voucher', 'create', code, `--name=${code}`, worth, ...terms, issuer);
+    await syndic('asset', 'mint', code, units, `--to=${buyer.account}`, issuer);
+  };
+  await Promise.all([give('TEA', '--worth=5 DEM', '1'), give('CARD', '--balance=DEM', '30')]);
+  const refund = (idempotencyKey: string, amount?: string): Promise<sdk.TaskResult> =>
+    client.refundOrder({ payee, order, amount, signers, idempotencyKey });
+  const basket = { payee, order, reference: 'ORDER-7', asset, amount: '48', signers, acceptVouchers: true };
+  const { request } = (await client.requestPayment(basket)).requireDone();
+  assert.equal((await client.requestPayment(basket)).request, request);
+  await assert.rejects(client.requestHold(basket), /unknown option acceptVouchers/);
+  assert.equal(ending(await refund('a')), 'refused order_not_paid');
+  const payer = [`--by=${buyer.account}`, `--key=${buyer.keyFile}`];
+  await syndic('request', 'pay', request, '--voucher=CARD', '--voucher=TEA', ...payer);
+  assert.equal((await client.getOrder({ payee, order })).paid, '48.00');
+  assert.equal((await client.statement({ account: payee, asset })).closing, '13.00');
+
+  const [first, again] = [await refund('a', '35'), await refund('a', '35')];
+  assert.deepEqual([first.outcome, again.outcome, again.transaction], ['done', 'already_done', first.transaction]);
+  assert.equal(ending(await refund('a', '1')), 'key_conflict idempotency_key_conflict');
+  assert.equal(ending(await refund('b', '10')), 'refused refund_splits_voucher');
+  assert.equal(ending(await refund('b', '14')), 'refused return_exceeds_payment');
+  assert.deepEqual([await refund('b'), await refund('b')].map(ending), ['done', 'already_done']);
+  const { status, refunded } = await client.getOrder({ payee, order });
+  assert.deepEqual([status, refunded], ['refunded', '48.00']);
+});
+
 test('a subscription renews on its day', TIMEOUT, async () => {
   const shop = await newShop();
   const terms = { ...shop, order, period: 'week', timeZone: 'America/Panama', arrears: 1 } as const;

@@ -1,17 +1,17 @@
 """The tasks for a checkout: ask a customer for a payment, a hold or a mandate, and learn the outcome."""
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import partial
 from typing import Any
 
-from syndic import _json, instructions, wire
+from syndic import _json, codec, instructions, wire
 from syndic._identifiers import AccountId
 from syndic._session import Moment, Session
 from syndic._tasks import values
-from syndic._tasks.call import CALL_AGAIN, TIMEOUT, Call, TaskGroup, timed
+from syndic._tasks.call import CALL_AGAIN, TIMEOUT, Call, TaskGroup, already_done, key_conflict, refused, timed
 from syndic._tasks.values import Account, Amount, Signers
 from syndic._transport import require_subject
 from syndic.amounts import from_minor_units
@@ -21,9 +21,13 @@ from syndic.tasks import OrderState, RequestOutcome, RequestResult, TaskOutcome,
 VALIDITY = timedelta(minutes=30)
 REFERENCE_BYTES_MAX = 36
 OFFERS_SINCE = 5
+VOUCHERS_SINCE = 6
+INSTRUCTIONS = codec.List(64, wire.INSTRUCTION)
 PERIODS = {each.name.lower().replace("_", "-"): each for each in wire.Period}
 #: How often a call follows a new plan after the order has changed under it.
 PLANS_MAX = 4
+#: The refusals which mean that another refund came between a plan and its transaction.
+REFUNDED_SINCE = ("return_repeated", "return_exceeds_payment", "card_changed", "not_redeemed")
 ENDED = "an earlier call made this link, which has expired or was cancelled: name an `order` to get a new one"
 CANCEL_FIRST = "the first link may still be paid, so cancel it first, or name an `order`"
 
@@ -67,6 +71,49 @@ class _Order:
     payment: str | None = None
 
 
+@dataclass(frozen=True, kw_only=True)
+class _RefundPlan:
+    status: str
+    asset: str
+    decimals: int
+    refundable: int
+    transaction: str | None = None
+    encoded: str | None = None
+
+
+def _read_refund(payment: str, asked: int | None, document: Any) -> Sequence[wire.Instruction] | TaskResult:
+    """The instructions of a plan for a refund, or the result of one that has nothing to send."""
+    plan = _json.parse(_RefundPlan, document)
+    left = from_minor_units(plan.refundable, plan.decimals)
+    match plan.status:
+        case "ready":
+            planned = INSTRUCTIONS.decode(bytes.fromhex(plan.encoded or ""))
+            total = sum(_refunded_by(each, payment) for each in planned)
+            if asked is not None and total > asked:
+                raise ValueError("the plan refunds more than was asked for")
+            return planned
+        case "done":
+            return already_done(plan.transaction)
+        case "key-conflict":
+            return key_conflict(plan.transaction, "idempotency_key_conflict", ())
+        case "splits-voucher":
+            return refused("refund_splits_voucher", f"a voucher goes back only whole: refund less, or all {left}")
+    return refused("return_exceeds_payment", f"only {left} {plan.asset} can still be refunded")
+
+
+def _refunded_by(instruction: wire.Instruction, payment: str) -> int:
+    """The amount that an instruction states. Raises `ValueError` if it has no place in a refund of the payment."""
+    match instruction:
+        case wire.InstructionIdempotency() | wire.InstructionVoucherReverse():
+            return 0
+        case wire.InstructionCard(value=wire.CardInstructionRefund(amount=amount)):
+            return amount
+        case wire.InstructionPaymentReturn(value=own) if isinstance(own.action, wire.PaymentReturnActionReturn):
+            if f"{own.original.id.transaction.hex()}:{own.original.id.instruction}" == payment:
+                return own.action.amount
+    raise ValueError("the plan is no refund")
+
+
 def _was_overtaken(result: TaskResult) -> bool:
     """Whether another call, a payment or the deadline came between a plan and its transaction."""
     is_key_used = result.outcome in (TaskOutcome.ALREADY_DONE, TaskOutcome.KEY_CONFLICT)
@@ -97,6 +144,7 @@ def _plan_query(terms: wire.PaymentRequest, kind: wire.CheckoutKind, return_url:
         "return_url": return_url or None,
         "hold_for": kind.lasts if isinstance(kind, wire.CheckoutKindHold) else None,
         "period": next((name for name, each in PERIODS.items() if each is period), None),
+        "accept_vouchers": isinstance(kind, wire.CheckoutKindWithVouchers) or None,
     }
 
 
@@ -126,16 +174,22 @@ class CheckoutTasks(TaskGroup):
         return_url: str | None = None,
         valid_for: timedelta = VALIDITY,
         order: str | None = None,
+        accept_vouchers: bool = False,
         timeout: timedelta = TIMEOUT,
     ) -> RequestResult:
         """Asks for one payment, and gives the link for the customer. The payee signs.
 
         An `order` has at most one payable link: the call keeps, replaces or renews it, and needs no
         idempotency key. A paid order is refused with `order_paid`.
+
+        From protocol 6, `accept_vouchers` lets the customer's vouchers and gift cards pay any part of the amount.
         """
         call = self._call(signers, idempotency_key, order, timeout)
+        if not isinstance(accept_vouchers, bool):
+            raise TypeError(f"accept_vouchers must be a bool, not {type(accept_vouchers).__name__}")
+        kind = wire.CheckoutKindWithVouchers() if accept_vouchers else wire.CheckoutKindPayment()
         terms = await self._terms(payee, reference, asset, amount, note)
-        return await self._ask(call, terms, wire.CheckoutKindPayment(), return_url, valid_for, order)
+        return await self._ask(call, terms, kind, return_url, valid_for, order)
 
     @timed
     async def request_hold(
@@ -224,8 +278,7 @@ class CheckoutTasks(TaskGroup):
 
     async def get_order(self, *, payee: Account, order: str) -> OrderState:
         """The state of an order, with what was paid and refunded. One that never had a link is `unpaid`."""
-        query = {"account": AccountId.parse(payee), "order": _order_name(order)}
-        found = await self._transport.read("/v1/shop-order", query, partial(_json.parse, _Order))
+        found = await self._order(payee, order)
         checkout = found.checkout
         decimal = partial(from_minor_units, decimals=checkout.decimals if checkout else 0)
         return OrderState(
@@ -240,6 +293,49 @@ class CheckoutTasks(TaskGroup):
             refunded=decimal(found.refunded),
             refundable=decimal(found.refundable),
         )
+
+    @timed
+    async def refund_order(
+        self,
+        *,
+        payee: Account,
+        order: str,
+        signers: Signers,
+        idempotency_key: str,
+        amount: Amount | None = None,
+        timeout: timedelta = TIMEOUT,
+    ) -> TaskResult:
+        """Refunds `amount` of a paid order, or all that is left. The payee signs.
+
+        Its gift cards come first, then its money, and last its vouchers, which go back only whole.
+        """
+        call = Call(self, signers, idempotency_key, timeout)
+        found = await self._order(payee, order)
+        if not (found.checkout and found.checkout.kind == "payment" and found.payment):
+            return refused("order_not_paid", "no payment has paid this order")
+        asked = None if amount is None else await self._units("amount", amount, found.checkout.asset)
+        query = {
+            "account": AccountId.parse(payee),
+            "payment": found.payment,
+            "amount": asked,
+            "idempotency_key": call.key,
+        }
+
+        def build(planned: Sequence[wire.Instruction], _: Moment) -> Sequence[wire.Instruction]:
+            return planned
+
+        for _ in range(PLANS_MAX):
+            plan = await self._transport.read("/v1/refund-plan", query, partial(_read_refund, found.payment, asked))
+            if isinstance(plan, TaskResult):
+                return plan
+            result = await call.execute(partial(build, plan))
+            if not _was_overtaken(result) and result.code not in REFUNDED_SINCE:
+                return result
+        return TaskResult(outcome=TaskOutcome.UNKNOWN, message=f"other calls keep refunding the order: {CALL_AGAIN}")
+
+    async def _order(self, payee: Account, order: str) -> _Order:
+        query = {"account": AccountId.parse(payee), "order": _order_name(order)}
+        return await self._transport.read("/v1/shop-order", query, partial(_json.parse, _Order))
 
     def _call(self, signers: Signers, key: str | None, order: str | None, timeout: timedelta) -> Call:
         if key is None and order is None:
@@ -271,6 +367,8 @@ class CheckoutTasks(TaskGroup):
         arrears: int | None = None,
     ) -> RequestResult:
         duration = values.milliseconds("valid_for", valid_for)
+        if isinstance(kind, wire.CheckoutKindWithVouchers) and (await self._moment()).protocol < VOUCHERS_SINCE:
+            raise ValueError("accept_vouchers needs protocol 6")
 
         def create(utc_offset: int | None, moment: Moment) -> list[wire.Instruction]:
             creation = wire.InstructionRequestCreate(replace(terms, until=moment.now + duration))

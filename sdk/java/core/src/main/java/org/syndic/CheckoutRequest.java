@@ -31,6 +31,7 @@ public final class CheckoutRequest extends TaskRequest<CheckoutRequest> {
     private Optional<String> order = Optional.empty();
     private Optional<String> timeZone = Optional.empty();
     private int arrears;
+    private boolean acceptVouchers;
 
     /** Required. Sets the account that is paid. It signs. */
     public CheckoutRequest payee(AccountId value) {
@@ -114,6 +115,16 @@ public final class CheckoutRequest extends TaskRequest<CheckoutRequest> {
         return this;
     }
 
+    /** For a payment: sets whether the customer's vouchers and gift cards may pay any part. It needs protocol 6. */
+    public CheckoutRequest acceptVouchers(boolean value) {
+        acceptVouchers = value;
+        return this;
+    }
+
+    Wire.CheckoutKind paymentKind() {
+        return acceptVouchers ? new Wire.CheckoutKind.WithVouchers() : new Wire.CheckoutKind.Payment();
+    }
+
     @Override
     boolean usesKey() {
         return order.isEmpty();
@@ -122,9 +133,14 @@ public final class CheckoutRequest extends TaskRequest<CheckoutRequest> {
     RequestResult run(Task task, Wire.CheckoutKind kind) {
         var owner = new Wire.Actor.Account(Arguments.required("payee", payee));
         Arguments.name("reference", reference, REFERENCE_BYTES_MAX);
+        if (acceptVouchers && !(kind instanceof Wire.CheckoutKind.WithVouchers)) {
+            throw new IllegalArgumentException("acceptVouchers: only a payment can accept vouchers");
+        }
         Amount units = task.amount("amount", amount, Arguments.required("asset", asset));
-        if (needsOffer(kind) && task.protocol() < 5) {
-            throw new IllegalArgumentException("a return URL, a hold or a mandate needs protocol 5");
+        if (needsOffer(kind) && task.protocol() < (acceptVouchers ? 6 : 5)) {
+            throw new IllegalArgumentException(acceptVouchers
+                    ? "acceptVouchers needs protocol 6"
+                    : "a return URL, a hold or a mandate needs protocol 5");
         }
         if (order.isPresent()) {
             return ShopOrders.link(
@@ -162,6 +178,9 @@ public final class CheckoutRequest extends TaskRequest<CheckoutRequest> {
                 .forEach((name, text) -> text.ifPresent(present -> query.put(name, present)));
         if (arrears > 0) {
             query.put("arrears", arrears);
+        }
+        if (acceptVouchers) {
+            query.put("accept_vouchers", true);
         }
         if (kind instanceof Wire.CheckoutKind.Hold hold) {
             query.put("hold_for", hold.lasts());

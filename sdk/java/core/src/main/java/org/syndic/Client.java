@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.syndic.api.Account;
 import org.syndic.api.Asset;
 import org.syndic.api.Balance;
@@ -167,7 +166,7 @@ public final class Client {
 
     /** Asks for a payment, and returns the link for the customer. */
     public RequestResult requestPayment(CheckoutRequest request) {
-        return request.run(request.start(tasks), new Wire.CheckoutKind.Payment());
+        return request.run(request.start(tasks), request.paymentKind());
     }
 
     /** Asks for a hold that lasts for 7 days after the request's deadline. */
@@ -199,6 +198,11 @@ public final class Client {
     /** Returns the state of the order that a {@link CheckoutRequest} has named. One without a link is unpaid. */
     public OrderState getOrder(AccountId payee, String order) {
         return ShopOrders.state(tasks.transport(), payee, order);
+    }
+
+    /** Refunds a paid order: first its gift cards, then its money, and last its vouchers, which go back only whole. */
+    public TaskResult refundOrder(RefundOrderRequest request) {
+        return request.run(request.start(tasks));
     }
 
     /** Ends an open request. */
@@ -360,11 +364,7 @@ public final class Client {
         return Holds.find(transport, id);
     }
 
-    /**
-     * Opens an event stream.
-     *
-     * @throws CursorUnavailableException if no node has the events after the query's cursor
-     */
+    /** Opens an event stream. Throws {@link CursorUnavailableException} if no node has the events after its cursor. */
     public EventStream events(EventQuery query) {
         return new EventStream(transport, query);
     }
@@ -386,7 +386,7 @@ public final class Client {
 
     /** Reads any other route of the HTTP API, such as {@code /v1/mandates}, with the same failover and credentials. */
     public JsonNode get(String path, Map<String, ?> parameters) {
-        return transport.read(Request.get(path).with(parameters), Function.identity());
+        return transport.read(Request.get(path).with(parameters), json -> json);
     }
 
     /** Is like {@link #submit}, but stops at a dry-run refusal with one of the codes, even after a lost response. */

@@ -19,7 +19,7 @@ import org.syndic.wire.Wire;
 /** A shop's orders. The node says what to send, and the ledger refuses that if the order has changed since. */
 final class ShopOrders {
     /** How often a call follows a new plan after the order has changed under it. */
-    private static final int PLANS_MAX = 4;
+    static final int PLANS_MAX = 4;
 
     record Plan(
             boolean needsLink, Optional<Checkout> checkout, Optional<String> cancels, Optional<String> key,
@@ -31,10 +31,14 @@ final class ShopOrders {
 
     private ShopOrders() { }
 
-    static OrderState state(Transport transport, AccountId payee, String order) {
+    static ShopOrder read(Transport transport, AccountId payee, String order) {
         Request request = Request.get("/v1/shop-order").with("account", Arguments.required("payee", payee))
                 .with("order", Arguments.required("order", order));
-        ShopOrder found = transport.read(request, json -> Json.convert(json, ShopOrder.class));
+        return transport.read(request, json -> Json.convert(json, ShopOrder.class));
+    }
+
+    static OrderState state(Transport transport, AccountId payee, String order) {
+        ShopOrder found = read(transport, payee, order);
         Optional<Checkout> checkout = found.checkout();
         int decimals = checkout.map(Checkout::decimals).orElse(0);
         Optional<String> link = checkout.filter(own -> own.status() == RequestOutcome.Status.OPEN)
@@ -77,7 +81,7 @@ final class ShopOrders {
     }
 
     /** Returns whether another call, a payment or the deadline came between a plan and its transaction. */
-    private static boolean wasOvertaken(TaskResult result) {
+    static boolean wasOvertaken(TaskResult result) {
         return result.outcome() == TaskOutcome.ALREADY_DONE || result.outcome() == TaskOutcome.KEY_CONFLICT
                 || result.code().filter(Set.of("request_paid", "request_over")::contains).isPresent();
     }

@@ -3,8 +3,11 @@ package org.syndic.junit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -29,6 +32,7 @@ import org.syndic.OpenAccountRequest;
 import org.syndic.PayOutLine;
 import org.syndic.PayOutRequest;
 import org.syndic.PayRequest;
+import org.syndic.RefundOrderRequest;
 import org.syndic.ReturnPaymentRequest;
 import org.syndic.Signer;
 import org.syndic.task.AccountEvent;
@@ -154,6 +158,33 @@ class TasksNetworkTest {
     }
 
     @Test
+    void anOrderIsPaidWithACardAVoucherAndMoneyAndRefundedToEach() throws IOException, InterruptedException {
+        give("TEA", "--worth=5 DEM", "1");
+        give("CARD", "--balance=DEM", "30");
+        CheckoutRequest basket = checkout().order("order 7").amount("48").acceptVouchers(true);
+        String link = client.requestPayment(basket).requireDone().link().orElseThrow();
+        assertResult(TaskOutcome.ALREADY_DONE, "", client.requestPayment(basket).result());
+        assertThrows(IllegalArgumentException.class, () -> client.requestHold(basket));
+        assertResult(TaskOutcome.REFUSED, "order_not_paid", client.refundOrder(orderRefund("a")));
+        syndic("request", "pay", link, "--voucher=CARD", "--voucher=TEA", "--by=" + payer.id(),
+                "--key=" + payer.keyFile());
+        assertOrder("PAID 48.00 0.00 48.00");
+        assertReceived("13.00");
+
+        TaskResult first = client.refundOrder(orderRefund("a").amount("35")).requireDone();
+        TaskResult again = client.refundOrder(orderRefund("a").amount("35"));
+        assertResult(TaskOutcome.ALREADY_DONE, "", again);
+        assertEquals(first.transaction(), again.transaction());
+        assertReceived("8.00");
+        assertResult(TaskOutcome.KEY_CONFLICT, "idempotency_key_conflict", client.refundOrder(orderRefund("a")));
+        assertResult(TaskOutcome.REFUSED, "refund_splits_voucher", client.refundOrder(orderRefund("b").amount("10")));
+        assertResult(TaskOutcome.REFUSED, "return_exceeds_payment", client.refundOrder(orderRefund("b").amount("14")));
+        assertResult(TaskOutcome.DONE, "", client.refundOrder(orderRefund("b")));
+        assertResult(TaskOutcome.ALREADY_DONE, "", client.refundOrder(orderRefund("b")));
+        assertOrder("REFUNDED 48.00 48.00 0.00");
+    }
+
+    @Test
     void thePeriodsOfASubscriptionBeginWithTheDaysOfItsTimeZone() {
         CheckoutRequest plan = checkout().timeZone("Asia/Kolkata").arrears(2).idempotencyKey("club");
         RequestResult asked = client.requestMandate(plan, Wire.Period.HALF_YEAR).requireDone();
@@ -197,6 +228,32 @@ class TasksNetworkTest {
     private ReturnPaymentRequest refund(String payment) {
         return new ReturnPaymentRequest().payee(payee.id()).payment(payment).idempotencyKey("refund")
                 .signers(payee.signer());
+    }
+
+    private RefundOrderRequest orderRefund(String key) {
+        return new RefundOrderRequest().payee(payee.id()).order("order 7").idempotencyKey(key).signers(payee.signer());
+    }
+
+    /** Gives the payer a voucher or gift card of the payee. */
+    private void give(String asset, String worth, String units) throws IOException, InterruptedException {
+        String issuer = "--key=" + NETWORK.genesisFile().resolveSibling("keys/AB.key");
+        syndic("voucher", "create", asset, worth, "--issuer=AB", "--name=" + asset, "--for=90d",
+                "--redeemers=" + payee.id(), "--fund=" + payee.id(), "--key=" + payee.keyFile(), issuer);
+        syndic("asset", "mint", asset, units, "--to=" + payer.id(), issuer);
+    }
+
+    /** Runs the command {@code syndic}, which lies beside the node's program, with the network's clock. */
+    private void syndic(String... arguments) throws IOException, InterruptedException {
+        Path node = Path.of(System.getenv().getOrDefault("SYNDIC_DEV_PROGRAM", "syndic-node"));
+        var builder = new ProcessBuilder(node.resolveSibling("syndic").toString()).redirectErrorStream(true);
+        builder.command().addAll(List.of(arguments));
+        builder.environment().clear();
+        builder.environment().put("SYNDIC_NODE", NETWORK.url());
+        Optional.ofNullable(client.get("/dev/clock", Map.of()).path("chain_time").textValue())
+                .ifPresent(time -> builder.environment().put("SYNDIC_CHAIN_TIME", time));
+        Process process = builder.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), output);
     }
 
     /** Returns the mandate that a customer's wallet grants for the subscription. */
