@@ -86,7 +86,8 @@ browserTest('a refund to a card belongs to its own till and day, and no sold car
   await shows(page, report);
 
   const { page: desk } = await open('merchant#/sales', { identity: shop });
-  await shows(desk, 'Gift cards without a till record €50.00 Paid by gift card €20.00 Refunds to gift cards €20.00');
+  await shows(desk, 'Gift cards sold €50.00 Gift cards spent €0.00 Gift cards still owed today €50.00');
+  await shows(desk, 'Gift cards without a till record');
   await shows(desk, `Front counter · ${sale('A')} €50.00`, `Back counter · ${sale('B')} €6.00`);
   await review(desk, 'desk-sales-cards');
 });

@@ -1,8 +1,9 @@
 // Steps that the till's tests share.
-import { generateSigner, toHex } from '@syndic/sdk';
+import { generateSigner, type Instruction, toHex } from '@syndic/sdk';
 import type { Page } from 'playwright-core';
 import { tillGrants } from '../app/cashier/till-keys.ts';
-import { derivePaymentCode, grantPaymentCode } from '../app/shared/payment-code.ts';
+import { derivePaymentCode, grantPaymentCode, voucherSeedsOf } from '../app/shared/payment-code.ts';
+import { publicKeyOf } from '../app/shared/secrets.ts';
 import { api, type Holder, network, newAccount, newMerchant, newVoucher, send } from './harness/index.ts';
 import { fill, press, shows } from './shop-steps.ts';
 
@@ -15,7 +16,7 @@ export async function setUp() {
   return { shop, customer, card, ...(await addTill(shop, card, 'Front counter')) };
 }
 
-export async function addTill(shop: Holder, card: string | undefined, label: string) {
+export async function addTill(shop: Holder, card: string | undefined, label: string, points?: string) {
   const key = await generateSigner();
   const grants = tillGrants({
     owner: shop.account,
@@ -25,6 +26,7 @@ export async function addTill(shop: Holder, card: string | undefined, label: str
     canReturn: true,
     refundLimits: [{ asset: network.currency, amount: REFUND_LIMIT }],
     cardLimits: card ? [{ asset: card, amount: 10_000n }] : [],
+    pointLimits: points ? [{ asset: points, amount: 1000n }] : [],
   });
   await send(grants, [shop.signer]);
   return { key, link: `cashier#pair=${shop.account}.${toHex(key.seed)}` };
@@ -41,6 +43,25 @@ export async function paymentCodes({ seed, account, signer }: Holder) {
     [signer],
   );
   return codes;
+}
+
+/** A payment code with vouchers, each given with its units. */
+export async function codeWith({ seed, account, signer }: Holder, vouchers: [string, bigint][]) {
+  const until = Date.now() + 600_000;
+  const code = derivePaymentCode(seed, account, until, network.chain);
+  const keys = voucherSeedsOf(code).map((each) => publicKeyOf(each));
+  const shows = vouchers.map(
+    ([asset, amount], index): Instruction => ({
+      type: 'VoucherShow',
+      from: account,
+      asset,
+      amount,
+      code: keys[index] ?? '',
+      until: BigInt(until),
+    }),
+  );
+  await send([grantPaymentCode(code, { asset: network.currency, limit: 3000n, until }), ...shows], [signer]);
+  return code;
 }
 
 export const recordsOf = async ({ account }: Holder) =>

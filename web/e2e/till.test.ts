@@ -145,7 +145,7 @@ browserTest(
 
     await press(page, 'Today');
     await shows(page, 'Paid by gift card €3.00 1 payment', 'Wallet payments €12.00 1 payment');
-    await shows(page, 'Voucher discounts €0.00', 'returned €5.00');
+    await shows(page, 'Voucher discounts €5.00 1 voucher', 'Vouchers returned €5.00 1 voucher');
     await review(page, 'till-today');
   },
 );

@@ -16,6 +16,7 @@ import {
   journalChanged,
   journalStart,
   loadCloses,
+  loadRecord,
   loadRecords,
   type SaleRecord,
 } from './journal.ts';
@@ -201,6 +202,15 @@ export async function synchronize(till: Till): Promise<CopyStatus> {
     error = failure;
   }
   return { unsent: (await uploads(till)).length, isPartial: (await lastDownload(till))?.isPartial ?? false, error };
+}
+
+/** Waits until the bank has a sale, if this node keeps the shop's records. */
+export async function sendRecord(till: Till, sale: Sale): Promise<void> {
+  if (!(await isAtOwnBank(till))) return;
+  await exclusively(async () => {
+    const record = await loadRecord(till.account, sale);
+    if (record && !record.sent && record.inheritedAt === undefined) await sendSale(till, record);
+  });
 }
 
 /** The store lists a sale by its own time, so only this finds another browser's refunds of old sales. */

@@ -10,8 +10,10 @@ import { Button, ConfirmSheet, ErrorNotice, Field, Form, Notice, Select, Sheet, 
 import { Scanner } from '../shared/ui/scanner.tsx';
 import { AmountField } from './amount-field.tsx';
 import type { AmountName } from './amounts.ts';
+import type { Rule } from './awards.ts';
 import { useSteps } from './bill-steps.ts';
 import { BalanceSheet } from './card-balance.tsx';
+import { CustomerSheet, Earning } from './earning.tsx';
 import { splitScan, useKeyboardScanner } from './keyboard-scanner.ts';
 import { Lines, type Removal, RemoveSheet } from './lines.tsx';
 import { chargeOf, dueOf, isStarted, isTotalFixed, newSale, type Sale, type SoldCard, type Step } from './sale.ts';
@@ -69,16 +71,17 @@ const PAYMENTS_MAX = 20;
 
 interface BillProps extends SaleProps {
   units: SaleUnit[];
+  rule: Rule | undefined;
   /** Shows the sale at once, and stores it afterwards. */
   edit: (sale: Sale) => void;
   code: string;
   setCode: (code: string) => void;
 }
 
-type OpenSheet = 'camera' | 'card' | 'void' | { balanceOf: string } | Removal;
+type OpenSheet = 'camera' | 'card' | 'void' | 'customer' | { balanceOf: string } | Removal;
 
 export function Bill(props: BillProps) {
-  const { till, sale, units, advance, edit, code, setCode } = props;
+  const { till, sale, units, rule, advance, edit, code, setCode } = props;
   const root = useRef<HTMLDivElement>(null);
   const [sheet, setSheet] = useState<OpenSheet>();
   const isFixed = isTotalFixed(sale);
@@ -141,6 +144,14 @@ export function Bill(props: BillProps) {
         {!isFixed && amountField('total')}
         {isStarted(sale) && <Lines sale={sale} isTotalEditable={!isFixed} onRemove={setSheet} />}
         {isDue && sale.payments.length + 1 < PAYMENTS_MAX && amountField('tendered')}
+        {rule?.currency === sale.unit.asset && (
+          <Earning
+            sale={sale}
+            rule={rule}
+            onAdd={() => setSheet('customer')}
+            onRemove={() => edit({ ...sale, customer: undefined })}
+          />
+        )}
         <SaleDetails sale={sale} units={units} edit={edit} />
       </section>
       <div class="stack">
@@ -171,7 +182,11 @@ export function Bill(props: BillProps) {
         </ConfirmSheet>
       )}
       {sheet && (
-        <BillSheet {...{ till, sale, advance, sheet, setSheet }} onScan={(text) => scanned(text)} begin={steps.begin} />
+        <BillSheet
+          {...{ till, sale, advance, edit, sheet, setSheet }}
+          onScan={(text) => scanned(text)}
+          begin={steps.begin}
+        />
       )}
     </div>
   );
@@ -200,9 +215,6 @@ interface CodeProps {
 function CodeEntry({ sale, code, busy, onValue, onCamera, onSubmit }: CodeProps) {
   return (
     <section class="card stack">
-      <Button kind={isStarted(sale) ? 'secondary' : 'primary'} icon="scan" block onClick={onCamera}>
-        {t.camera}
-      </Button>
       <Form onSubmit={onSubmit}>
         <Field
           label={t.code}
@@ -214,16 +226,21 @@ function CodeEntry({ sale, code, busy, onValue, onCamera, onSubmit }: CodeProps)
           value={code}
           onValue={onValue}
         />
-        <Button type="submit" kind="secondary" block busy={busy}>
-          {isPaymentCode(code) ? t.take(money(chargeOf(sale), sale.unit)) : t.redeem}
-        </Button>
+        <div class="till-pair">
+          <Button type="submit" kind="secondary" busy={busy}>
+            {isPaymentCode(code) ? t.take(money(chargeOf(sale), sale.unit)) : t.redeem}
+          </Button>
+          <Button kind={isStarted(sale) ? 'secondary' : 'primary'} icon="scan" onClick={onCamera}>
+            {t.camera}
+          </Button>
+        </div>
       </Form>
     </section>
   );
 }
 
 function SaleActions({ till, sale, onOpen }: { till: Till; sale: Sale; onOpen: (sheet: OpenSheet) => void }) {
-  const canSell = till.cardSigner !== undefined && sale.payments.length === 0 && sale.cards.length < CARDS_MAX;
+  const canSell = till.canSellCards && sale.payments.length === 0 && sale.cards.length < CARDS_MAX;
   return (
     <div class="till-pair">
       {canSell && (
@@ -240,14 +257,14 @@ function SaleActions({ till, sale, onOpen }: { till: Till; sale: Sale; onOpen: (
   );
 }
 
-interface BillSheetProps extends SaleProps {
+interface BillSheetProps extends SaleProps, Pick<BillProps, 'edit'> {
   sheet: OpenSheet;
   setSheet: (sheet: undefined) => void;
   onScan: (text: string) => void;
   begin: (step: Step, onEnd: () => void) => void;
 }
 
-function BillSheet({ till, sale, advance, sheet, setSheet, onScan, begin }: BillSheetProps) {
+function BillSheet({ till, sale, advance, edit, sheet, setSheet, onScan, begin }: BillSheetProps) {
   const close = (): void => setSheet(undefined);
   if (sheet === 'camera') {
     return (
@@ -260,6 +277,13 @@ function BillSheet({ till, sale, advance, sheet, setSheet, onScan, begin }: Bill
     // The sheet stays until the next screen is there, so that a second tap cannot hit what lies beneath it.
     const add = (card: SoldCard): void => begin({ name: 'issuing', card }, close);
     return <SellCardSheet till={till} sale={sale} onAdd={add} onClose={close} />;
+  }
+  if (sheet === 'customer') {
+    const name = (customer: string): void => {
+      edit({ ...sale, customer });
+      close();
+    };
+    return <CustomerSheet till={till} onCustomer={name} onClose={close} />;
   }
   if (sheet === 'void') {
     const next = (): void => void advance(newSale(till, sale.currency)).then(close);

@@ -1,4 +1,4 @@
-// What only a shop's history knows about its gift cards: how each was cancelled, and each refund to one.
+// What only a shop's history knows about its gift cards: how each was cancelled.
 import type { Api } from '@syndic/sdk';
 import { instructionsOf } from '../shared/instructions.ts';
 import { cached } from '../shared/ledger.ts';
@@ -19,23 +19,17 @@ export interface Cancellation extends Event {
   replacement?: string;
 }
 
-/** Without an amount, it reversed all that was left. `paid` is what was left before it. */
-type Refund = Event & { code: string; amount?: string; paid?: string };
-
 export interface CardHistory {
   cancellations: Cancellation[];
-  /** Newest first, with the reversals of other vouchers. */
-  refunds: Refund[];
   lacksContent: boolean;
   /** The last pruned height, if the period reaches back that far. */
   missingThrough?: string;
 }
 
-type Step = { kind: string } & Partial<Record<'gift' | 'card' | 'code' | 'key' | 'amount' | 'paid', string>>;
+type Step = { kind: string } & Partial<Record<'gift' | 'card' | 'key', string>>;
 
 /** History entries have sentences, not instructions. Those of the node that serves this page select what to read. */
-const SENTENCES =
-  /^(return the unclaimed rest of gift|cancel gift card|refund .* of redemption|reverse the redemption) /;
+const SENTENCES = /^(return the unclaimed rest of gift|cancel gift card) /;
 
 const contents = new Map<string, Promise<Step[]>>();
 
@@ -48,14 +42,12 @@ async function add({ client }: Reader, history: CardHistory, { transaction, time
     contents.delete(transaction);
     history.lacksContent = true;
   }
-  for (const [index, { kind, gift, card = gift, code, amount, paid }] of [...steps.entries()].reverse()) {
+  for (const [index, { kind, gift, card = gift }] of [...steps.entries()].reverse()) {
     if (card && (kind === 'gift-return' || kind === 'card-cancel')) {
       const next = steps[index + 1];
       const replacement = next?.kind === 'card-issue' ? next.card : undefined;
       const isForCash = steps.some(({ key }) => key === cashKeyOf(card));
       history.cancellations.push({ transaction, time, card, isForCash, replacement });
-    } else if (code && (kind === 'card-refund' || kind === 'voucher-reverse')) {
-      history.refunds.push({ transaction, time, code, amount, paid });
     }
   }
 }
@@ -64,7 +56,7 @@ const isWanted = ({ state, meaning }: Api['HistoryPage']['entries'][number]): bo
   state === 'applied' && (meaning.length === 0 || meaning.some((sentence) => SENTENCES.test(sentence)));
 
 export async function loadCardHistory(shop: Reader, from: number): Promise<CardHistory> {
-  const history: CardHistory = { cancellations: [], refunds: [], lacksContent: false };
+  const history: CardHistory = { cancellations: [], lacksContent: false };
   const path = { account: shop.account };
   let before: string | undefined;
   do {

@@ -10,8 +10,9 @@ import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { ownNetwork } from '../shared/network.ts';
 import { acknowledge, submitOnce } from '../shared/once.ts';
-import { Button, ErrorNotice, Icon, Notice, ResultScreen } from '../shared/ui/index.ts';
+import { Button, ErrorNotice, Icon, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
 import { QrCode } from '../shared/ui/qr.tsx';
+import { partsOf } from './code-vouchers.ts';
 import { followPull } from './pull.ts';
 import { atBill, atStep, chargeOf, type CodeHolder, type Sale } from './sale.ts';
 import type { Till } from './session.ts';
@@ -30,6 +31,10 @@ const t = defineMessages(
     again: 'Show a new code',
     confirm: 'Ask the customer to confirm on their phone',
     aboveLimit: (until: string) => `The amount is above the limit of the payment code. Waiting until ${until}.`,
+    withVouchers: 'The customer’s vouchers and gift cards can pay a part of it.',
+    unredeemed: (names: string) =>
+      `Not redeemed, and not deducted from this amount: ${names}. ` +
+      'To redeem, stop waiting and scan each by its own code.',
     pulling: 'Waiting for the customer’s bank…',
     pullingHint: 'If you stop waiting, a payment that arrives later goes back to the customer.',
     scanInstead: 'The amount is above the limit of the payment code. Ask the customer to scan this code instead.',
@@ -47,6 +52,8 @@ const t = defineMessages(
     again: '重新生成收款码',
     confirm: '请顾客在手机上确认付款',
     aboveLimit: (until) => `金额超过付款码的免确认限额，请顾客在 ${until} 前确认。`,
+    withVouchers: '顾客可用卡券或礼品卡支付其中一部分。',
+    unredeemed: (names) => `${names} 未核销，也未从该金额中扣除。如需使用，请取消收款后单独扫描券码。`,
     pulling: '等待顾客的银行处理…',
     pullingHint: '取消收款后，迟到的款项将自动退还顾客。',
     scanInstead: '金额超过付款码的免确认限额，请顾客改扫此收款码。',
@@ -63,28 +70,28 @@ const CONFIRM_WITHIN = 3 * 60 * 1000;
 const loadOutcome = ({ client }: Till, request: string): Promise<Api['Checkout']> =>
   client.get('/v1/checkouts/{request}', { path: { request } });
 
-function requestFor(till: Till, sale: Sale, holder: CodeHolder | undefined): Instruction {
+function requestFor(till: Till, sale: Sale, holder: CodeHolder | undefined): Instruction[] {
   const { asset } = sale.unit;
   const terms = { type: 'RequestCreate', to: till.account, asset, amount: chargeOf(sale), times: 1 } as const;
-  if (!holder) return { ...terms, reference: sale.number, note: '', until: BigInt(ledgerNow() + VALID_FOR) };
+  if (!holder) return [{ ...terms, reference: sale.number, note: '', until: BigInt(ledgerNow() + VALID_FOR) }];
   const until = BigInt(ledgerNow() + CONFIRM_WITHIN);
-  return { ...terms, from: holder.account, reference: holder.reference, note: sale.number, until };
+  const request = { ...terms, from: holder.account, reference: holder.reference, note: sale.number, until };
+  const offer = { type: 'Offer', payee: till.account, kind: { type: 'WithVouchers' }, returnUrl: '' } as const;
+  return holder.acceptsVouchers ? [request, { type: 'Checkout', value: offer }] : [request];
 }
 
-const afterPayment = (till: Till, sale: Sale, request: Api['Checkout']): Promise<Sale> =>
-  withWalletPayment(till, sale, {
-    amount: request.amount ?? '0',
-    at: Number(request.done_at),
-    payer: request.payer,
-    reference: request.reference,
-  });
+async function afterPayment(till: Till, sale: Sale, request: Api['Checkout']): Promise<Sale> {
+  const { vouchers, money: amount } = await partsOf(till, request);
+  const paid = { amount, at: Number(request.done_at), payer: request.payer, reference: request.reference };
+  return withWalletPayment(till, sale, paid, vouchers);
+}
 
 type ChargeProps = SaleProps & { holder?: CodeHolder; pull?: string; isAboveLimit?: boolean };
 
 export function Requesting({ till, sale, advance, attempt, holder, pull }: ChargeProps & { attempt: number }) {
   const work = useLoad(async () => {
     const id = `charge:${sale.number}:${attempt}`;
-    const build = () => ({ instructions: [requestFor(till, sale, holder)], signers: [till.signer] });
+    const build = () => ({ instructions: requestFor(till, sale, holder), signers: [till.signer] });
     const outcome = await submitOnce({ scope: 'cashier', id, since: attempt, build });
     if (outcome.state === 'applied') {
       await advance({ ...sale, step: { name: 'waiting', request: paymentId(outcome.transaction, 0), holder, pull } });
@@ -149,6 +156,12 @@ export function Waiting(props: ChargeProps & { request: string }) {
       {isAboveLimit && <Notice tone="warning">{t.scanInstead}</Notice>}
       <h2>{pull ? t.pulling : heading}</h2>
       <p class="amount">{money(chargeOf(sale), sale.unit)}</p>
+      {holder?.acceptsVouchers && <p>{t.withVouchers}</p>}
+      {holder?.unredeemed?.[0] !== undefined && (
+        <Notice tone="warning">
+          <Text>{t.unredeemed(holder.unredeemed.join(', '))}</Text>
+        </Notice>
+      )}
       {!showsCode && <Icon name="clock" />}
       {showsCode && network.data && <QrCode text={codeOf(till, sale, request, network.data)} label={t.code} />}
       <p class="muted" role="status">

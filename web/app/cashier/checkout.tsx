@@ -7,6 +7,7 @@ import { Empty, Loaded, Notice, toast } from '../shared/ui/index.ts';
 import { Bill } from './bill.tsx';
 import { Requesting, Waiting } from './charge.tsx';
 import { Collecting, Declined } from './collect.tsx';
+import { useRule } from './earning.tsx';
 import { recordIfPaid } from './journal.ts';
 import { useKeyboardScanner } from './keyboard-scanner.ts';
 import { Paid } from './paid.tsx';
@@ -54,6 +55,7 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
   const [sale, setSale] = useState(first);
   const [code, setCode] = useState('');
   const [notice, setNotice] = useState<'elsewhere' | 'dropped'>();
+  const rule = useRule(till);
   const ownRevision = useRef(first.revision);
   const { step } = sale;
   const edit = (next: Sale): void => {
@@ -105,7 +107,7 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
       return (
         <>
           {notice && <Notice tone="warning">{t[notice]}</Notice>}
-          <Bill key={sale.id} {...shared} units={units} edit={edit} code={code} setCode={setCode} />
+          <Bill key={sale.id} {...shared} units={units} rule={rule} edit={edit} code={code} setCode={setCode} />
         </>
       );
     case 'redeeming':

@@ -1,9 +1,10 @@
 // Closes the day: shows the takings since the last close, takes the cash count, and keeps the report.
 import { useState } from 'preact/hooks';
+import { UserError } from '../shared/errors.ts';
 import { decimalText, money, parseAmount, type Unit } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { Button, ErrorNotice, Facts, Field, Form, Loaded, Notice, Sheet } from '../shared/ui/index.ts';
+import { Button, Checkbox, ErrorNotice, Facts, Field, Form, Loaded, Notice, Sheet } from '../shared/ui/index.ts';
 import { saveClose } from './bank-copy.ts';
 import { closeSlip, exportClose, periodSection, signedMoney, tillSections, unitsOf } from './day-report.ts';
 import { type CashCount, type Close, eventsOf, expectedCash, isCash, loadUnclosed, totalsOf } from './day.ts';
@@ -11,6 +12,7 @@ import { recordIfPaid } from './journal.ts';
 import { Paper, PrintablePaper } from './paper.tsx';
 import { isStarted, loadSale } from './sale.ts';
 import { loadUnits, type Till } from './session.ts';
+import { words } from './words.ts';
 
 const t = defineMessages(
   {
@@ -23,6 +25,8 @@ const t = defineMessages(
     expected: 'Cash expected',
     difference: 'Difference',
     explain: 'No money moves. Later sales belong to the next report.',
+    anyway: 'Close with an incomplete report',
+    undecided: 'Tick the box to close with an incomplete report, or ask your bank first.',
     confirm: 'Confirm and close',
     closed: 'Day closed',
     export: 'Export CSV',
@@ -37,6 +41,8 @@ const t = defineMessages(
     expected: '应有现金',
     difference: '差额',
     explain: '日结不涉及资金变动。此后的交易计入下一张日结单。',
+    anyway: '数据不完整，仍然日结',
+    undecided: '如仍要日结，请先勾选；也可以先联系银行。',
     confirm: '确认日结',
     closed: '日结完成',
     export: '导出 CSV',
@@ -73,6 +79,7 @@ interface CountFormProps {
 function CountForm({ till, draft: { last, close, units }, onClosed }: CountFormProps) {
   const [texts, setTexts] = useState<Record<string, string>>({});
   const [isTried, setTried] = useState(false);
+  const [isAccepted, setAccepted] = useState(false);
   const lastFloat = ({ asset, decimals }: Unit): string =>
     decimalText(last?.cash.find(({ unit }) => unit.asset === asset)?.float ?? 0, decimals);
   const textOf = (name: 'float' | 'counted', unit: Unit): string =>
@@ -86,6 +93,7 @@ function CountForm({ till, draft: { last, close, units }, onClosed }: CountFormP
   const confirm = useAction(async () => {
     setTried(true);
     if (cash.length < units.length) return;
+    if (close.isIncomplete && !isAccepted) throw new UserError(t.undecided);
     await saveClose(till, { ...close, cash });
     onClosed({ ...close, cash });
   });
@@ -119,6 +127,12 @@ function CountForm({ till, draft: { last, close, units }, onClosed }: CountFormP
           </div>
         );
       })}
+      {close.isIncomplete && (
+        <>
+          <Notice tone="warning">{words.incomplete}</Notice>
+          <Checkbox label={t.anyway} checked={isAccepted} onValue={setAccepted} />
+        </>
+      )}
       <p class="muted small">{t.explain}</p>
       <ErrorNotice error={confirm.error} />
       <Button type="submit" kind="primary" block busy={confirm.busy}>

@@ -1,19 +1,36 @@
 // Takes what is due with the customer's payment code. The ledger lets a code pay once, and only up to its limit.
+// The vouchers that the wallet presented with the code are redeemed in the same transaction.
+import type { Api } from '@syndic/sdk';
 import { errorCode, RefusalError } from '../shared/errors.ts';
 import { dateTime, money } from '../shared/format.ts';
-import { useLoad } from '../shared/hooks.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { chainId } from '../shared/ledger.ts';
+import { chainId, ledger } from '../shared/ledger.ts';
 import { acknowledge, type Outcome, submitOnce } from '../shared/once.ts';
-import { type PaymentCode, payWithCode, readPaymentCode } from '../shared/payment-code.ts';
-import { signerOf } from '../shared/secrets.ts';
+import { type PaymentCode, readPaymentCode } from '../shared/payment-code.ts';
 import { Button, ErrorNotice, Facts, ResultScreen, Text } from '../shared/ui/index.ts';
+import { draftOf, planPayment, presentedWith } from './code-vouchers.ts';
 import { Lines } from './lines.tsx';
-import { atBill, atStep, chargeOf, type CollectingStep, type Decline, loadSale, type Sale } from './sale.ts';
+import { refusalFrom } from './redeem.ts';
+import {
+  atBill,
+  atStep,
+  chargeOf,
+  type CodeHolder,
+  type CodePlan,
+  type CollectingStep,
+  type Decline,
+  dueOf,
+  isStarted,
+  loadSale,
+  type Sale,
+  totalOf,
+} from './sale.ts';
 import type { Till } from './session.ts';
-import { withWalletPayment } from './standing.ts';
+import { ifUnchanged, withWalletPayment } from './standing.ts';
 import { isReceived, loadBookings, saleNumberOf } from './takings.ts';
 import type { SaleProps } from './tenders.tsx';
+import { reasonText } from './verdict.tsx';
 import { words } from './words.ts';
 
 const t = defineMessages(
@@ -28,6 +45,9 @@ const t = defineMessages(
     'not-sent': 'The payment did not reach the ledger. Scan the code again.',
     'no-answer': 'The customer’s bank did not answer. Ask for another way to pay.',
     ledger: 'The payment was refused. Ask for another way to pay.',
+    leftOut: 'A voucher cannot be used',
+    ask: 'Nothing has been charged or redeemed yet. Ask the customer whether to pay without it.',
+    without: (amount: string) => `Take ${amount} without it`,
     earlier: 'It paid this shop',
     when: 'When',
   },
@@ -42,6 +62,9 @@ const t = defineMessages(
     'not-sent': '请求未能送达，没有扣款，请重新扫码。',
     'no-answer': '顾客的银行没有响应，请改用其他支付方式。',
     ledger: '付款被拒绝，请改用其他支付方式。',
+    leftOut: '有卡券无法使用',
+    ask: '尚未扣款或核销。请询问顾客是否不用该券直接付款。',
+    without: (amount) => `不用该券，收款 ${amount}`,
     earlier: '已向本店支付',
     when: '付款时间',
   },
@@ -49,6 +72,11 @@ const t = defineMessages(
 
 async function findPayment(till: Till, { account, reference }: PaymentCode) {
   return (await loadBookings(till, { counterparty: account, end_to_end_id: reference })).find(isReceived);
+}
+
+async function earlierPayment(till: Till, code: PaymentCode) {
+  const paid = await findPayment(till, code);
+  return paid && { amount: paid.amount, unit: paid.unit, at: paid.time, sale: saleNumberOf(paid) };
 }
 
 async function declineOf(till: Till, code: PaymentCode, error: unknown): Promise<Decline> {
@@ -63,10 +91,9 @@ async function declineOf(till: Till, code: PaymentCode, error: unknown): Promise
     case 'key_expired':
     case 'unauthorised':
     case 'no_account': {
-      const paid = await findPayment(till, code);
-      if (!paid) return { reason: error.refusal.code === 'payment_code_used' ? 'used' : 'expired' };
-      const earlier = { amount: paid.amount, unit: paid.unit, at: paid.time, sale: saleNumberOf(paid) };
-      return { reason: 'used', earlier };
+      const earlier = await earlierPayment(till, code);
+      const isUsed = earlier !== undefined || error.refusal.code === 'payment_code_used';
+      return isUsed ? { reason: 'used', earlier } : { reason: 'expired' };
     }
     default:
       // The ledger's message could describe the customer's account.
@@ -74,38 +101,117 @@ async function declineOf(till: Till, code: PaymentCode, error: unknown): Promise
   }
 }
 
-async function afterOutcome(till: Till, sale: Sale, code: PaymentCode, outcome: Outcome): Promise<Sale> {
-  const { account, reference } = code;
-  const amount = String(chargeOf(sale));
-  const paidAt = (at: string | undefined) =>
-    withWalletPayment(till, sale, { amount, at: Number(at), payer: account, reference });
-  if (outcome.state === 'applied') return paidAt(outcome.status?.time);
-  if (outcome.state === 'unknown') {
-    const paid = await findPayment(till, code);
-    if (paid?.amount === amount && saleNumberOf(paid) === sale.number) return paidAt(paid.time);
+async function withPlan(till: Till, sale: Sale, code: PaymentCode, step: CollectingStep): Promise<Sale> {
+  const presented = await presentedWith(code);
+  // If its vouchers have paid a whole bill, the code's key is unused, and the ledger would let it pay another.
+  if (presented.some(({ status }) => status !== 'open')) {
+    return atStep(sale, { name: 'declined', decline: { reason: 'used', earlier: await earlierPayment(till, code) } });
   }
-  if (errorCode(outcome.error) === 'payment_code_limit' && till.canCharge) {
-    return atStep(sale, { name: 'requesting', attempt: Date.now(), holder: { account, reference } });
-  }
-  return atStep(sale, { name: 'declined', decline: await declineOf(till, code, outcome.error) });
+  return atStep(sale, { ...step, plan: planPayment(till, sale, presented, step.refused ?? {}) });
 }
 
-export function Collecting({ till, sale, advance, step }: SaleProps & { step: CollectingStep }) {
+/** When a transaction that the node has forgotten was applied, if it was. */
+async function timeOfPayment(till: Till, sale: Sale, code: PaymentCode, { money }: CodePlan) {
+  if (money === '0') {
+    const isOwn = (shown: Api['ShownVoucher']) => shown.redeemed_by === till.account && shown.sale === sale.number;
+    return (await presentedWith(code)).find(isOwn)?.redeemed_at;
+  }
+  const paid = await findPayment(till, code);
+  return paid?.amount === money && saleNumberOf(paid) === sale.number ? paid.time : undefined;
+}
+
+/** The ledger applies a request's vouchers to its whole amount, so that must be the whole bill, without sold cards. */
+async function holderOf(sale: Sale, { account, reference }: PaymentCode, plan: CodePlan): Promise<CodeHolder> {
+  const isWholeBill = !isStarted(sale) && chargeOf(sale) === dueOf(sale);
+  const acceptsVouchers = isWholeBill && (await ledger.status()).protocol.in_force >= 6;
+  if (acceptsVouchers) return { account, reference, acceptsVouchers };
+  return { account, reference, unredeemed: plan.vouchers.map(({ voucher }) => voucher.name) };
+}
+
+async function afterOutcome(props: CollectingProps, code: PaymentCode, plan: CodePlan, outcome: Outcome) {
+  const { till, sale, step } = props;
+  const { state, status, error } = outcome;
+  const at = state === 'unknown' ? await timeOfPayment(till, sale, code, plan) : status?.time;
+  if (state === 'applied' || at !== undefined) {
+    // After a reload, another node may answer, to which the vouchers would still look unused.
+    if (status?.height) ledger.requireHeight(status.height);
+    const paid = { amount: plan.money, at: Number(at), payer: code.account, reference: code.reference };
+    const vouchers = plan.vouchers.map(({ voucher }) => voucher);
+    return withWalletPayment(till, sale, paid, vouchers);
+  }
+  if (errorCode(error) === 'payment_code_limit' && till.canCharge) {
+    return atStep(sale, { name: 'requesting', attempt: Date.now(), holder: await holderOf(sale, code, plan) });
+  }
+  const refusal = error instanceof RefusalError ? (error.refusal as Partial<Api['Refusal']>) : undefined;
+  const unusable = plan.vouchers[refusal?.instruction ?? -1]?.voucher;
+  if (unusable) {
+    const refused = { ...step.refused, [unusable.code]: refusalFrom(error) };
+    return atStep(sale, { name: 'collecting', code: step.code, attempt: Date.now(), refused });
+  }
+  return atStep(sale, { name: 'declined', decline: await declineOf(till, code, error) });
+}
+
+type CollectingProps = SaleProps & { step: CollectingStep };
+
+export function Collecting(props: CollectingProps) {
+  const { plan, isConfirmed } = props.step;
+  return plan && plan.leftOut.length > 0 && !isConfirmed ? <LeftOut {...props} plan={plan} /> : <Taking {...props} />;
+}
+
+function Taking(props: CollectingProps) {
+  const { till, sale, advance, step } = props;
+  const { plan, attempt } = step;
   const work = useLoad(async () => {
     // Another tab may have seen this code declined, and the customer may since have paid in another way.
     if ((await loadSale(till.account))?.revision !== sale.revision) return advance(sale);
     const code = readPaymentCode(step.code, await chainId());
-    const id = `charge:${code.reference}:${step.attempt}`;
-    const payment = { to: till.account, asset: sale.unit.asset, amount: chargeOf(sale), remittance: sale.number };
-    const build = async () => ({ instructions: [payWithCode(code, payment)], signers: [await signerOf(code.seed)] });
-    const outcome = await submitOnce({ scope: 'cashier', id, since: step.attempt, build });
-    await advance(await afterOutcome(till, sale, code, outcome));
+    if (!plan) return advance(await withPlan(till, sale, code, step));
+    const id = `charge:${code.reference}:${attempt}`;
+    const build = () => draftOf(till, sale, code, plan);
+    const outcome = await submitOnce({ scope: 'cashier', id, since: attempt, build });
+    await advance(await afterOutcome(props, code, plan, outcome));
     await acknowledge('cashier', id);
-  }, [step.attempt]);
+  }, [attempt, plan === undefined]);
   return (
-    <ResultScreen tone="pending" title={t.collecting} amount={money(chargeOf(sale), sale.unit)}>
+    <ResultScreen tone="pending" title={t.collecting} amount={money(plan?.money ?? chargeOf(sale), sale.unit)}>
       <p>{t.wait}</p>
       <ErrorNotice error={work.error} onRetry={work.reload} />
+    </ResultScreen>
+  );
+}
+
+function LeftOut({ till, sale, advance, step, plan }: CollectingProps & { plan: CodePlan }) {
+  const agree = useAction(async () =>
+    advance(await ifUnchanged(till, sale, (each) => atStep(each, { ...step, isConfirmed: true }))),
+  );
+  return (
+    <ResultScreen tone="warning" title={t.leftOut}>
+      {plan.leftOut.map(({ name, refusal }, index) => (
+        <p key={index}>
+          <strong>
+            <Text>{name}</Text>
+          </strong>
+          <br />
+          {reasonText(refusal, sale)}
+        </p>
+      ))}
+      <p>{t.ask}</p>
+      <Facts
+        items={[
+          [words.total, money(totalOf(sale), sale.unit)],
+          ...plan.vouchers.map(({ voucher: { code, name, paid } }) => [
+            <Text key={code}>{name}</Text>,
+            `−${money(paid, sale.unit)}`,
+          ]),
+        ]}
+      />
+      <ErrorNotice error={agree.error} />
+      <Button block busy={agree.busy} onClick={() => agree.run()}>
+        {t.without(money(plan.money, sale.unit))}
+      </Button>
+      <Button kind="secondary" block busy={agree.busy} onClick={() => void advance(atBill(sale))}>
+        {words.backToSale}
+      </Button>
     </ResultScreen>
   );
 }

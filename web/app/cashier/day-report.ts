@@ -2,10 +2,10 @@
 import { csv, download } from '../shared/files.ts';
 import { dateTime, decimalText, money, type Unit } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { type Close, expectedCash, type Kind, KINDS, netOf, signOf, type Total } from './day.ts';
+import { type Close, expectedCash, type Item, type Kind, KINDS, netOf, signOf, type Total } from './day.ts';
 import type { Slip } from './paper.tsx';
 
-export const kindNames = defineMessages<Record<Kind, string>>(
+export const kindNames = defineMessages<Record<Kind | Item, string>>(
   {
     cash: 'Cash',
     cashRefund: 'Cash refunds',
@@ -20,6 +20,10 @@ export const kindNames = defineMessages<Record<Kind, string>>(
     voucherReturned: 'Vouchers redeemed and returned',
     card: 'Gift cards sold',
     void: 'Voided sales',
+    partner: 'Paid by partners',
+    partnerRefund: 'Refunds to partners',
+    refundReturned: 'Refunds that came back',
+    discountReturned: 'Vouchers returned',
   },
   {
     cash: '现金',
@@ -35,6 +39,10 @@ export const kindNames = defineMessages<Record<Kind, string>>(
     voucherReturned: '核销后退券',
     card: '售出礼品卡',
     void: '作废订单',
+    partner: '合作商家支付',
+    partnerRefund: '退还合作商家',
+    refundReturned: '被退回的退款',
+    discountReturned: '退券',
   },
 );
 
@@ -43,6 +51,8 @@ const t = defineMessages(
     title: (shop: string) => `${shop}: day report`,
     from: 'From',
     until: 'Until',
+    incomplete: 'Incomplete',
+    missing: 'Payments on the ledger may be missing',
     thisTill: (name: string) => `${name} (this till)`,
     otherTill: (name: string) => `${name} (without cash and card terminal)`,
     noTill: 'Not at a till',
@@ -59,6 +69,8 @@ const t = defineMessages(
     title: (shop) => `${shop} 日结单`,
     from: '开始时间',
     until: '截止时间',
+    incomplete: '数据不完整',
+    missing: '账本上的收付款可能缺失',
     thisTill: (name) => `${name}（本机）`,
     otherTill: (name) => `${name}（不含现金和刷卡）`,
     noTill: '非收银台收款',
@@ -79,8 +91,10 @@ export const unitsOf = (totals: { unit: Unit }[]): Unit[] => [
   ...new Map(totals.map(({ unit }) => [unit.asset, unit])).values(),
 ];
 
-const signed = ({ kind, amount }: Total): bigint =>
-  signOf(kind) < 0n || kind === 'cardRefund' ? -BigInt(amount) : BigInt(amount);
+const signed = ({ kind, item, amount }: Total): bigint =>
+  signOf(kind) < 0n || kind === 'cardRefund' || item === 'discountReturned' ? -BigInt(amount) : BigInt(amount);
+
+export const labelOf = ({ kind, item }: Pick<Total, 'kind' | 'item'>): string => kindNames[item ?? kind];
 
 export const signedMoney = (amount: bigint, unit: Unit): string =>
   amount < 0n ? `−${money(-amount, unit)}` : money(amount, unit);
@@ -89,8 +103,9 @@ export function tillRows(totals: Total[]): Section['rows'] {
   const row = (total: Total) =>
     total.kind === 'void'
       ? ([kindNames.void, String(total.count)] as const)
-      : ([t.counted(kindNames[total.kind], total.count), signedMoney(signed(total), total.unit)] as const);
-  const sorted = KINDS.flatMap((kind) => totals.filter((total) => total.kind === kind));
+      : ([t.counted(labelOf(total), total.count), signedMoney(signed(total), total.unit)] as const);
+  const byItem = [...totals].sort(({ item: left = '' }, { item: right = '' }) => left.localeCompare(right));
+  const sorted = KINDS.flatMap((kind) => byItem.filter((total) => total.kind === kind));
   return [
     ...sorted.filter(({ kind }) => signOf(kind) !== 0n).map(row),
     ...unitsOf(totals).map((unit) => [t.net, signedMoney(netOf(totals, unit.asset), unit)] as const),
@@ -112,10 +127,11 @@ export function tillSections(figures: Figures): Section[] {
     .filter(({ rows }) => rows.length > 0);
 }
 
-export const periodSection = ({ from, until }: Pick<Close, 'from' | 'until'>): Section => ({
+export const periodSection = ({ from, until, isIncomplete }: Pick<Close, 'from' | 'until' | 'isIncomplete'>): Section => ({
   rows: [
     [t.from, dateTime(from.journal)],
     [t.until, dateTime(until.journal)],
+    ...(isIncomplete ? [[t.incomplete, t.missing] as const] : []),
   ],
 });
 
@@ -150,8 +166,9 @@ export function exportClose(close: Close): void {
     asset,
   ];
   const rows = [
-    ...close.totals.map((each) => row(each.tag, kindNames[each.kind], String(each.count), signed(each), each.unit)),
+    ...close.totals.map((each) => row(each.tag, labelOf(each), String(each.count), signed(each), each.unit)),
     ...drawerLines(close).map(({ label, amount, unit }) => row(close.tag, label, '', amount, unit)),
+    ...(close.isIncomplete ? [[from, until, '', `${t.incomplete}: ${t.missing}`, '', '', '']] : []),
   ];
   download(`day-${until.slice(0, 10)}-${close.tag}.csv`, csv([t.columns, ...rows]), 'text/csv');
 }

@@ -1,27 +1,16 @@
 // The takings of a period by till and tender, and the closes that end the periods.
+// The node's report has what is on the ledger, and the journal has this till's cash, card terminal and sold cards.
 // On the ledger, each period begins where the previous one ended. A sale at the counter can reach the bank after its
 // period has ended, so each close lists those that it counted, and the next one takes all the others.
+import type { Api } from '@syndic/sdk';
 import type { Unit } from '../shared/format.ts';
-import { cached, ledger, ledgerNow } from '../shared/ledger.ts';
+import { ledger, ledgerNow, unitOf } from '../shared/ledger.ts';
 import { downloadAll, restore } from './bank-copy.ts';
-import { loadCardRefunds } from './card-refunds.ts';
-import { cardAssetsOf } from './catalogue.ts';
 import { journalStart, loadCloses, loadRecords, type SaleRecord } from './journal.ts';
-import { tagIn } from './sale.ts';
-import { loadKeys, type Till } from './session.ts';
-import {
-  isReceived,
-  isRefund,
-  loadBookings,
-  loadRedemptions,
-  type Payment,
-  type Reader,
-  saleNumberOf,
-  startOfDay,
-  sum,
-} from './takings.ts';
-import { isTillKey, tagOf } from './till-keys.ts';
-import { loadNames } from './till-records.ts';
+import { loadLines } from './report.ts';
+import type { Till } from './session.ts';
+import { startOfDay, sum } from './takings.ts';
+import { tagOf } from './till-keys.ts';
 
 export const KINDS = [
   'cash',
@@ -40,10 +29,14 @@ export const KINDS = [
 ] as const;
 export type Kind = (typeof KINDS)[number];
 
+/** Divides a kind. Earlier releases would leave a new kind out of a stored close's sums. */
+export type Item = 'partner' | 'partnerRefund' | 'refundReturned' | 'discountReturned';
+
 export interface Entry {
   /** The till's tag; empty for money that names no till. */
   tag: string;
   kind: Kind;
+  item?: Item;
   unit: Unit;
   amount: string;
   at: number;
@@ -70,9 +63,11 @@ export interface Period {
   entries: Entry[];
   /** The names of the shop's tills, by their tags. */
   names: Record<string, string>;
+  /** The node lacked transactions of the period. */
+  isIncomplete?: true;
 }
 
-export type Total = Pick<Entry, 'tag' | 'kind' | 'unit' | 'amount'> & { count: number };
+export type Total = Pick<Entry, 'tag' | 'kind' | 'item' | 'unit' | 'amount'> & { count: number };
 
 export interface CashCount {
   unit: Unit;
@@ -139,61 +134,47 @@ export function eventsOf(entries: Entry[]): string | undefined {
   return events.length <= EVENTS_LENGTH_MAX ? events : undefined;
 }
 
-const signingTills = new Map<string, Promise<string>>();
+type Line = Api['ShopLine'];
 
-/** The tag of the till that signed a transaction, or none for other keys. An unknown key was revoked. */
-export const signingTill = (till: Reader, transaction: string, tills: string[]): Promise<string> =>
-  cached(signingTills, transaction, async () => {
-    const { account, client } = till;
-    const signers = (await client.find('/v1/transactions/{transaction}', { path: { transaction } }))?.content?.signers;
-    const known = signers?.find((key) => tills.includes(key));
-    if (known) return tagOf(known);
-    const [shop, keys] = await Promise.all([
-      client.get('/v1/accounts/{account}', { path: { account } }),
-      loadKeys(till),
-    ]);
-    const others = [...shop.keys, ...keys.filter((key) => !isTillKey(key))];
-    return tagOf(signers?.find((signer) => !others.some(({ key }) => key === signer)) ?? '');
-  });
+/** Nothing for the lines that are no takings, or that a till's journal has. */
+function kindOf({ kind, tender, code }: Line): Pick<Entry, 'kind' | 'item'> | undefined {
+  switch (kind) {
+    case 'sale':
+      if (tender === 'partner') return { kind: 'wallet', item: 'partner' };
+      return tender === 'wallet' ? { kind: 'wallet' } : undefined;
+    case 'refund':
+      if (tender === 'partner') return { kind: 'walletRefund', item: 'partnerRefund' };
+      // Only the cash that the desk gives for a cancelled card names a card.
+      return tender === 'wallet' ? { kind: 'walletRefund' } : code ? { kind: 'deskRefund' } : undefined;
+    case 'refund-returned':
+      return { kind: 'wallet', item: 'refundReturned' };
+    case 'discount':
+      return { kind: 'voucher' };
+    case 'discount-returned':
+      return { kind: 'voucherReturned', item: 'discountReturned' };
+    case 'card-spent':
+      return { kind: 'cardSpent' };
+    case 'card-refund':
+      return { kind: 'cardRefund' };
+    default:
+      return undefined;
+  }
+}
 
-async function ledgerEntries(till: Till, records: SaleRecord[], from: number): Promise<Entry[]> {
-  const [redemptions, bookings] = await Promise.all([loadRedemptions(till, { from }), loadBookings(till, { from })]);
-  const cardAssets = await cardAssetsOf(redemptions);
-  const numbers = new Map<string, string>();
-  for (const { sale } of records) {
-    numbers.set(sale.number, sale.number);
-    for (const { reference } of sale.payments) if (reference) numbers.set(reference, sale.number);
+async function entriesOf(till: Till, records: SaleRecord[], lines: Line[]): Promise<Entry[]> {
+  const [numbers, others] = [new Set(records.map(({ sale }) => sale.number)), till.otherTills.map(tagOf)];
+  const entries: Entry[] = [];
+  for (const line of lines) {
+    const kind = kindOf(line);
+    if (!kind) continue;
+    const { till: named = '', sale: number, returns, amount } = line;
+    // Only the journal knows who typed a sale number, and which sales this device made before it was paired again.
+    const isOwn = numbers.has(number ?? '') && !others.includes(named) && !isReturn(kind.kind);
+    const [unit, id] = [await unitOf(line.asset), line.code ?? (returns ?? line.id).split('.')[0]];
+    const name = kind.kind === 'deskRefund' ? undefined : line.name;
+    entries.push({ ...kind, tag: isOwn ? till.tag : named, unit, amount, at: Number(line.time), number, name, id });
   }
-  const tagFor = (number = ''): string => (numbers.has(number) ? till.tag : (tagIn(number) ?? ''));
-  const ofBooking = (kind: Kind, booking: Payment): Entry => {
-    const { unit, amount, time, payment, returns, end_to_end_id = '' } = booking;
-    const number = numbers.get(end_to_end_id) ?? saleNumberOf(booking);
-    return { tag: tagFor(number), kind, unit, amount, at: Number(time), number, id: returns ?? payment };
-  };
-  const refunds: Entry[] = [];
-  const tills = [till.signer.publicKey, ...till.otherTills];
-  for (const refund of bookings.filter(isRefund)) {
-    refunds.push({
-      ...ofBooking('walletRefund', refund),
-      tag: await signingTill(till, refund.payment.slice(0, 64), tills),
-    });
-  }
-  const cards = await loadCardRefunds(till, from);
-  for (const { kind, transaction, unit, amount, time: at, sale: number, id } of cards.refunds) {
-    const tag = kind === 'cardRefund' ? await signingTill(till, transaction, tills) : '';
-    refunds.push({ tag, kind, unit, amount, at, number, id });
-  }
-  return [
-    ...redemptions
-      .filter(({ merchant }) => merchant === till.account)
-      .map((redemption): Entry => {
-        const { sale: number, status, asset, unit, at, name, code: id } = redemption;
-        const kind = cardAssets.includes(asset) ? 'cardSpent' : status === 'redeemed' ? 'voucher' : 'voucherReturned';
-        return { tag: tagFor(number), kind, unit, amount: cards.spentOf(redemption), at: Number(at), number, name, id };
-      }),
-    ...bookings.filter(isReceived).map((each) => ofBooking('wallet', each)),
-    ...refunds,
-  ];
+  return entries;
 }
 
 /** With `closes`, the period has all of the journal's entries that they lack, however early. */
@@ -203,19 +184,17 @@ async function loadPeriod(till: Till, startOf: (records: SaleRecord[]) => Bounda
   // Behind a balancer, another node may answer the reads.
   till.client.requireHeight(height);
   const end = { journal: ledgerNow() + 1, ledger: Number(block_time) + 1 };
-  const [records, keys] = await Promise.all([loadRecords(till), loadKeys(till)]);
+  const records = await loadRecords(till);
   const sold = records.filter(({ inheritedAt }) => inheritedAt === undefined);
   const from = startOf(sold);
   const until = { journal: Math.max(end.journal, from.journal + 1), ledger: Math.max(end.ledger, from.ledger) };
-  const booked = await ledgerEntries(till, sold, from.ledger);
+  const { lines, names, isIncomplete } = await loadLines(till, from.ledger, until.ledger);
   const journal = records.flatMap((record) => journalEntries(till.tag, record)).filter(({ at }) => at < until.journal);
   const entries = [
     ...(closes ? unreported(journal, closes) : journal.filter(({ at }) => at >= from.journal)),
-    ...booked.filter(({ at }) => at >= from.ledger && at < until.ledger),
-  ];
-  const tags = entries.map(({ tag }) => tag);
-  const names = await loadNames(till, keys, tags);
-  return { from, until, entries: entries.sort((left, right) => right.at - left.at), names };
+    ...(await entriesOf(till, sold, lines)),
+  ].sort((left, right) => right.at - left.at);
+  return { from, until, entries, names: { ...names, [till.tag]: till.label }, isIncomplete: isIncomplete || undefined };
 }
 
 const both = (time: number): Boundary => ({ journal: time, ledger: time });
@@ -239,9 +218,9 @@ export async function loadUnclosed(till: Till): Promise<Period & { last?: Close 
 
 export function totalsOf(entries: Entry[]): Total[] {
   const totals = new Map<string, Total>();
-  for (const { tag, kind, unit, amount } of entries) {
-    const key = `${tag}:${kind}:${unit.asset}`;
-    const before = totals.get(key) ?? { tag, kind, unit, amount: '0', count: 0 };
+  for (const { tag, kind, item, unit, amount } of entries) {
+    const key = `${tag}:${item ?? kind}:${unit.asset}`;
+    const before = totals.get(key) ?? { tag, kind, item, unit, amount: '0', count: 0 };
     const count = before.count + (amount.startsWith('-') ? -1 : 1);
     totals.set(key, { ...before, amount: String(sum([before.amount, amount])), count });
   }
@@ -260,6 +239,9 @@ const SIGNS: Partial<Record<Kind, bigint>> = {
 
 /** 1 for money received, -1 for a refund, and 0 for what is only noted, such as a discount. */
 export const signOf = (kind: Kind): bigint => SIGNS[kind] ?? 0n;
+
+export const isReturn = (kind: Kind): boolean =>
+  signOf(kind) < 0n || kind === 'cardRefund' || kind === 'voucherReturned';
 
 export const netOf = (totals: Total[], asset: string): bigint =>
   sum(totals.filter(({ unit }) => unit.asset === asset).map(({ kind, amount }) => signOf(kind) * BigInt(amount)));

@@ -1,7 +1,8 @@
 // Finds everything that belongs to a sale number, on the ledger and in the journals of this till and of former ones.
-import { ledgerNow } from '../shared/ledger.ts';
+import { ledger, ledgerNow } from '../shared/ledger.ts';
 import { findOrphans, restore } from './bank-copy.ts';
 import { loadRecords, type SaleRecord } from './journal.ts';
+import { loadLines } from './report.ts';
 import { byteLength, SALE_NUMBER_BYTES_MAX, tagIn } from './sale.ts';
 import type { Till } from './session.ts';
 import { type Refundable, refundableOf } from './standing.ts';
@@ -48,6 +49,22 @@ function searchStart(number: string): number {
   return inYear(year) <= now ? inYear(year) : inYear(year - 1);
 }
 
+/** The redemptions with which a wallet paid the till's request. The ledger has them under a number of the request's. */
+async function findCombined(till: Till, number: string, records: SaleRecord[], known: Redemption[]) {
+  let codes = records.flatMap(({ sale }) => sale.vouchers.map(({ code }) => code));
+  if (records.length === 0) {
+    const { protocol, block_time: latest } = await ledger.status();
+    if (protocol.in_force < 6) return [];
+    const { lines } = await loadLines(till, searchStart(number), Number(latest) + 1);
+    codes = lines.flatMap((line) => (line.sale === number && line.combined_payment ? (line.code ?? []) : []));
+  }
+  const load = async (code: string): Promise<Redemption[]> => {
+    const sale = (await ledger.find('/v1/shown/{code}', { path: { code } }))?.sale;
+    return sale ? (await loadRedemptions(till, { sale })).filter((each) => each.code === code) : [];
+  };
+  return (await Promise.all(codes.filter((code) => !known.some((each) => each.code === code)).map(load))).flat();
+}
+
 async function findNumber(till: Till, number: string, journal: SaleRecord[]): Promise<FoundSale> {
   const records = journal.filter(({ sale }) => sale.number === number);
   const references = records.flatMap(({ sale }) => sale.payments.flatMap(({ reference }) => reference ?? []));
@@ -60,7 +77,8 @@ async function findNumber(till: Till, number: string, journal: SaleRecord[]): Pr
   ]);
   const received = [...byId.flat(), ...recent.filter((each) => saleNumberOf(each) === number)].filter(isReceived);
   const payments = await withRefunds(till, [...new Map(received.map((each) => [each.payment, each])).values()]);
-  return { number, redemptions: redeemed.filter(({ merchant }) => merchant === till.account), payments, records };
+  const redemptions = [...redeemed, ...(await findCombined(till, number, records, redeemed))];
+  return { number, redemptions: redemptions.filter(({ merchant }) => merchant === till.account), payments, records };
 }
 
 export async function findSale(till: Till, typed: string): Promise<FoundSale> {

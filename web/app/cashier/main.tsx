@@ -10,8 +10,10 @@ import { mount } from '../shared/mount.tsx';
 import { keepForOffline } from '../shared/offline.ts';
 import { unfinished } from '../shared/once.ts';
 import { ConfirmSheet, IconButton, Loaded, Notice, Page, TabBar, Text } from '../shared/ui/index.ts';
+import { Arrivals } from './arrivals.tsx';
 import { Checkout } from './checkout.tsx';
 import { CopyNotice } from './copy-notice.tsx';
+import { useCatchUp } from './earning.tsx';
 import { Interrupted } from './interrupted.tsx';
 import { PairScreen, PairWithLink, UnsafeKey } from './pair.tsx';
 import { mentionsPairing } from './pairing.ts';
@@ -73,6 +75,7 @@ function PairedTill({ till, recheck }: { till: Till; recheck: () => void }) {
   const [route, go] = useRoute();
   const [isAboutOpen, setAboutOpen] = useState(false);
   const resumed = useLoad(() => finishSubmissions(till), []);
+  useCatchUp(till);
   const [recorded, setRecorded] = useState(0);
   const unpair = useAction(async () => {
     await forgetAllKeys('cashier');
@@ -98,6 +101,7 @@ function PairedTill({ till, recheck }: { till: Till; recheck: () => void }) {
       {till.until - ledgerNow() < 3 * DAY && <Notice tone="warning">{t.expiresSoon(date(till.until))}</Notice>}
       <CopyNotice till={till} isSelling={tab === 'sale'} />
       {!resumed.loading && <Interrupted till={till} onRecorded={() => setRecorded((count) => count + 1)} />}
+      <Arrivals till={till} isSelling={tab === 'sale'} />
       {tab === 'sale' && <Checkout key={till.account} till={till} onRefused={recheck} />}
       {tab === 'returns' && (
         <Returns key={`${number}:${resumed.loading}:${recorded}`} till={till} number={number} onFind={openSale} />

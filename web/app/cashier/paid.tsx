@@ -4,6 +4,7 @@ import { dateTime, money } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { Button, ErrorNotice, Facts, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
+import { useEarned } from './earning.tsx';
 import { CardCodes, cardLinks, laterRows, loadFinished, ReceiptSheet, voucherRows } from './receipt.tsx';
 import { keptOf, newSale, paidOf } from './sale.ts';
 import { sum } from './takings.ts';
@@ -31,6 +32,7 @@ const t = defineMessages(
 export function Paid({ till, sale, advance }: SaleProps) {
   const [sheet, setSheet] = useState<'receipt' | 'void'>();
   const finished = useLoad(() => loadFinished(till, sale), [sale.id, sheet], { every: 5000 });
+  const earned = useEarned(till, sale);
   const next = (): void => void advance(newSale(till, sale.currency));
   const close = (): void => setSheet(undefined);
   if (sheet === 'receipt') return <ReceiptSheet till={till} sale={sale} onClose={close} />;
@@ -61,6 +63,16 @@ export function Paid({ till, sale, advance }: SaleProps) {
         <p class="amount center">
           {words.change} {money(change, sale.unit)}
         </p>
+      )}
+      {earned.lines.length > 0 && (
+        <div class="center" role="status">
+          {earned.lines.map((line) => (
+            <p key={line}>
+              <strong>{line}</strong>
+            </p>
+          ))}
+          {earned.advice && <p class="small">{earned.advice}</p>}
+        </div>
       )}
       <Facts
         items={[

@@ -8,6 +8,7 @@ import { publicKeyOf } from '../shared/secrets.ts';
 import { Loaded, Sheet, Text } from '../shared/ui/index.ts';
 import { QrCode } from '../shared/ui/qr.tsx';
 import { type CardStanding, isEnded, isLink } from './card-standing.ts';
+import { useEarned } from './earning.tsx';
 import { loadRecord, newRecord, type SaleRecord } from './journal.ts';
 import { PrintablePaper, type Slip } from './paper.tsx';
 import { type Sale, totalOf } from './sale.ts';
@@ -20,6 +21,7 @@ const t = defineMessages(
     when: 'When',
     till: 'Till',
     payments: 'Paid',
+    points: 'Points',
     later: 'Returned or refunded',
     voucherBack: 'returned',
     cardBack: 'no longer valid',
@@ -34,6 +36,7 @@ const t = defineMessages(
     when: '时间',
     till: '收银台',
     payments: '实收',
+    points: '积分',
     later: '退货与退款',
     voucherBack: '已退券',
     cardBack: '已失效',
@@ -121,7 +124,7 @@ export function CardCodes({ links }: { links: CardLink[] }) {
   );
 }
 
-function slipOf(till: Till, finished: FinishedSale, links: CardLink[]): Slip {
+function slipOf(till: Till, finished: FinishedSale, links: CardLink[], points: string[]): Slip {
   const { sale, at } = finished.record;
   const { unit } = sale;
   const sections: Slip['sections'] = [
@@ -146,6 +149,7 @@ function slipOf(till: Till, finished: FinishedSale, links: CardLink[]): Slip {
         ...(change ? [[words.change, `−${money(change, unit)}`] as const] : []),
       ]),
     },
+    { rows: points.map((line) => [t.points, line] as const) },
     { heading: t.later, rows: laterRows(finished) },
   ];
   return {
@@ -157,12 +161,14 @@ function slipOf(till: Till, finished: FinishedSale, links: CardLink[]): Slip {
 
 export function ReceiptSheet({ till, sale, onClose }: { till: Till; sale: Sale; onClose: () => void }) {
   const loaded = useLoad(() => loadFinished(till, sale), [sale.id]);
+  const { lines } = useEarned(till, sale);
   return (
     <Sheet title={words.receipt} onClose={onClose}>
       <Loaded of={loaded}>
         {(finished) => {
           const links = cardLinks(till, sale, finished.standing.cards);
-          return <PrintablePaper slip={slipOf(till, finished, links)} extra={() => <CardCodes links={links} />} />;
+          const slip = slipOf(till, finished, links, lines);
+          return <PrintablePaper slip={slip} extra={() => <CardCodes links={links} />} />;
         }}
       </Loaded>
     </Sheet>

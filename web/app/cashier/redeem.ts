@@ -7,6 +7,7 @@ import { acknowledge, submitOnce } from '../shared/once.ts';
 import { fromHex, signerOf } from '../shared/secrets.ts';
 import { hasPrintedCards } from './card-standing.ts';
 import {
+  type AppliedVoucher,
   cardChargeOf,
   type CardFault,
   discountOf,
@@ -25,20 +26,18 @@ function shopName(shown: Pick<Shown, 'shops'>, account = ''): string {
   return shown.shops?.find((shop) => shop.account === account)?.label ?? account;
 }
 
+export const discountOn = ({ terms: { worth = '0', basis_points: share = 10_000 } }: Shown, amount: bigint): bigint =>
+  smaller((amount * BigInt(share)) / 10_000n, BigInt(worth));
+
 /** Set if a discount gives less than it would as the first voucher of the bill. Stored value keeps its rest. */
-function reductionOf(sale: Sale, { terms }: Shown): { gives: string; full: string } | undefined {
-  const { worth, basis_points: basisPoints = 10_000 } = terms;
-  if (worth === undefined) return undefined;
-  const discountOn = (amount: bigint): bigint => {
-    const share = (amount * BigInt(basisPoints)) / 10_000n;
-    return share < BigInt(worth) ? share : BigInt(worth);
-  };
-  const [gives, full] = [discountOn(totalOf(sale) - discountOf(sale)), discountOn(totalOf(sale))];
+export function reductionOf(sale: Sale, shown: Shown): { gives: string; full: string } | undefined {
+  if (shown.terms.worth === undefined) return undefined;
+  const [gives, full] = [discountOn(shown, totalOf(sale) - discountOf(sale)), discountOn(shown, totalOf(sale))];
   return gives < full ? { gives: String(gives), full: String(full) } : undefined;
 }
 
 /** The refusals that the till can explain better than their codes do, because it has the values at hand. */
-function refusalOf(till: Till, sale: Sale, shown: Shown): Refusal | undefined {
+export function refusalOf(till: Till, sale: Sale, shown: Shown): Refusal | undefined {
   if (shown.status === 'redeemed') {
     if (sale.vouchers.some(({ code }) => code === shown.code)) return { reason: 'in-this-sale' };
     return {
@@ -68,24 +67,24 @@ function refuse(till: Till, sale: Sale, shown: Shown | undefined): Sale | undefi
   return refusal && { ...sale, step: { name: 'refused', refusal, voucher: shown?.name } };
 }
 
-const refusalFrom = (error: unknown): Refusal =>
+export const refusalFrom = (error: unknown): Refusal =>
   error instanceof RefusalError
     ? { reason: 'ledger', code: error.refusal.code, message: error.refusal.message }
     : { reason: 'not-sent' };
 
+export const appliedOf = (till: Till, sale: Sale, shown: Shown): AppliedVoucher => ({
+  code: shown.code,
+  name: shown.name ?? shown.asset,
+  paid: shown.paid ?? '0',
+  fund: shown.terms.fund === till.account ? undefined : shopName(shown, shown.terms.fund),
+  isStoredValue: shown.terms.worth === undefined,
+  reducedBy: reductionOf(sale, shown) && sale.vouchers.map(({ code }) => code),
+});
+
 function accept(till: Till, sale: Sale, shown: Shown | undefined, rest?: string): Sale | undefined {
   if (shown?.status !== 'redeemed' || shown.redeemed_by !== till.account || shown.sale !== sale.number)
     return undefined;
-  const fund = shown.terms.fund === till.account ? undefined : shopName(shown, shown.terms.fund);
-  const voucher = {
-    code: shown.code,
-    name: shown.name ?? shown.asset,
-    paid: shown.paid ?? '0',
-    fund,
-    rest,
-    isStoredValue: shown.terms.worth === undefined,
-    reducedBy: reductionOf(sale, shown) && sale.vouchers.map(({ code }) => code),
-  };
+  const voucher = { ...appliedOf(till, sale, shown), rest };
   return { ...sale, tendered: undefined, vouchers: [...sale.vouchers, voucher], step: { name: 'accepted', voucher } };
 }
 

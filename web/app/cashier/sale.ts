@@ -78,12 +78,29 @@ export interface RedeemingStep {
 export interface CodeHolder {
   account: string;
   reference: string;
+  /** Whether the customer's vouchers may pay a part of the request. */
+  acceptsVouchers?: boolean;
+  /** The names of the code's vouchers, if they may not. */
+  unredeemed?: string[];
+}
+
+/** How a payment code pays: with the vouchers that were presented with it, and then with money. */
+export interface CodePlan {
+  vouchers: { voucher: AppliedVoucher; spend: string }[];
+  money: string;
+  leftOut: { name: string; refusal: Refusal }[];
 }
 
 export interface CollectingStep {
   name: 'collecting';
   code: string;
   attempt: number;
+  /** Nothing is sent before this is stored. */
+  plan?: CodePlan;
+  /** Whether the cashier has agreed to leave vouchers out. */
+  isConfirmed?: boolean;
+  /** The vouchers that the ledger refused in earlier attempts, by their codes. */
+  refused?: Record<string, Refusal>;
 }
 
 /** Why a payment code did not pay. `earlier` is its payment to this shop, if it made one. */
@@ -123,6 +140,8 @@ export interface Sale {
   tendered?: string;
   /** The unusually large amount that the cashier has confirmed. */
   confirmed?: string;
+  /** The account that earns points for what is paid in cash or by card terminal. */
+  customer?: string;
   cards: SoldCard[];
   vouchers: AppliedVoucher[];
   payments: SalePayment[];
@@ -211,8 +230,9 @@ export const changeOf = (sale: Sale): bigint => (tenderedOf(sale) ?? dueOf(sale)
 /** The most that a gift card pays next. It cannot pay for the cards that the sale sells. */
 export const cardChargeOf = (sale: Sale): bigint => smaller(chargeOf(sale), totalOf(sale) - discountOf(sale));
 
-/** The sale is finished only if the payment leaves nothing due. */
+/** The sale is finished only if the payment leaves nothing due. A payment is zero if vouchers have paid all of it. */
 export function withPayment(sale: Sale, payment: SalePayment): Sale {
-  const next = { ...sale, tendered: undefined, payments: [...sale.payments, payment] };
+  const payments = payment.amount === '0' ? sale.payments : [...sale.payments, payment];
+  const next = { ...sale, tendered: undefined, payments };
   return dueOf(next) === 0n ? atStep(next, { name: 'paid' }) : atBill(next);
 }

@@ -4,7 +4,7 @@ import { isTransient, UserError } from '../shared/errors.ts';
 import type { Unit } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { forgetAllKeys, importKey, loadKey, unlockKey } from '../shared/keystore.ts';
-import { ledgerAs, ledgerNow } from '../shared/ledger.ts';
+import { ledgerAs, ledgerNow, unitOf } from '../shared/ledger.ts';
 import { submitNow } from '../shared/once.ts';
 import { deriveSecret, publicKeyOf, randomSeed, signerOf } from '../shared/secrets.ts';
 import { store } from '../shared/store.ts';
@@ -38,8 +38,11 @@ export interface Till extends Reader {
   canCharge: boolean;
   /** The assets in which the till may refund a wallet payment. */
   refundAssets: string[];
-  /** Issues and cancels gift cards. Absent if the till may not sell them. */
+  /** The second key, which issues and cancels gift cards, and awards points. Absent if the till may do neither. */
   cardSigner?: Signer;
+  canSellCards: boolean;
+  /** The points that the till may award. */
+  awardAssets: string[];
   /** Marks this till's sale numbers. */
   tag: string;
   /** The keys of the shop's other tills that are still valid. */
@@ -58,7 +61,7 @@ export const loadKeys = ({ account, client }: Reader): Promise<Api['RestrictedKe
   collect(client.list('/v1/restricted-keys', 'keys', { query: { owner: account } }));
 
 /** Falls back on the last answer while the node cannot be reached, so that the till opens and takes cash. */
-async function remembered<T>(name: string, load: () => Promise<T>): Promise<T> {
+export async function remembered<T>(name: string, load: () => Promise<T>): Promise<T> {
   const key = `cashier:offline:${name}`;
   try {
     const answer = await load();
@@ -70,6 +73,13 @@ async function remembered<T>(name: string, load: () => Promise<T>): Promise<T> {
     if (last === undefined) throw error;
     return last;
   }
+}
+
+/** The limits of a second key that can transfer are in points, and perhaps in gift cards too. */
+async function awardAssetsOf({ key, terms }: Api['RestrictedKey']): Promise<string[]> {
+  if (!terms.permissions.includes('transfer')) return [];
+  const load = () => Promise.all((terms.daily_limits ?? []).map(({ asset }) => unitOf(asset)));
+  return (await remembered(`limits:${key}`, load)).filter(({ kind }) => kind === 'points').map(({ asset }) => asset);
 }
 
 /** `unsafe` is a valid key that is not a till key, such as the shop's own. */
@@ -92,6 +102,8 @@ async function openTill(account: string, seed: Uint8Array): Promise<Till | 'unsa
   // The node rejects a revoked and an expired key alike, so the till remembers the expiry to tell them apart.
   await store.set(expiryKey(signer.publicKey), Number(terms.until));
   if (Number(terms.until) <= ledgerNow()) return 'ended';
+  const second = keys.find((each) => each.key === cardSigner.publicKey && isCardKey(each));
+  const awardAssets = second ? await awardAssetsOf(second) : [];
   return {
     account,
     client,
@@ -102,7 +114,9 @@ async function openTill(account: string, seed: Uint8Array): Promise<Till | 'unsa
     canReverse: terms.permissions.includes('reverse'),
     canCharge: terms.permissions.includes('request'),
     refundAssets: terms.permissions.includes('refund') ? (terms.daily_limits ?? []).map(({ asset }) => asset) : [],
-    cardSigner: keys.some((each) => each.key === cardSigner.publicKey && isCardKey(each)) ? cardSigner : undefined,
+    cardSigner: second && cardSigner,
+    canSellCards: second?.terms.daily_limits?.some(({ asset }) => !awardAssets.includes(asset)) ?? false,
+    awardAssets,
     tag: tagOf(signer.publicKey),
     otherTills: keys
       .filter((each) => each !== own && isTillKey(each) && Number(each.terms.until) > ledgerNow())

@@ -95,9 +95,19 @@ export async function currentSale(till: Reader, sale: Sale): Promise<Sale> {
   return isSame ? sale : { ...atBill(sale), vouchers, cards, payments, isChanged: true };
 }
 
-/** Adds a payment that the ledger has made. A line may have been returned while the customer was paying. */
-export const withWalletPayment = async (till: Reader, sale: Sale, paid: Omit<SalePayment, 'tender'>): Promise<Sale> =>
-  withPayment(await currentSale(till, sale), { ...paid, tender: 'wallet' });
+/**
+ * Adds a payment that the ledger has made, and the vouchers of its transaction. A line may have been returned while the
+ * customer was paying.
+ */
+export async function withWalletPayment(
+  till: Reader,
+  sale: Sale,
+  paid: Omit<SalePayment, 'tender'>,
+  vouchers: AppliedVoucher[] = [],
+): Promise<Sale> {
+  const redeemed = { ...sale, vouchers: [...sale.vouchers, ...vouchers] };
+  return withPayment(await currentSale(till, redeemed), { ...paid, tender: 'wallet' });
+}
 
 /** Takes a step only if the bill is still as the cashier sees it. Otherwise the cashier gets the corrected bill. */
 export async function ifUnchanged(till: Reader, sale: Sale, step: (sale: Sale) => Sale): Promise<Sale> {

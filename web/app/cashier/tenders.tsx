@@ -67,6 +67,15 @@ export function Tenders({ till, sale, busy, onChoose }: TendersProps) {
   };
   return (
     <>
+      {sale.unit.asset === sale.currency.asset && (
+        <div class="till-pair">
+          {COUNTER_TENDERS.map((tender) => (
+            <Button key={tender} kind="secondary" busy={busy} onClick={(event) => record(tender, event)}>
+              {t[tender]}
+            </Button>
+          ))}
+        </div>
+      )}
       {till.canCharge && (
         <Button
           kind={isStarted(sale) ? 'primary' : 'secondary'}
@@ -77,15 +86,6 @@ export function Tenders({ till, sale, busy, onChoose }: TendersProps) {
         >
           {due > 0n && !amountFault(sale) ? t.charge(money(chargeOf(sale), sale.unit)) : t.chargePlain}
         </Button>
-      )}
-      {sale.unit.asset === sale.currency.asset && (
-        <div class="till-pair">
-          {COUNTER_TENDERS.map((tender) => (
-            <Button key={tender} kind="secondary" busy={busy} onClick={(event) => record(tender, event)}>
-              {t[tender]}
-            </Button>
-          ))}
-        </div>
       )}
     </>
   );

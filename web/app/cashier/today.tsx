@@ -3,10 +3,10 @@ import { useState } from 'preact/hooks';
 import { date, dateTime, money, time, type Unit } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
-import { Button, Empty, Loaded, Row, Stat, Text } from '../shared/ui/index.ts';
+import { Button, Empty, Loaded, Notice, Row, Stat, Text } from '../shared/ui/index.ts';
 import { CloseDaySheet, DayReportSheet } from './close-day.tsx';
-import { kindNames, signedMoney } from './day-report.ts';
-import { type Close, type Entry, type Kind, loadToday, signOf } from './day.ts';
+import { kindNames, labelOf, signedMoney } from './day-report.ts';
+import { type Close, type Entry, isReturn, type Item, type Kind, loadToday, signOf } from './day.ts';
 import { formerText, FormerTillsSheet } from './former-tills.tsx';
 import { loadCloses } from './journal.ts';
 import { byteLength, SALE_NUMBER_BYTES_MAX } from './sale.ts';
@@ -40,9 +40,18 @@ const t = defineMessages(
 const PAGE_SIZE = 50;
 const REPORTS_AT_FIRST = 3;
 
+const REFUNDS: (Kind | Item)[] = [
+  'walletRefund',
+  'partnerRefund',
+  'cashRefund',
+  'terminalRefund',
+  'cardRefund',
+  'deskRefund',
+];
+
 function Totals({ entries, unit }: { entries: Entry[]; unit: Unit | undefined }) {
-  const stat = (label: string, kinds: Kind[], count: (count: number) => string) => {
-    const chosen = entries.filter(({ kind }) => kinds.includes(kind));
+  const stat = (label: string, kinds: (Kind | Item)[], count: (count: number) => string) => {
+    const chosen = entries.filter(({ kind, item }) => kinds.includes(item ?? kind));
     return (
       <Stat label={label} value={totalsText(chosen, ({ amount }) => amount, unit)} detail={count(chosen.length)} />
     );
@@ -53,24 +62,25 @@ function Totals({ entries, unit }: { entries: Entry[]; unit: Unit | undefined })
       {stat(kindNames.cash, ['cash'], t.payments)}
       {stat(kindNames.terminal, ['terminal'], t.payments)}
       {stat(kindNames.cardSpent, ['cardSpent'], t.payments)}
-      {stat(t.refunded, ['walletRefund', 'cashRefund', 'terminalRefund', 'cardRefund', 'deskRefund'], t.payments)}
+      {stat(kindNames.partner, ['partner'], t.payments)}
+      {stat(t.refunded, REFUNDS, t.payments)}
       {stat(kindNames.voucher, ['voucher'], t.vouchers)}
-      {stat(kindNames.voucherReturned, ['voucherReturned'], t.vouchers)}
+      {stat(kindNames.discountReturned, ['discountReturned'], t.vouchers)}
     </div>
   );
 }
 
 function EntryRow({ entry, onOpen }: { entry: Entry; onOpen: (sale: string) => void }) {
   const { kind, name, at, number, id = '', amount, unit } = entry;
-  const isReturned = kind === 'voucherReturned';
+  const isReturned = name !== undefined && isReturn(kind);
   const value = signOf(kind) > 0n || kind === 'cardSpent' ? money(amount, unit) : signedMoney(-BigInt(amount), unit);
   // A payer's own remittance text can be longer than any sale number.
   const target = number && byteLength(number) <= SALE_NUMBER_BYTES_MAX ? number : id;
   return (
     <Row
-      title={<Text>{kind === 'void' ? words.voided : (name ?? kindNames[kind])}</Text>}
+      title={<Text>{kind === 'void' ? words.voided : (name ?? labelOf(entry))}</Text>}
       detail={<Text>{[time(at), number, isReturned && t.wasReturned].filter(Boolean).join(' · ')}</Text>}
-      value={kind === 'void' ? undefined : isReturned ? <s>{value}</s> : value}
+      value={kind === 'void' ? undefined : kind === 'voucherReturned' ? <s>{value}</s> : value}
       onClick={() => onOpen(target)}
     />
   );
@@ -128,7 +138,7 @@ export function Today({ till, onOpen }: { till: Till; onOpen: (sale: string) => 
   return (
     <div class="stack">
       <Loaded of={today}>
-        {({ from, entries }) => (
+        {({ from, entries, isIncomplete }) => (
           <>
             <div class="stack">
               <p class="muted">{t.scope(date(from.journal))}</p>
@@ -136,6 +146,7 @@ export function Today({ till, onOpen }: { till: Till; onOpen: (sale: string) => 
                 {t.close}
               </Button>
             </div>
+            {isIncomplete && <Notice tone="warning">{words.incomplete}</Notice>}
             <Totals entries={entries} unit={units.data?.[0] ?? entries[0]?.unit} />
             <Entries entries={entries} onOpen={onOpen} />
           </>

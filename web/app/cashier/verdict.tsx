@@ -159,7 +159,7 @@ export function Accepted({ till, sale, advance, voucher }: SaleProps & { voucher
 
 const isCardFault = (reason: string): reason is CardFault => reason.startsWith('card-');
 
-function reasonText(refusal: Refusal, sale: Sale): string {
+export function reasonText(refusal: Refusal, sale: Sale): string {
   switch (refusal.reason) {
     case 'minimum':
       return t.minimum(money(refusal.minimum, sale.unit), money(BigInt(refusal.minimum) - totalOf(sale), sale.unit));

@@ -18,6 +18,7 @@ export const words = defineMessages(
     nextSale: 'Next sale',
     backToSale: 'Back to the sale',
     card: (name: string) => (/gift card/i.test(name) ? name : `Gift card: ${name}`),
+    incomplete: 'This service lacks transactions of the period, so wallet payments and vouchers may be missing.',
     otherBank: 'The customer is at another bank. If that bank refuses the refund, the amount comes back to the shop.',
   },
   {
@@ -31,6 +32,7 @@ export const words = defineMessages(
     nextSale: '下一单',
     backToSale: '返回本单',
     card: (name) => (name.includes('礼品卡') ? name : `礼品卡：${name}`),
+    incomplete: '该服务缺少这段时间的部分交易，卡包收款和卡券核销可能缺失。',
     otherBank: '顾客在其他银行开户；如该行拒收，款项将退回本店。',
   },
 );

@@ -1,0 +1,186 @@
+// What a sale earns in points: on the bill, where the cashier can name the customer, and after the payment.
+import { normalizeAccount } from '@syndic/sdk';
+import { useEffect, useState } from 'preact/hooks';
+import { readPaymentCode as readAccountCode } from '../shared/emv.ts';
+import { isTransient, UserError } from '../shared/errors.ts';
+import { decimalText, shortAccount, type Unit } from '../shared/format.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { ownNetwork } from '../shared/network.ts';
+import { isPaymentCode, readPaymentCode } from '../shared/payment-code.ts';
+import { Button, Field, Form, ErrorNotice, IconButton, Sheet } from '../shared/ui/index.ts';
+import { Scanner } from '../shared/ui/scanner.tsx';
+import { amountFault } from './amounts.ts';
+import { awardSale, catchUp, customersOf, loadRule, type Rule } from './awards.ts';
+import { useKeyboardScanner } from './keyboard-scanner.ts';
+import { dueOf, paidOf, type Sale } from './sale.ts';
+import type { Till } from './session.ts';
+
+const t = defineMessages(
+  {
+    points: (count: string) => (count === '1' ? '1 point' : `${count} points`),
+    earns: (points: string) => `Earns ${points}`,
+    earnsSome: 'Earns points',
+    add: 'Add customer',
+    remove: 'Remove the customer',
+    title: 'Who earns the points?',
+    field: 'Customer’s payment code or account',
+    hint: 'For cash and the card terminal. The code is not charged.',
+    camera: 'Scan with camera',
+    confirm: 'Add to the sale',
+    unreadable: 'This is neither a payment code nor an account number. Scan or type it again.',
+    own: 'This is the shop’s own account.',
+    earned: (points: string) => `${points} earned`,
+    setOff: (points: string) => `${points} set off against an earlier refund`,
+    pending: (points: string) => `${points} pending`,
+    unknown: 'Points pending',
+    none: 'No points for this sale',
+    right: 'This till may not award points. A till that may will award them.',
+    stock: 'The shop has too few points in stock. They are awarded once it has more.',
+    limit: 'This till has reached its daily limit for points. They are awarded later.',
+    other: 'They are awarded later. You can start the next sale.',
+  },
+  {
+    points: (count) => `${count} 积分`,
+    earns: (points) => `本单可得 ${points}`,
+    earnsSome: '本单可得积分',
+    add: '添加顾客',
+    remove: '移除顾客',
+    title: '积分记给哪位顾客？',
+    field: '顾客的付款码或账号',
+    hint: '用于现金和刷卡支付，不会通过付款码扣款。',
+    camera: '扫一扫',
+    confirm: '添加到本单',
+    unreadable: '这不是付款码或账号，请重新扫描或输入。',
+    own: '这是本店自己的账户。',
+    earned: (points) => `已获得 ${points}`,
+    setOff: (points) => `${points}已抵扣此前退款的积分`,
+    pending: (points) => `${points}待发放`,
+    unknown: '积分待发放',
+    none: '本单没有积分',
+    right: '本收银台无权发放积分，将由有权限的收银台补发。',
+    stock: '本店积分库存不足，补充后自动发放。',
+    limit: '已达本收银台今日的积分限额，稍后自动补发。',
+    other: '稍后自动补发，可以开始下一单。',
+  },
+);
+
+const CATCH_UP_EVERY = 5 * 60_000;
+const RETRY_AFTER = 15_000;
+
+const pointsText = (amount: bigint, { decimals }: Unit): string => t.points(decimalText(amount, decimals));
+
+/** Makes the awards that are left undone, at the start and then at intervals, also in a hidden tab. */
+export function useCatchUp(till: Till): void {
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let isStopped = false;
+    const run = async (): Promise<void> => {
+      const shouldRetry = await catchUp(till).then(() => false, isTransient);
+      if (!isStopped) timer = setTimeout(() => void run(), shouldRetry ? RETRY_AFTER : CATCH_UP_EVERY);
+    };
+    void run();
+    return () => {
+      isStopped = true;
+      clearTimeout(timer);
+    };
+  }, [till.signer.publicKey, till.awardAssets.join()]);
+}
+
+export const useRule = (till: Till): Rule | undefined =>
+  useLoad(() => loadRule(till), [till.account], { every: 60_000 }).data ?? undefined;
+
+/** Awards a paid sale's points. Returns the lines that say what it has earned, and advice for the cashier. */
+export function useEarned(till: Till, sale: Sale): { lines: string[]; advice?: string } {
+  const rule = useRule(till);
+  const hasCustomer = sale.step.name === 'paid' && customersOf(sale).length > 0;
+  const { data } = useLoad(async () => (hasCustomer ? awardSale(till, sale) : null), [sale.id]);
+  const isExpected = hasCustomer && rule?.currency === sale.unit.asset;
+  if (!data) return { lines: isExpected ? [data === null ? t.none : t.unknown] : [] };
+  const { unit, awarded, setOff, due, hindrance = 'other' } = data;
+  const line = (amount: bigint, text: (points: string) => string) =>
+    amount > 0n ? [text(pointsText(amount, unit))] : [];
+  const lines = [...line(awarded, t.earned), ...line(setOff, t.setOff), ...line(due, t.pending)];
+  return { lines: lines.length > 0 ? lines : [t.none], advice: due > 0n ? t[hindrance] : undefined };
+}
+
+interface EarningProps {
+  sale: Sale;
+  rule: Rule;
+  onAdd: () => void;
+  onRemove: () => void;
+}
+
+/** A preview, which also works without a connection. The node calculates the award, for each payment of the sale. */
+export function Earning({ sale, rule, onAdd, onRemove }: EarningProps) {
+  const amount = amountFault(sale) ? 0n : dueOf(sale) + paidOf(sale);
+  const points = (amount / BigInt(rule.per)) * BigInt(rule.points);
+  return (
+    <div class="spread till-earning">
+      <span>{amount > 0n ? t.earns(pointsText(points, rule.unit)) : t.earnsSome}</span>
+      {sale.customer ? (
+        <span class="till-customer">
+          <span class="mono">{shortAccount(sale.customer)}</span>
+          <IconButton icon="close" label={t.remove} onClick={onRemove} />
+        </span>
+      ) : (
+        <Button kind="quiet" small icon="user" onClick={onAdd}>
+          {t.add}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+/** The account in a payment code, in a wallet's code for receiving money, or as typed. */
+async function accountIn(text: string): Promise<string> {
+  if (isPaymentCode(text)) return readPaymentCode(text, '').account;
+  const coded = text.startsWith('0002') ? readAccountCode(text, await ownNetwork()) : undefined;
+  try {
+    return normalizeAccount(coded?.account ?? text.normalize('NFKC'));
+  } catch {
+    throw new UserError(t.unreadable);
+  }
+}
+
+interface CustomerProps {
+  till: Till;
+  onCustomer: (account: string) => void;
+  onClose: () => void;
+}
+
+export function CustomerSheet({ till, onCustomer, onClose }: CustomerProps) {
+  const [text, setText] = useState('');
+  const [hasCamera, setCamera] = useState(false);
+  const add = useAction(async (given: string) => {
+    const account = await accountIn(given.trim());
+    if (account === till.account) throw new UserError(t.own);
+    onCustomer(account);
+  });
+  useKeyboardScanner(add.run);
+  return (
+    <Sheet title={t.title} onClose={onClose}>
+      {hasCamera ? (
+        <Scanner onScan={add.run} />
+      ) : (
+        <Button kind="secondary" icon="scan" block onClick={() => setCamera(true)}>
+          {t.camera}
+        </Button>
+      )}
+      <Form onSubmit={() => add.run(text)}>
+        <Field
+          label={t.field}
+          hint={t.hint}
+          autocapitalize="characters"
+          spellcheck={false}
+          value={text}
+          onValue={setText}
+        />
+        <ErrorNotice error={add.error} />
+        <Button type="submit" block busy={add.busy}>
+          {t.confirm}
+        </Button>
+      </Form>
+    </Sheet>
+  );
+}
