@@ -8,7 +8,7 @@ import { setLanguage } from '../app/shared/i18n.ts';
 const [source = ''] = readFileSync('../banking/rules/src/findings.rs', 'utf8').split('#[cfg(test)]');
 
 /** A code is the first argument of a constructor, the constant for one, or the first of a pair that a `match` gives. */
-const CODE = /(?:Draft::new\(\s*|closure\(\s*|NOT_CHECKED: &str = |=> \(\s*)"(\w+)"/g;
+const CODE = /(?:Draft::new\(\s*|closure\(\s*|NOT_CHECKED: &str = |=> \(\s*(?="[a-z]+_))"(\w+)"/g;
 
 const finding = (code: string, values: Record<string, string> = {}): Finding => ({
   code,

@@ -79,6 +79,17 @@ browserTest('a voucher shows its terms, is claimed with one tap, and survives a 
   await checkScreen(late.page, 'gift-voucher-taken-dark');
 });
 
+browserTest('a voucher that cannot be used now says why, and can still be claimed', async ({ open }) => {
+  const [shop, branch] = await Promise.all([newMerchant(), newMerchant({ label: 'Station Kiosk' })]);
+  const asset = await newVoucher(shop, { shops: [branch] });
+  await agree(branch, asset);
+  const { page } = await open((await newGift(shop, { asset, amount: 1n })).url);
+  await see(page, 'Cannot be used at present. The account that owes it cannot pay.');
+  await checkScreen(page, 'gift-obstacle');
+  await page.locator('.gift-claim').click();
+  await page.locator('.gift-received').waitFor();
+});
+
 browserTest('the page and all that it loads are under 100 kB compressed', async ({ open }) => {
   const gift = await newGift(await newAccount({ funds: 100n }), { amount: 100n });
   const { page, context } = await open('gift');

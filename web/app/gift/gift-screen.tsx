@@ -2,7 +2,7 @@ import { normalizeAccount } from '@syndic/sdk';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { isChatBrowser } from '../shared/chat-browser.ts';
 import { dateTime, money, shortAccount, unitName } from '../shared/format.ts';
-import { type Action, useAction } from '../shared/hooks.ts';
+import { type Action, useAction, useLoad } from '../shared/hooks.ts';
 import { giftSuffix, giftUrl } from '../shared/ledger.ts';
 import { withMark } from '../shared/ledgers.ts';
 import {
@@ -17,6 +17,7 @@ import {
   Text,
   VoucherCard,
 } from '../shared/ui/index.ts';
+import { AvailabilityNotice, hasObstacle } from '../shared/ui/availability.tsx';
 import { HandOff } from '../shared/ui/hand-off.tsx';
 import { ShareButtons } from '../shared/ui/share.tsx';
 import { routeOn } from '../shared/voucher-keys.ts';
@@ -30,7 +31,17 @@ type Claiming = Action<[typedAccount?: string, pin?: string]>;
 const canUseWallet = ({ on, gift, accounts }: GiftView): boolean =>
   accounts.length > 0 || (!on.id && gift.accounts_sponsored > 0);
 
-function Voucher({ view: { gift, voucher, card, share, state }, from }: { view: GiftView; from: string }) {
+const AVAILABILITY_EVERY = 30_000;
+
+/** A gift costs nothing, so an obstacle prevents no claim, and the page stays silent without the node's answer. */
+function Obstacle({ on, gift: { asset } }: GiftView) {
+  const load = () => on.client.get('/v1/vouchers/{asset}/availability', { path: { asset } });
+  const answer = useLoad(load, [on.id, asset], { every: AVAILABILITY_EVERY }).data;
+  return answer && hasObstacle(answer) ? <AvailabilityNotice answer={answer} /> : null;
+}
+
+function Voucher({ view, from }: { view: GiftView; from: string }) {
+  const { gift, voucher, card, share, state } = view;
   if (!voucher) return null;
   const equalShare = gift.is_random && gift.shares > 1 ? undefined : BigInt(gift.amount) / BigInt(gift.shares);
   const units = share?.amount ?? (card && card.status !== 'active' ? 0 : equalShare);
@@ -57,6 +68,7 @@ function Voucher({ view: { gift, voucher, card, share, state }, from }: { view: 
         </div>
       </div>
       <VoucherCard voucher={voucher} quantity={units} balance={units} stamp={stamps[state]} />
+      {state !== 'empty' && state !== 'over' && <Obstacle {...view} />}
     </>
   );
 }

@@ -33,6 +33,14 @@ export async function loadDirectory(): Promise<Directory> {
   return { own: gateway?.bank ?? SHARED, sharedChain: gateway?.shared_chain, banks: list?.banks ?? [] };
 }
 
+const bankLists = new Map<string, Promise<Api['BankList'] | undefined>>();
+
+/** A bank's name in this node's directory, or else its code. */
+export async function bankName(code: string): Promise<string> {
+  const list = await cached(bankLists, '', () => ledger.find('/v1/banks')).catch(() => undefined);
+  return list?.banks.find(({ institution }) => institution === code)?.name ?? code;
+}
+
 export const profileOf = ({ banks }: Directory, bank: string): Bank['profile'] =>
   banks.find(({ institution }) => institution === bank)?.profile;
 

@@ -86,6 +86,13 @@ export function readPaymentCode(text: string, chain: string): PaymentCode {
   }
 }
 
+/** A till's key, the code's key and these may sign one transaction. */
+export const CODE_VOUCHERS_MAX = 2;
+
+/** The secrets of the redemption codes under which a wallet presents vouchers together with a payment code. */
+export const voucherSeedsOf = ({ seed }: Pick<PaymentCode, 'seed'>): Uint8Array[] =>
+  Array.from({ length: CODE_VOUCHERS_MAX }, (_, index) => deriveSecret(seed, 'payment code voucher', index));
+
 /** Makes the code valid. The account's own keys sign. */
 export function grantPaymentCode(
   { account, key }: PaymentCode,

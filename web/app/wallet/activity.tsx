@@ -2,7 +2,7 @@
 import type { Api, Client } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { dateTime } from '../shared/format.ts';
+import { dateTime, money } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { instructionsOf } from '../shared/instructions.ts';
@@ -10,10 +10,13 @@ import { accountText, isCashAccount } from '../shared/internal-accounts.ts';
 import { cached, ledger } from '../shared/ledger.ts';
 import { bankOf, proxiesAmong } from '../shared/other-banks.ts';
 import { nameInNote } from '../shared/payment-details.ts';
+import { loadParts, type Purchase, purchaseAt, type Step } from '../shared/payment-parts.ts';
 import { shopNames } from '../shared/shops.ts';
 import { Button, Empty, Facts, Loaded, Row, Sheet, Text } from '../shared/ui/index.ts';
-import { loadSum, shortSumText, type Sum, sumText } from './assets.ts';
+import { partFacts } from '../shared/ui/payment-parts.tsx';
+import { loadAsset, loadSum, shortSumText, type Sum, sumText } from './assets.ts';
 import { DAY, useWallet } from './context.ts';
+import type { Fact } from './flow.tsx';
 import { refundIntent } from './mandates.tsx';
 import { OutboundBadge } from './other-bank.tsx';
 import { reasons } from './reasons.ts';
@@ -30,6 +33,8 @@ const t = defineMessages(
     name: 'Name',
     customerOf: (bank: string) => `A customer of bank ${bank}`,
     balance: 'Balance afterwards',
+    partOf: (sum: string) => `Part of a purchase of ${sum}`,
+    purchase: 'Purchase',
     claims: 'Who got what',
     refund: 'Get this debit refunded',
   },
@@ -41,6 +46,8 @@ const t = defineMessages(
     name: '对方户名',
     customerOf: (bank) => `${bank} 银行的客户`,
     balance: '交易后余额',
+    partOf: (sum) => `组合支付，消费金额 ${sum}`,
+    purchase: '消费金额',
     claims: '查看领取记录',
     refund: '申请退回这笔扣款',
   },
@@ -67,6 +74,8 @@ const titles = defineMessages<Record<string, [credit: string, debit: string]>>(
     issued: ['Received from the issuer', 'Returned to the issuer'],
     agreement: ['Agreement', 'Agreement'],
     entitlement: ['Coupon or principal', 'Coupon or principal'],
+    award: ['Points earned', 'Points awarded'],
+    'settlement-convert': ['Points converted', 'Points converted'],
     fx: ['Currency exchange', 'Currency exchange'],
   },
   {
@@ -88,10 +97,14 @@ const titles = defineMessages<Record<string, [credit: string, debit: string]>>(
     issued: ['发行方发放', '发行方收回'],
     agreement: ['协议收款', '协议付款'],
     entitlement: ['补领本息', '补付本息'],
+    award: ['消费得积分', '发放积分'],
+    'settlement-convert': ['积分兑换', '积分兑换'],
     fx: ['货币兑换', '货币兑换'],
   },
 );
 
+/** The run of the order keys under which shops award points. */
+const AWARD_RUN = 'points';
 const PAGE_SIZE = 15;
 const REFUNDABLE_FOR = 56 * DAY;
 
@@ -100,6 +113,8 @@ interface Entry {
   sum: Sum;
   kind: string;
   gift?: string | undefined;
+  /** The purchase of which a voucher paid some or all. */
+  purchase?: Purchase | undefined;
   /** The counterparty's public name, if it is a shop. */
   shop?: string | undefined;
   /** The name of a counterparty on another ledger. */
@@ -110,15 +125,13 @@ interface Entry {
   leaves?: 'proxy' | 'deposit' | undefined;
 }
 
-type Instructions = { kind?: string; gift?: string }[];
+type Instructions = (Step & { gift?: string })[];
 const instructions = new Map<string, Promise<Instructions>>();
 
-/** A payment's instruction, and those after it. */
-function instructionsFrom(client: Client, payment: string): Promise<Instructions> {
-  return cached(instructions, payment, async () => {
-    const [transaction = '', index] = payment.split(':');
+function instructionsIn(client: Client, transaction: string): Promise<Instructions> {
+  return cached(instructions, transaction, async () => {
     const status = await client.find('/v1/transactions/{transaction}', { path: { transaction } });
-    return instructionsOf(status?.content).slice(Number(index)) as Instructions;
+    return instructionsOf(status?.content) as Instructions;
   });
 }
 
@@ -141,11 +154,14 @@ async function isSettlement(account: string, { of }: Sum): Promise<boolean> {
 async function describe(client: Client, booking: Api['Booking'], proxies: Set<string>): Promise<Entry> {
   const isGeneral = booking.kind === 'other' || booking.kind === 'transfer';
   const mayBeDirect = isGeneral || booking.kind === 'return';
-  const [instruction, next] = mayBeDirect ? await instructionsFrom(client, booking.payment) : [];
+  const [transaction = '', index] = booking.payment.split(':');
+  const all = mayBeDirect ? await instructionsIn(client, transaction) : [];
+  const [instruction, next] = all.slice(Number(index));
+  const purchase = booking.direction === 'debit' ? purchaseAt(all, Number(index)) : undefined;
   const isPayOut = isGeneral && instruction?.kind !== 'transfer' && payeeOf(booking).some(isCashAccount);
   const named = instruction?.kind === 'direct-claim' ? 'gift-claim' : instruction?.kind;
   const kind = isPayOut ? 'issuance' : (isGeneral && named) || booking.kind;
-  const entry = { booking, sum: await loadSum(booking), kind, gift: instruction?.gift };
+  const entry = { booking, sum: await loadSum(booking), kind, gift: instruction?.gift, purchase };
   const { counterparty, direction } = booking;
   if (counterparty === undefined) return entry;
   if (next?.kind === 'direct-deposit') return { ...entry, ...(await describeDeposit(booking, counterparty)) };
@@ -174,14 +190,18 @@ const payeeOf = ({ direction, counterparty }: Api['Booking']): string[] =>
 async function loadPage(client: Client, account: string, after: string | undefined) {
   const page = await client.get('/v1/bookings', { query: { account, newest_first: true, limit: PAGE_SIZE, after } });
   const parties = page.bookings.flatMap(({ counterparty }) => counterparty ?? []);
-  const [shops, proxies] = await Promise.all([shopNames(parties), proxiesAmong(client, parties)]);
+  const proxies = await proxiesAmong(client, parties);
   const described = await Promise.all(page.bookings.map((booking) => describe(client, booking, proxies)));
-  const entries = described.map((entry): Entry => ({ ...entry, shop: shops.get(entry.booking.counterparty ?? '') }));
+  // The booking of a redemption has no counterparty.
+  const shops = await shopNames([...parties, ...described.flatMap(({ purchase }) => purchase?.shop ?? [])]);
+  const shopOf = ({ booking, purchase }: Entry) => shops.get(booking.counterparty ?? purchase?.shop ?? '');
+  const entries = described.map((entry): Entry => ({ ...entry, shop: shopOf(entry) }));
   return { ...page, entries };
 }
 
 function titleOf({ kind: general, booking, sum }: Entry): string {
-  const kind = general === 'issuance' && sum.of.kind !== 'currency' ? 'issued' : general;
+  let kind = general === 'issuance' && sum.of.kind !== 'currency' ? 'issued' : general;
+  if (sum.of.kind === 'points' && booking.run === AWARD_RUN) kind = 'award';
   const pair = titles[kind] ?? titles[kind.split('-')[0] ?? ''] ?? titles.transfer;
   return pair?.[booking.direction === 'credit' ? 0 : 1] ?? kind;
 }
@@ -190,6 +210,19 @@ const partyOf = ({ bank, booking }: Entry): string =>
   bank ? t.customerOf(bank) : accountText(booking.counterparty ?? '');
 
 const signOf = ({ booking }: Entry) => (booking.direction === 'credit' ? '+' : '−');
+
+/** The whole amount of a purchase that had several parts. */
+function combinedText({ purchase, sum }: Entry): string | undefined {
+  if (!purchase || (purchase.redemptions.length < 2 && !purchase.money)) return undefined;
+  return money(purchase.amount, sum.of.voucher?.currency ?? sum.of);
+}
+
+async function loadPartFacts(client: Client, { booking, purchase }: Entry): Promise<Fact[]> {
+  const found = purchase && (await loadParts(client, booking.payment));
+  if (!found) return [];
+  const currency = await loadAsset(found.currency);
+  return [[t.purchase, money(purchase.amount, currency)], ...partFacts(found.parts, currency)];
+}
 
 export function Activity(): JSX.Element {
   const { holdings } = useWallet();
@@ -239,6 +272,7 @@ function BookingRow({ entry, onClick }: { entry: Entry; onClick: () => void }): 
   const payee = entry.leaves && booking.counterparty;
   const subject = sum.of.voucher ? sum.of.name : booking.remittance;
   const about = [entry.shop ?? entry.name, subject].filter(Boolean).join(' · ') || partyOf(entry);
+  const whole = combinedText(entry);
   return (
     <Row
       title={titleOf(entry)}
@@ -249,6 +283,7 @@ function BookingRow({ entry, onClick }: { entry: Entry; onClick: () => void }): 
               <Text>{about}</Text>
             </span>
           )}
+          {whole && <span class="wallet-line">{t.partOf(whole)}</span>}
           {dateTime(booking.time)}{' '}
           {payee && <OutboundBadge payment={booking.payment} payee={payee} isDeposit={entry.leaves === 'deposit'} />}
         </>
@@ -265,6 +300,7 @@ function Details({ entry, onClose }: { entry: Entry; onClose: () => void }): JSX
   const { counterparty, remittance, end_to_end_id: reference } = booking;
   const isDebit = booking.kind === 'direct-debit' && booking.direction === 'debit';
   const isRefundable = isDebit && Date.now() - Number(booking.time) < REFUNDABLE_FOR;
+  const parts = useLoad(() => loadPartFacts(client, entry), [entry]).data ?? [];
   const refund = () => {
     onClose();
     review(refundIntent(client, account, booking, sum));
@@ -277,6 +313,7 @@ function Details({ entry, onClose }: { entry: Entry; onClose: () => void }): JSX
         </p>
         <Facts
           items={[
+            ...parts,
             [words.time, dateTime(booking.time)],
             entry.shop !== undefined && [words.shop, <Text key="shop">{entry.shop}</Text>],
             entry.name !== undefined && [t.name, <Text key="name">{entry.name}</Text>],

@@ -3,11 +3,12 @@ import type { JSX } from 'preact';
 import { type Load, useObservable } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { isConnected, ledgerNow } from '../shared/ledger.ts';
+import type { Availability } from '../shared/ui/availability.tsx';
 import { Button, Empty, Notice, Row } from '../shared/ui/index.ts';
 import { routeOn } from '../shared/voucher-keys.ts';
 import { isExpired } from '../shared/voucher.ts';
-import { cardSize, type Holding, shortSumText } from './assets.ts';
-import { type Availability, CheckedCard, useAvailability } from './availability.tsx';
+import { availableOf, cardSize, type Holding, shortSumText } from './assets.ts';
+import { CheckedCard, useAvailability } from './availability.tsx';
 import { presentIntent } from './code.tsx';
 import { useWallet } from './context.ts';
 import { codeFor } from './reservations.ts';
@@ -23,6 +24,8 @@ const t = defineMessages(
     reserved: 'Reserved',
     showing: 'In use',
     use: 'Use at the till',
+    withCode: 'Pay with this and money',
+    withCodeHint: 'One code at the till for both',
     showAgain: 'Show the code again',
     give: 'Forward as a gift',
     packet: 'Share in a red packet',
@@ -40,6 +43,8 @@ const t = defineMessages(
     reserved: '占用中',
     showing: '待核销',
     use: '立即使用',
+    withCode: '与余额组合支付',
+    withCodeHint: '出示一个付款码即可',
     showAgain: '查看券码',
     give: '转赠好友',
     packet: '装进红包',
@@ -111,6 +116,7 @@ function CardActions({ holding, isRefused }: { holding: Holding; isRefused: bool
   const canTrade = canPass && !wallet.on.id;
   const linkTo = (route: string) => hrefOf(routeOn(wallet.on, wallet.account, route));
   const canUse = code !== undefined || (!isRefused && available > 0n && wallet.status === 'active');
+  const hasMoney = !wallet.on.id && availableOf(wallet.holdings, voucher.terms.currency) > 0n;
   const use = () => {
     if (code) wallet.go(`code/${code.until}`);
     else wallet.perform(presentIntent(wallet, holding));
@@ -132,6 +138,9 @@ function CardActions({ holding, isRefused }: { holding: Holding; isRefused: bool
       {!isTransferable && <p class="muted center">{t.notTransferable}</p>}
       {wallet.on.id && <p class="muted small center">{t.elsewhere}</p>}
       <ul class="list">
+        {hasMoney && canUse && available > 0n && (
+          <Row icon="qr" title={t.withCode} detail={t.withCodeHint} href={hrefOf(`payment-code-with/${asset}`)} />
+        )}
         {held > 0n && (
           <Row
             icon="clock"

@@ -1,12 +1,14 @@
 // A voucher's redemption code at the till, and what became of it.
 import type { Api } from '@syndic/sdk';
 import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
 import { dateTime, money } from '../shared/format.ts';
 import { useLoad, useNow } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledgerNow } from '../shared/ledger.ts';
+import { chainId, ledgerNow } from '../shared/ledger.ts';
+import { derivePaymentCode } from '../shared/payment-code.ts';
 import { publicKeyOf, toHex } from '../shared/secrets.ts';
-import { Button, Empty, Loaded, ResultScreen, Text } from '../shared/ui/index.ts';
+import { Button, Empty, Loaded, Loading, ResultScreen, Text } from '../shared/ui/index.ts';
 import { QrCode } from '../shared/ui/qr.tsx';
 import type { VoucherInfo } from '../shared/voucher.ts';
 import { type Holding, isCounted, loadAsset } from './assets.ts';
@@ -14,6 +16,7 @@ import { CheckedCard, useAvailability } from './availability.tsx';
 import { MINUTE, type Session, useWallet } from './context.ts';
 import { redemptionCode } from './derived.ts';
 import type { Fact, Intent } from './flow.tsx';
+import { findVouchers } from './payment-code-state.ts';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
 
@@ -98,9 +101,23 @@ export function CodeScreen({ until }: { until: string }): JSX.Element {
   if (presented.data && (status === 'redeemed' || status === 'reversed')) return <Redeemed {...presented.data} />;
   return (
     <Screen title={t.title}>
-      <Loaded of={presented}>{(data) => (data ? <Code {...data} /> : <Empty icon="qr" title={t.unknown} />)}</Loaded>
+      <Loaded of={presented}>{(data) => (data ? <Code {...data} /> : <OtherCode until={until} />)}</Loaded>
     </Screen>
   );
+}
+
+/** A reservation does not say whether its voucher was presented alone or with a payment code. */
+function OtherCode({ until }: { until: string }): JSX.Element {
+  const wallet = useWallet();
+  const { account, identity, on, go } = wallet;
+  const load = async () =>
+    on.id ? [] : findVouchers(wallet, derivePaymentCode(identity.seed, account, until, await chainId()));
+  const { data: vouchers = [], loading } = useLoad(load, [until]);
+  const isWithPaymentCode = vouchers.length > 0;
+  useEffect(() => {
+    if (isWithPaymentCode) go(`payment-code/${until}`, { replace: true });
+  }, [isWithPaymentCode]);
+  return loading || isWithPaymentCode ? <Loading /> : <Empty icon="qr" title={t.unknown} />;
 }
 
 function Code({ short, hex, shown, voucher }: Presented): JSX.Element {

@@ -13,6 +13,11 @@ export function redemptionCode(seed: Uint8Array, account: string, until: number 
   return { short, seed: shortCodeSeed(short, chain) };
 }
 
+/** For a voucher that pays a part of a request. A request is paid once, and a refused payment uses up no code. */
+export function requestVoucherSeed(seed: Uint8Array, account: string, request: string, place: number): Uint8Array {
+  return deriveSecret(seed, 'wallet request voucher', account, request, place);
+}
+
 /** The amount is part of the salt, so that revealing a bid discloses nothing about a bid that it replaced. */
 export function bidSalt(seed: Uint8Array, account: string, auction: string, amount: bigint): Uint8Array {
   return deriveSecret(seed, 'wallet sealed bid', account, auction, String(amount));

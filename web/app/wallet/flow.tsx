@@ -2,22 +2,25 @@
 import type { Client, Instruction } from '@syndic/sdk';
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { errorText } from '../shared/errors.ts';
-import { dateTime } from '../shared/format.ts';
+import { errorCode, errorText } from '../shared/errors.ts';
+import { dateTime, type Unit } from '../shared/format.ts';
 import { currentRoute, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { acknowledge, type Outcome, submitOnce, unfinished } from '../shared/once.ts';
+import type { Part } from '../shared/payment-parts.ts';
 import { ReviewError, type ReviewSubject, useReview } from '../shared/review.ts';
+import { signerOf } from '../shared/secrets.ts';
 import { checkSimilar, type Outgoing, SimilarPaymentError } from '../shared/similar.ts';
 import { BackToShop } from '../shared/ui/checkout.tsx';
 import { Findings } from '../shared/ui/findings.tsx';
 import { ConfirmSheet, Notice, ResultScreen, Text, toast } from '../shared/ui/index.ts';
+import { partFacts } from '../shared/ui/payment-parts.tsx';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import type { Sum } from './assets.ts';
 import type { Session, Wallet } from './context.ts';
 import { followTrades, forgetTrade } from './followed-trades.ts';
 import { OutboundResult } from './other-bank.tsx';
-import { type ResultKind, results } from './results.ts';
+import { conversionRefusals, type ResultKind, results } from './results.ts';
 import { forgetBid } from './sealed-bids.ts';
 import { words } from './words.ts';
 
@@ -54,7 +57,7 @@ const t = defineMessages(
 
 const SCOPE = 'wallet';
 
-export type Fact = [string, ComponentChildren] | false | undefined;
+export type Fact = [ComponentChildren, ComponentChildren] | false | undefined;
 
 /** The account has its own row, so that a name can neither imitate it nor reorder its characters. */
 export function payeeFacts(account: string, name: string | undefined, shop?: string): Fact[] {
@@ -69,6 +72,8 @@ export function payeeFacts(account: string, name: string | undefined, shop?: str
 export interface Receipt {
   result: ResultKind;
   amount?: string;
+  /** What vouchers and money each paid of the amount. */
+  parts?: { parts: Part[]; unit: Unit };
   to?: string;
   /** The name that the payee gave. Nobody has verified it. */
   toName?: string | undefined;
@@ -97,6 +102,8 @@ export interface Intent {
   id: string;
   receipt: Receipt;
   instructions: Instruction[] | (() => Promise<Instruction[]>);
+  /** The secrets of the redemption codes that sign beside the wallet's key. */
+  codeSeeds?: Uint8Array[];
   title?: string;
   confirm?: string;
   facts?: Fact[];
@@ -211,14 +218,14 @@ export function useFlow({ account, identity, client, on }: Session, route: strin
   }, [chain]);
 
   function perform(intent: Intent, { accepted, checkReview }: Answers = {}): void {
-    const { id, receipt, instructions, pays } = intent;
+    const { id, receipt, instructions, pays, codeSeeds = [] } = intent;
     if (!isBusy.current) origin.current = currentRoute();
     const build = async () => {
       await checkReview?.();
       if (pays) await checkSimilar(client, [pays], accepted);
       return {
         instructions: Array.isArray(instructions) ? instructions : await instructions(),
-        signers: [identity.signer],
+        signers: [identity.signer, ...(await Promise.all(codeSeeds.map((seed) => signerOf(seed))))],
       };
     };
     const request = { scope: SCOPE, id: `${account}:${id}`, since: openedAt.current, note: receipt, on, build };
@@ -319,11 +326,12 @@ function Review({ flow, uncovers, intent, stop }: ReviewProps): JSX.Element {
   );
 }
 
-function Refused({ error, onDone }: { error: unknown; onDone: () => void }): JSX.Element {
+function Refused({ error, of, onDone }: { error: unknown; of?: Receipt; onDone: () => void }): JSX.Element {
+  const explained = of?.result === 'converted' ? conversionRefusals[errorCode(error) ?? ''] : undefined;
   return (
     <ResultScreen tone="danger" title={t.refused} done={common.back} onDone={onDone}>
       <p>
-        <Text>{errorText(error)}</Text>
+        <Text>{explained ?? errorText(error)}</Text>
       </p>
       <p class="muted">{t.unchanged}</p>
     </ResultScreen>
@@ -350,7 +358,7 @@ function Earlier({ outcome: { state, note, status }, onDone }: { outcome: Outcom
 
 function Ended({ outcome, onDone }: { outcome: Outcome; onDone: () => void }): JSX.Element {
   const receipt = receiptOf(outcome.note);
-  if (outcome.state === 'refused') return <Refused error={outcome.error} onDone={onDone} />;
+  if (outcome.state === 'refused') return <Refused error={outcome.error} of={receipt} onDone={onDone} />;
   if (outcome.state === 'unknown') {
     return (
       <ResultScreen tone="warning" title={t.unknown} amount={amountOf(receipt)} onDone={onDone}>
@@ -360,6 +368,7 @@ function Ended({ outcome, onDone }: { outcome: Outcome; onDone: () => void }): J
   }
   const time = outcome.status?.time;
   const facts: Fact[] = [
+    ...(receipt?.parts ? partFacts(receipt.parts.parts, receipt.parts.unit) : []),
     ...(receipt?.to === undefined ? [] : payeeFacts(receipt.to, receipt.toName, receipt.toShop)),
     time !== undefined && [words.time, dateTime(time)],
     [words.transaction, outcome.transaction.slice(0, 16)],

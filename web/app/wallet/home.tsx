@@ -59,6 +59,26 @@ const t = defineMessages(
 
 const expiryOf = (holding: Holding) => Number(holding.voucher?.terms.until);
 
+function Balance({ holding }: { holding: Holding }): JSX.Element {
+  const content = (
+    <>
+      <strong>{money(holding.available, holding)}</strong>
+      <span>
+        <Text>{unitName(holding)}</Text>
+        {holding.held > 0n && ` · ${t.reservedPart(money(holding.held, holding))}`}
+        {holding.isFrozen && ` · ${t.frozen}`}
+      </span>
+    </>
+  );
+  if (holding.kind !== 'points') return <p class="wallet-balance">{content}</p>;
+  return (
+    <a class="wallet-balance" href={hrefOf(`points/${holding.asset}`)}>
+      {content}
+      <Icon name="chevron" />
+    </a>
+  );
+}
+
 export function Home(): JSX.Element {
   const { account, client, identity, label, holdings, reservations, go, reopen } = useWallet();
   // A gift can open another account for the key while its recovery waits.
@@ -103,14 +123,7 @@ export function Home(): JSX.Element {
         </p>
         {balances.length === 0 && <p>{t.noMoney}</p>}
         {balances.map((holding) => (
-          <p key={holding.asset} class="wallet-balance">
-            <strong>{money(holding.available, holding)}</strong>
-            <span>
-              <Text>{unitName(holding)}</Text>
-              {holding.held > 0n && ` · ${t.reservedPart(money(holding.held, holding))}`}
-              {holding.isFrozen && ` · ${t.frozen}`}
-            </span>
-          </p>
+          <Balance key={holding.asset} holding={holding} />
         ))}
         <div class="wallet-actions">
           {actions.map(([route, icon, text]) => (

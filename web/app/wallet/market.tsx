@@ -2,10 +2,13 @@
 import type { Api } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { assetText } from '../shared/format.ts';
+import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { Button, Empty, Segmented, Select } from '../shared/ui/index.ts';
+import { Button, Empty, Segmented, Select, Text } from '../shared/ui/index.ts';
 import { acceptingShops, nameOfShop } from '../shared/voucher-shops.ts';
 import type { Shop } from '../shared/voucher.ts';
+import { loadAsset } from './assets.ts';
 import { keyOf, useCatalogue, useSearchField } from './catalogue.tsx';
 import { useWallet } from './context.ts';
 import { ListingRow } from './listing-row.tsx';
@@ -27,6 +30,8 @@ const t = defineMessages(
     name: 'Name',
     allShops: 'All shops',
     noMatch: 'Nothing matches your search',
+    only: (name: string) => `Only with ${name}`,
+    all: 'Show all',
     newOffer: 'Offer a swap',
     newAuction: 'Sell by auction',
   },
@@ -44,6 +49,8 @@ const t = defineMessages(
     name: '名称',
     allShops: '全部商家',
     noMatch: '没有找到相关内容',
+    only: (name) => `仅显示涉及${name}的内容`,
+    all: '查看全部',
     newOffer: '发布交换',
     newAuction: '发起拍卖',
   },
@@ -61,8 +68,10 @@ const nothing = defineMessages(
 const SECTIONS = ['offers', 'auctions', 'vouchers'] as const;
 const ORDERS = ['newest', 'ending', 'price', 'name'] as const;
 
+const UNFILTERED: { search: string; sort: (typeof ORDERS)[number]; shop?: Shop } = { search: '', sort: 'newest' };
+
 /** The filters outlast a change of section, and a look at a row. */
-let kept: { search: string; sort: (typeof ORDERS)[number]; shop?: Shop } = { search: '', sort: 'newest' };
+let kept = UNFILTERED;
 
 /** The shops of the rows. A search brings any other shop into view. */
 function shopsOf(items: Api['CatalogueItem'][], chosen: Shop | undefined): Shop[] {
@@ -73,14 +82,31 @@ function shopsOf(items: Api['CatalogueItem'][], chosen: Shop | undefined): Shop[
   return [...byAccount.values()].sort((left, right) => nameOfShop(left).localeCompare(nameOfShop(right)));
 }
 
+function OnlyWith({ asset, onClear }: { asset: string; onClear: () => void }): JSX.Element {
+  const of = useLoad(() => loadAsset(asset), [asset]).data;
+  return (
+    <div class="spread">
+      <Text>{t.only(assetText(of ?? { asset }))}</Text>
+      <Button kind="quiet" small onClick={onClear}>
+        {t.all}
+      </Button>
+    </div>
+  );
+}
+
+/** `name` is a section, or `SECTION:ASSET` for the offers or auctions that give or want an asset. */
 export function Market({ name }: { name: string }): JSX.Element {
   const { go } = useWallet();
-  const section = SECTIONS.find((each) => each === name) ?? 'offers';
-  const { search, field } = useSearchField(t.search, kept.search);
-  const [sort, setSort] = useState(kept.sort);
-  const [shop, setShop] = useState(kept.shop);
+  const [named, includes] = name.split(':');
+  const section = SECTIONS.find((each) => each === named) ?? 'offers';
+  // An earlier search would hide what the link promises.
+  const first = includes ? UNFILTERED : kept;
+  const { search, field } = useSearchField(t.search, first.search);
+  const [sort, setSort] = useState(first.sort);
+  const [shop, setShop] = useState(first.shop);
   useEffect(() => void (kept = { search, sort, shop }), [search, sort, shop]);
-  const { items, isEmpty, footer } = useCatalogue({ section, search, sort, shop: shop?.account });
+  const { items, isEmpty, footer } = useCatalogue({ section, search, sort, shop: shop?.account, includes });
+  const open = (id: string) => go(includes && id !== 'vouchers' ? `market/${id}:${includes}` : `market/${id}`);
   const shops = shopsOf(items, shop);
   const shopOptions = shops.map((each) => {
     const isClear = !each.label || shops.filter(({ label }) => label === each.label).length === 1;
@@ -94,7 +120,8 @@ export function Market({ name }: { name: string }): JSX.Element {
   const isAuctions = section === 'auctions';
   return (
     <Tab id="market" title={t.title}>
-      <Segmented label={t.title} items={sections} current={section} onSelect={(id) => go(`market/${id}`)} />
+      <Segmented label={t.title} items={sections} current={section} onSelect={open} />
+      {includes && <OnlyWith asset={includes} onClear={() => go(`market/${section}`)} />}
       {field}
       <div class="wallet-filters">
         <Select label={t.sort} value={sort} onValue={setSort} options={orders} />
@@ -105,7 +132,7 @@ export function Market({ name }: { name: string }): JSX.Element {
           options={[{ value: '', label: t.allShops }, ...shopOptions]}
         />
       </div>
-      {isEmpty && <Empty icon="swap" title={search || shop ? t.noMatch : nothing[section]} />}
+      {isEmpty && <Empty icon="swap" title={search || shop || includes ? t.noMatch : nothing[section]} />}
       <ul class="list">
         {items.map((item) => (
           <ListingRow key={keyOf(item)} item={item} />

@@ -9,7 +9,7 @@ import { GATEWAY_WAIT } from '../shared/other-banks.ts';
 import type { RemoteRoute, Route } from '../shared/routing.ts';
 import { Badge, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
 import { useWallet, type Wallet } from './context.ts';
-import type { Intent } from './flow.tsx';
+import type { Fact, Intent } from './flow.tsx';
 import { reasons } from './reasons.ts';
 import { type NameCheck, type Payment, remotePayment } from './remote-payment.ts';
 import { results } from './results.ts';
@@ -134,7 +134,7 @@ function useOutbound(outbound: Outbound, wait: number, every: number) {
 
 interface ResultProps extends Outbound {
   amount: ComponentChildren;
-  facts: ([string, ComponentChildren] | false | undefined)[];
+  facts: Fact[];
   onDone: () => void;
   whenPaid?: ComponentChildren;
   children?: ComponentChildren;

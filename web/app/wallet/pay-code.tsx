@@ -6,12 +6,12 @@ import { isNotFound, UserError } from '../shared/errors.ts';
 import { decimalText } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { accountText } from '../shared/internal-accounts.ts';
 import { SHARED } from '../shared/ledgers.ts';
 import { ownNetwork } from '../shared/network.ts';
 import { bankOf } from '../shared/other-banks.ts';
-import { routeTo } from '../shared/routing.ts';
+import { routeTo, shopNameBy } from '../shared/routing.ts';
 import { Button, ErrorNotice, Facts, Field, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
-import { Party } from '../shared/ui/party.tsx';
 import { type Asset, availableOf, loadAsset, sumText } from './assets.ts';
 import { useWallet } from './context.ts';
 import { AmountField, bind, readAmount, readText, useInput } from './fields.tsx';
@@ -51,6 +51,8 @@ interface Payable {
   code: ScannedCode;
   of: Asset;
   charges: Charges;
+  /** The payee's public name, if it is a shop. */
+  shop: string | undefined;
 }
 
 async function loadCode(text: string): Promise<Payable> {
@@ -59,7 +61,11 @@ async function loadCode(text: string): Promise<Payable> {
   const of = await loadAsset(code.asset).catch((error: unknown) => {
     throw code.tier && isNotFound(error) ? new UserError(words.notAtOwnBank(code.asset)) : error;
   });
-  return { code, of, charges: chargesOf(code, of.decimals) };
+  // The payment itself reports a payee that cannot be reached.
+  const shop = await routeTo(code.account, of.asset, { tier: code.tier })
+    .then((route) => shopNameBy(route, code.account))
+    .catch(() => undefined);
+  return { code, of, charges: chargesOf(code, of.decimals), shop };
 }
 
 export function PayCode({ text }: { text: string }): JSX.Element {
@@ -74,7 +80,7 @@ export function PayCode({ text }: { text: string }): JSX.Element {
   );
 }
 
-function CodeForm({ code, of, charges }: Payable): JSX.Element {
+function CodeForm({ code, of, charges, shop }: Payable): JSX.Element {
   const wallet = useWallet();
   const { account, holdings, review } = wallet;
   const amount = useInput(charges.amount === undefined ? '' : decimalText(charges.amount, of.decimals));
@@ -82,6 +88,8 @@ function CodeForm({ code, of, charges }: Payable): JSX.Element {
   const available = availableOf(holdings, of.asset);
   const { extra } = code;
   const name = code.name === code.account ? undefined : code.name;
+  // The ledger's name of a shop takes the place of whatever the code claims.
+  const claimed = shop === undefined ? name : undefined;
   const prepare = useAction(async () => {
     const [price, text] = [readAmount(amount, of, available), readText(note, NOTE_BYTES)];
     const reference = code.reference ?? readText(bill, REFERENCE_BYTES);
@@ -91,7 +99,7 @@ function CodeForm({ code, of, charges }: Payable): JSX.Element {
     const sum = { amount: price + added, of };
     const payment = { to: code.account, sum, name, note: text || undefined, reference: reference || undefined };
     const route = await routeTo(code.account, of.asset, { tier: code.tier });
-    const intent = await paymentIntent(wallet, route, payment, name);
+    const intent = await paymentIntent(wallet, route, payment, claimed);
     if (added > 0n) intent.facts?.push([tipped ? t.tipIncluded : t.feeIncluded, sumText({ amount: added, of })]);
     review(intent);
   });
@@ -102,14 +110,15 @@ function CodeForm({ code, of, charges }: Payable): JSX.Element {
       <div class="card">
         <Facts
           items={[
-            name !== undefined && [t.name, <Text key="name">{name}</Text>],
-            [words.account, <Party key="account" account={code.account} />],
+            shop !== undefined && [words.shop, <Text key="shop">{shop}</Text>],
+            claimed !== undefined && [t.name, <Text key="name">{claimed}</Text>],
+            [words.account, accountText(code.account)],
             code.reference !== undefined && [words.reference, <Text key="reference">{code.reference}</Text>],
             extra?.kind === 'fixed' && [t.fee, sumText({ amount: charges.feeOn(0n), of })],
             extra?.kind === 'percent' && [t.fee, `${Number(extra.value)}%`],
           ]}
         />
-        {name !== undefined && <p class="muted small">{t.unverified}</p>}
+        {claimed !== undefined && <p class="muted small">{t.unverified}</p>}
       </div>
       <AmountField input={amount} of={of} available={available} isFixed={charges.amount !== undefined} />
       {extra?.kind === 'tip' && <AmountField input={tip} of={of} label={t.optionalTip} />}

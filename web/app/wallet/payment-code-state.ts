@@ -1,17 +1,24 @@
 // What the ledger says about a payment code that this wallet has shown.
 import type { Api, Instruction } from '@syndic/sdk';
-import { UserError } from '../shared/errors.ts';
+import { CodedError, RefusalError, UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { chainId } from '../shared/ledger.ts';
+import { chainId, ledger } from '../shared/ledger.ts';
 import { isProxyAccount } from '../shared/other-banks.ts';
-import { derivePaymentCode, type PaymentCode, revokePaymentCode } from '../shared/payment-code.ts';
+import { derivePaymentCode, type PaymentCode, revokePaymentCode, voucherSeedsOf } from '../shared/payment-code.ts';
+import { publicKeyOf } from '../shared/secrets.ts';
 import { currentShopName } from '../shared/shops.ts';
-import { loadSum, type Sum } from './assets.ts';
+import { type Holding, isCounted, loadSum, type Sum } from './assets.ts';
 import { MINUTE, type Session } from './context.ts';
 
 const t = defineMessages(
-  { used: 'This payment code has already paid, so the request was not paid as well.' },
-  { used: '该付款码已完成支付，本次未重复扣款。' },
+  {
+    used: 'This payment code has already paid, so the request was not paid as well.',
+    redeemed: 'The shop has redeemed a voucher of this code meanwhile. Check the amount, and confirm again.',
+  },
+  {
+    used: '该付款码已完成支付，本次未重复扣款。',
+    redeemed: '商家刚刚核销了此付款码附带的卡券，请核对金额后重新确认。',
+  },
 );
 
 export const CODE_VALID_FOR = 2 * MINUTE;
@@ -23,6 +30,13 @@ export interface Charge {
   request: Api['PaymentRequest'];
   sum: Sum;
   shop: string | undefined;
+  acceptsVouchers: boolean;
+}
+
+/** A voucher or gift card that was presented with the code. */
+export interface CodeVoucher {
+  shown: Api['ShownVoucher'];
+  sum: Sum;
 }
 
 export interface CodePayment {
@@ -40,6 +54,9 @@ export interface CodeState {
   limit: Sum | undefined;
   payment: CodePayment | undefined;
   charges: Charge[];
+  vouchers: CodeVoucher[];
+  /** The purchase, if the vouchers have paid all of it and the code nothing. */
+  covered: { sum: Sum; to: string; shop: string | undefined; time: string | undefined } | undefined;
 }
 
 async function findKey({ client, account }: Session, code: PaymentCode): Promise<Api['RestrictedKey'] | undefined> {
@@ -67,9 +84,46 @@ async function findCharges({ client, account }: Session, code: PaymentCode): Pro
   for (const request of (await client.get('/v1/requests', { query: { account } })).requests) {
     const { status, from, reference, asset, amount } = request;
     if (status !== 'open' || from !== account || reference !== code.reference || amount === undefined) continue;
-    charges.push({ request, sum: await loadSum({ asset, amount }), shop: await currentShopName(request.to) });
+    const [sum, shop, checkout] = await Promise.all([
+      loadSum({ asset, amount }),
+      currentShopName(request.to),
+      client.find('/v1/checkouts/{request}', { path: { request: request.request } }),
+    ]);
+    charges.push({ request, sum, shop, acceptsVouchers: checkout?.accepts_vouchers === true });
   }
   return charges;
+}
+
+/** Presents one of each voucher, and all of a gift card: the purchase then takes what it needs. */
+export function presentWith(code: PaymentCode, cards: Holding[], until: number): Instruction[] {
+  return voucherSeedsOf(code).flatMap((seed, place): Instruction[] => {
+    const card = cards[place];
+    if (!card) return [];
+    const terms = { asset: card.asset, amount: isCounted(card) ? 1n : card.available, until: BigInt(until) };
+    return [{ type: 'VoucherShow', from: code.account, code: publicKeyOf(seed), ...terms }];
+  });
+}
+
+export async function findVouchers({ client }: Session, code: PaymentCode): Promise<CodeVoucher[]> {
+  const vouchers: CodeVoucher[] = [];
+  for (const seed of voucherSeedsOf(code)) {
+    const shown = await client.find('/v1/shown/{code}', { path: { code: publicKeyOf(seed) } });
+    if (!shown) break;
+    vouchers.push({ shown, sum: await loadSum(shown) });
+  }
+  return vouchers;
+}
+
+export const withStatus = ({ vouchers }: Pick<CodeState, 'vouchers'>, status: Api['ShownStatus']): CodeVoucher[] =>
+  vouchers.filter(({ shown }) => shown.status === status);
+
+async function findCovered(vouchers: CodeVoucher[]): Promise<CodeState['covered']> {
+  const redeemed = withStatus({ vouchers }, 'redeemed').map(({ shown }) => shown);
+  const [first] = redeemed;
+  if (first?.spend === undefined || first.redeemed_by === undefined) return undefined;
+  const { spend: amount, redeemed_by: to, redeemed_at: time, terms } = first;
+  if (redeemed.reduce((all, { paid = '0' }) => all + BigInt(paid), 0n) < BigInt(amount)) return undefined;
+  return { sum: await loadSum({ asset: terms.currency, amount }), to, shop: await currentShopName(to), time };
 }
 
 export async function loadCodeState(session: Session, until: string): Promise<CodeState> {
@@ -80,13 +134,39 @@ export async function loadCodeState(session: Session, until: string): Promise<Co
   const limit = key?.terms.daily_limits?.[0];
   const spent = key?.spent_today.find(({ amount }) => amount !== '0');
   const payment = booked ?? (spent && { sum: await loadSum(spent) });
-  return { code, limit: limit && (await loadSum(limit)), payment, charges };
+  // Read after the payment, so that a payment is never shown without the vouchers of its transaction.
+  const vouchers = await findVouchers(session, code);
+  const covered = payment ? undefined : await findCovered(vouchers);
+  return { code, limit: limit && (await loadSum(limit)), payment, charges, vouchers, covered };
 }
 
-/** Cancels the code in the transaction that pays the request, so that only one of the two can pay. */
-export async function confirmCharge(session: Session, until: string, { request, sum }: Charge): Promise<Instruction[]> {
-  const { code, limit, payment } = await loadCodeState(session, until);
-  if (payment) throw new UserError(t.used);
-  const pay: Instruction = { type: 'RequestPay', request: request.request, by: session.account, amount: sum.amount };
-  return limit ? [revokePaymentCode(code), pay] : [pay];
+export const withdrawals = (state: CodeState): Instruction[] =>
+  withStatus(state, 'open').map(({ shown }) => ({ type: 'VoucherWithdraw', code: shown.code }));
+
+/** Ends all that a till could still take with the code. The ledger does not revoke a code that has paid. */
+export const endings = (state: CodeState): Instruction[] => [
+  ...(state.limit && !state.payment ? [revokePaymentCode(state.code)] : []),
+  ...withdrawals(state),
+];
+
+/**
+ * Sends withdrawals and revocations, which need no confirmation and no stored submission: the ledger refuses a repeat,
+ * and the code's state then says what is left to do.
+ */
+export async function takeBack({ identity }: Session, instructions: Instruction[]): Promise<void> {
+  if (instructions.length === 0) return;
+  const outcome = await ledger.send(instructions, [identity.signer], { validFor: MINUTE, patience: 20_000 });
+  if (outcome.state === 'refused') throw new RefusalError(outcome.refusal);
+  if (outcome.state !== 'applied') throw new CodedError('expired');
+}
+
+/**
+ * What goes before the payment of a charge, in the same transaction, so that only one of the code and the request can
+ * pay. `seen` is the state in which the customer confirmed.
+ */
+export async function endForCharge(session: Session, until: string, seen: CodeState): Promise<Instruction[]> {
+  const state = await loadCodeState(session, until);
+  if (state.payment ?? state.covered) throw new UserError(t.used);
+  if (withStatus(state, 'redeemed').length > withStatus(seen, 'redeemed').length) throw new UserError(t.redeemed);
+  return endings(state);
 }

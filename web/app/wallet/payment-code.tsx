@@ -1,25 +1,32 @@
 // The payment code that a till scans: choosing its limit, showing it, and confirming a charge above the limit.
 import type { JSX } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { dateTime, decimalText } from '../shared/format.ts';
-import { useLoad, useNow, useObservable } from '../shared/hooks.ts';
+import { useAction, useLoad, useNow, useObservable } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { chainId, isConnected, ledgerNow } from '../shared/ledger.ts';
 import { ownNetwork } from '../shared/network.ts';
-import { derivePaymentCode, grantPaymentCode, revokePaymentCode, typedForm } from '../shared/payment-code.ts';
+import { CODE_VOUCHERS_MAX, derivePaymentCode, grantPaymentCode, typedForm } from '../shared/payment-code.ts';
 import { nameInNote } from '../shared/payment-details.ts';
+import type { Part } from '../shared/payment-parts.ts';
 import { store } from '../shared/store.ts';
-import { Button, Empty, Facts, Form, Loaded, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
+import { Button, Empty, ErrorNotice, Facts, Form, Loaded, Loading } from '../shared/ui/index.ts';
+import { Notice, ResultScreen, Text } from '../shared/ui/index.ts';
+import { partFacts } from '../shared/ui/payment-parts.tsx';
 import { QrCode } from '../shared/ui/qr.tsx';
-import { availableOf, type Holding, type Sum, sumText } from './assets.ts';
+import { acceptingShops, nameOfShop, shopWords } from '../shared/voucher-shops.ts';
+import { isExpired, voucherValue } from '../shared/voucher.ts';
+import { availableOf, type Holding, loadHoldings, type Sum, sumText } from './assets.ts';
 import { MINUTE, type Session, useWallet } from './context.ts';
 import { AmountField, readAmount, useHoldingChoice, useInput } from './fields.tsx';
 import { type Fact, payeeFacts } from './flow.tsx';
 import { OutboundResult } from './other-bank.tsx';
-import { type Charge, CODE_VALID_FOR, type CodePayment, type CodeState } from './payment-code-state.ts';
-import { confirmCharge, loadCodeState } from './payment-code-state.ts';
+import { type Charge, CODE_VALID_FOR, type CodePayment, type CodeState, endForCharge } from './payment-code-state.ts';
+import { endings, loadCodeState, presentWith, takeBack, withdrawals, withStatus } from './payment-code-state.ts';
 import { results } from './results.ts';
 import { hrefOf, Screen } from './screen.tsx';
+import { payingWith, useTenders } from './tenders.tsx';
+import { mostOf, VoucherChoice, type VoucherOption } from './voucher-choice.tsx';
 import { words } from './words.ts';
 
 const t = defineMessages(
@@ -28,6 +35,10 @@ const t = defineMessages(
     limit: 'Pay without asking, up to',
     rule: 'The code pays once, within two minutes. For more than this limit, the wallet asks you first.',
     otherBanks: 'At a shop on the shared ledger, all banks of the network see the amount, but not who paid.',
+    add: 'Add up to two vouchers or gift cards',
+    addRule: 'They pay first, and the limit applies only to money. Anything that the shop does not use comes back.',
+    carries: (vouchers: string) => `With ${vouchers}`,
+    redeemed: 'The shop has redeemed:',
     show: 'Show the code',
     pays: (limit: string) => `Pays once, up to ${limit}. Above that, you confirm here.`,
     left: (time: string) => `Valid for ${time}`,
@@ -48,6 +59,10 @@ const t = defineMessages(
     limit: '免确认限额',
     rule: '付款码两分钟内有效，仅可支付一次。超过限额时，需要你在卡包中确认。',
     otherBanks: '如果商家在共享账本上，金额对本网络的所有银行可见，但付款人不会公开。',
+    add: '同时使用卡券（最多两张）',
+    addRule: '优先用卡券抵扣，限额只针对余额支付的部分。未使用的卡券会退回卡包。',
+    carries: (vouchers) => `同时使用 ${vouchers}`,
+    redeemed: '商家已核销：',
     show: '出示付款码',
     pays: (limit) => `仅可支付一次，${limit} 以内免确认，超出时需在此确认。`,
     left: (time) => `剩余有效时间 ${time}`,
@@ -79,22 +94,25 @@ const RESUME_WITHIN = 10 * MINUTE;
 async function findCodeToResume(session: Session): Promise<string | undefined> {
   const until = await store.get<number>(lastCodeName(session.account));
   if (until === undefined || until + RESUME_WITHIN < ledgerNow()) return undefined;
-  const { limit, payment, charges } = await loadCodeState(session, String(until));
+  const { limit, payment, covered, charges } = await loadCodeState(session, String(until));
   const isCurrent = limit !== undefined && (payment !== undefined || until > ledgerNow());
-  return isCurrent || charges.length > 0 ? String(until) : undefined;
+  return isCurrent || covered || charges.length > 0 ? String(until) : undefined;
 }
 
 const forgetCode = (account: string, until: string) =>
   store.update<number | undefined>(lastCodeName(account), (last) => (String(last) === until ? undefined : last));
 
-export function NewPaymentCode(): JSX.Element {
+/** `wanted` are the vouchers to add to the code, or the points to pay with. */
+export function NewPaymentCode({ wanted = [] }: { wanted?: string[] }): JSX.Element {
   const wallet = useWallet();
-  const last = useLoad(async () => ({ until: await findCodeToResume(wallet) }), []);
-  const until = last.data?.until;
+  // The wallet's own holdings may not yet have the vouchers that the last code has just given back.
+  const load = () => Promise.all([findCodeToResume(wallet), loadHoldings(wallet.client, wallet.account)]);
+  const last = useLoad(load, []);
+  const [until, holdings] = last.data ?? [];
   useEffect(() => {
     if (until) wallet.go(`payment-code/${until}`, { replace: true });
   }, [until]);
-  if (last.data && !until) return <CodeChoice />;
+  if (holdings && !until) return <CodeChoice holdings={holdings} wanted={wanted} />;
   return (
     <Screen title={words.paymentCode}>
       <Loaded of={last}>{() => <></>}</Loaded>
@@ -102,16 +120,25 @@ export function NewPaymentCode(): JSX.Element {
   );
 }
 
-function CodeChoice(): JSX.Element {
+interface ChoiceProps {
+  holdings: Holding[];
+  wanted: string[];
+}
+
+function CodeChoice({ holdings, wanted }: ChoiceProps): JSX.Element {
   const { account } = useWallet();
-  const { holding, field } = useHoldingChoice(t.with, undefined, ({ kind }) => kind === 'currency');
+  const first = holdings.find((each) => each.asset === wanted[0]);
+  const initial = first?.voucher?.terms.currency ?? first?.asset;
+  const { holding, field } = useHoldingChoice(t.with, initial, ({ kind }) => ['currency', 'points'].includes(kind));
   const asset = holding?.asset ?? '';
   const usual = useLoad(() => store.get<string>(limitName(account, asset)), [asset]);
   return (
     <Screen title={words.paymentCode}>
       {field}
       {holding ? (
-        <Loaded of={usual}>{(limit) => <LimitForm key={asset} of={holding} usual={limit} />}</Loaded>
+        <Loaded of={usual}>
+          {(limit) => <LimitForm key={asset} of={holding} usual={limit} holdings={holdings} wanted={wanted} />}
+        </Loaded>
       ) : (
         <>
           <Empty icon="wallet" title={words.noMoney} />
@@ -124,11 +151,31 @@ function CodeChoice(): JSX.Element {
   );
 }
 
-function LimitForm({ of, usual }: { of: Holding; usual: string | undefined }): JSX.Element {
+/** The shop is not known yet, so any voucher in the code's currency that the ledger lets its holder present. */
+const canAdd = ({ voucher, available, isFrozen }: Holding, currency: string): boolean =>
+  voucher?.terms.currency === currency &&
+  available > 0n &&
+  !isFrozen &&
+  !isExpired(voucher) &&
+  Number(voucher.terms.from) <= ledgerNow();
+
+function optionOf(holding: Holding): VoucherOption[] {
+  const { asset, name, voucher, available } = holding;
+  if (!voucher) return [];
+  const [shop, ...others] = acceptingShops(voucher);
+  const where = shop && nameOfShop(shop) + (others.length > 0 ? shopWords.more(others.length) : '');
+  const detail = [voucherValue(voucher, available), where].filter(Boolean).join(' · ');
+  return [{ asset, name, detail, most: mostOf(holding) }];
+}
+
+function LimitForm({ of, usual, holdings, wanted }: ChoiceProps & { of: Holding; usual: string | undefined }) {
   const { account, identity, status, perform } = useWallet();
   const isOnline = useObservable(isConnected);
   const network = useLoad(ownNetwork, []).data;
   const typed = useInput(decimalText(usual ?? DEFAULT_LIMIT * 10n ** BigInt(of.decimals), of.decimals));
+  const cards = holdings.filter((holding) => canAdd(holding, of.asset));
+  const cardsOf = (assets: string[]) => assets.flatMap((asset) => cards.filter((card) => card.asset === asset));
+  const [chosen, setChosen] = useState(() => cardsOf(wanted.slice(0, CODE_VOUCHERS_MAX)).map(({ asset }) => asset));
   const submit = () => {
     const limit = readAmount(typed, of);
     if (!limit) return;
@@ -141,7 +188,8 @@ function LimitForm({ of, usual }: { of: Holding; usual: string | undefined }): J
         await store.set(limitName(account, of.asset), String(limit));
         await store.set(lastCodeName(account), until);
         const code = derivePaymentCode(identity.seed, account, until, await chainId());
-        return [grantPaymentCode(code, { asset: of.asset, limit, until })];
+        const grant = grantPaymentCode(code, { asset: of.asset, limit, until });
+        return [grant, ...presentWith(code, cardsOf(chosen), until)];
       },
     });
   };
@@ -149,6 +197,16 @@ function LimitForm({ of, usual }: { of: Holding; usual: string | undefined }): J
     <Form onSubmit={submit}>
       <AmountField input={typed} of={of} label={t.limit} available={of.available} />
       <p class="muted small">{t.rule}</p>
+      {cards.length > 0 && (
+        <VoucherChoice
+          legend={t.add}
+          options={cards.flatMap(optionOf)}
+          chosen={chosen}
+          limit={CODE_VOUCHERS_MAX}
+          onChoose={setChosen}
+        />
+      )}
+      {chosen.length > 0 && <p class="muted small">{t.addRule}</p>}
       {network?.sharedChain && <p class="muted small">{t.otherBanks}</p>}
       {!isOnline && <Notice tone="warning">{words.codeNeedsConnection}</Notice>}
       <Button type="submit" icon="qr" block disabled={!isOnline || status !== 'active'}>
@@ -158,41 +216,74 @@ function LimitForm({ of, usual }: { of: Holding; usual: string | undefined }): J
   );
 }
 
+const isPaid = (state: CodeState | undefined): state is CodeState => (state?.payment ?? state?.covered) !== undefined;
+
+const redeemedParts = (state: CodeState): Part[] =>
+  withStatus(state, 'redeemed').map(({ shown, sum }) => ({ name: sum.of.name, amount: shown.paid ?? '0' }));
+
 export function PaymentCodeScreen({ until }: { until: string }): JSX.Element {
   const wallet = useWallet();
   const state = useLoad(() => loadCodeState(wallet, until), [until], { every: REFRESH_EVERY });
   // The ledger forgets an expired code, and with it a payment that lacks the code's reference.
-  const seen = useRef<CodePayment | undefined>(undefined);
-  const payment = (seen.current = state.data?.payment ?? seen.current);
-  const isPaid = payment !== undefined;
-  useLoad(async () => isPaid && forgetCode(wallet.account, until), [isPaid]);
+  const seen = useRef<CodeState | undefined>(undefined);
+  const paid = (seen.current = isPaid(state.data) ? state.data : seen.current);
+  const left = paid && endings(paid);
+  // If this fails, the code and its vouchers still end at their deadline.
+  const finish = async () => left && takeBack(wallet, left).finally(() => forgetCode(wallet.account, until));
+  useLoad(finish, [left?.length]);
   return (
     <Screen title={words.paymentCode}>
-      {payment ? <Paid {...payment} /> : <Loaded of={state}>{(data) => <Unpaid until={until} state={data} />}</Loaded>}
+      {paid ? (
+        <Paid state={paid} />
+      ) : (
+        <Loaded of={state}>{(data) => <Unpaid until={until} state={data} reload={state.reload} />}</Loaded>
+      )}
     </Screen>
   );
 }
 
-function Unpaid({ until, state }: { until: string; state: CodeState }): JSX.Element {
-  const { account, status, go, perform } = useWallet();
-  const { code, limit, charges } = state;
+interface UnpaidProps {
+  until: string;
+  state: CodeState;
+  reload: () => void;
+}
+
+function Unpaid({ until, state, reload }: UnpaidProps): JSX.Element {
+  const wallet = useWallet();
+  const { account, status, go, perform } = wallet;
+  const { code, limit, charges, vouchers } = state;
   const seconds = Math.ceil((Number(until) - useNow()) / 1000);
   const isValid = limit !== undefined && seconds > 0;
-  const again = () => void forgetCode(account, until).finally(() => go('payment-code', { replace: true }));
+  const again = useAction(async () => {
+    // The node releases expired vouchers too, and may have been first.
+    await takeBack(wallet, withdrawals(state)).catch(() => undefined);
+    const unused = vouchers.flatMap(({ shown }) => (shown.status === 'redeemed' ? [] : shown.asset));
+    const route = unused.length > 0 ? `payment-code-with/${unused.join()}` : 'payment-code';
+    await forgetCode(account, until).finally(() => go(route, { replace: true }));
+  });
   const cancel = () => {
     perform({
       id: `payment-code-cancel:${until}`,
       receipt: { result: 'paymentCodeCancelled', next: '', isShownByNext: true },
-      instructions: [revokePaymentCode(code)],
+      instructions: endings(state),
     });
   };
+  const [redeemed] = withStatus(state, 'redeemed');
+  const currency = redeemed?.sum.of.voucher?.currency;
+  const carried = withStatus(state, 'open').map(({ sum }) => sumText(sum));
   return (
     <>
+      {currency && (
+        <Notice>
+          <p>{t.redeemed}</p>
+          <Facts items={partFacts(redeemedParts(state), currency)} />
+        </Notice>
+      )}
       {charges.map((charge) => (
-        <ChargeCard key={charge.request.request} until={until} charge={charge} />
+        <ChargeCard key={charge.request.request} until={until} state={state} reload={reload} charge={charge} />
       ))}
       {charges.length === 0 && limit && isValid && status === 'active' && (
-        <Code text={code.text} limit={limit} seconds={seconds} />
+        <Code text={code.text} limit={limit} seconds={seconds} carried={carried} />
       )}
       {charges.length === 0 && !isValid && <Empty icon="clock" title={t.ended} />}
       {isValid ? (
@@ -200,7 +291,7 @@ function Unpaid({ until, state }: { until: string; state: CodeState }): JSX.Elem
           {t.cancel}
         </Button>
       ) : (
-        <Button kind="secondary" icon="refresh" block onClick={again}>
+        <Button kind="secondary" icon="refresh" block busy={again.busy} onClick={() => again.run()}>
           {t.again}
         </Button>
       )}
@@ -208,7 +299,7 @@ function Unpaid({ until, state }: { until: string; state: CodeState }): JSX.Elem
   );
 }
 
-function Code({ text, limit, seconds }: { text: string; limit: Sum; seconds: number }): JSX.Element {
+function Code({ text, limit, seconds, carried }: { text: string; limit: Sum; seconds: number; carried: string[] }) {
   return (
     <>
       <section class="card stack center">
@@ -216,7 +307,14 @@ function Code({ text, limit, seconds }: { text: string; limit: Sum; seconds: num
         <p class="wallet-payment-code mono" data-testid="payment-code">
           {typedForm({ text })}
         </p>
-        <p>{t.pays(sumText(limit))}</p>
+        {carried.length > 0 && (
+          <p>
+            <Text>{t.carries(carried.join(' + '))}</Text>
+          </p>
+        )}
+        <p>
+          <Text>{t.pays(sumText(limit))}</Text>
+        </p>
         <p role="timer" class="wallet-timer">
           {t.left(`${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`)}
         </p>
@@ -230,53 +328,95 @@ function Code({ text, limit, seconds }: { text: string; limit: Sum; seconds: num
   );
 }
 
-function ChargeCard({ until, charge }: { until: string; charge: Charge }): JSX.Element {
+type ChargeProps = UnpaidProps & { charge: Charge };
+
+function ChargeCard(props: ChargeProps): JSX.Element {
   const wallet = useWallet();
-  const { request, sum, shop } = charge;
-  const facts = payeeFacts(request.to, request.to_label, shop);
-  const available = availableOf(wallet.holdings, sum.of.asset);
-  const review = () => {
-    wallet.review({
-      id: `request-pay:${request.request}:${sum.amount}`,
-      title: t.confirmTitle,
-      confirm: t.confirm,
-      facts,
-      details: <p class="muted small">{t.final}</p>,
-      spends: [sum],
-      receipt: { result: 'paid', amount: sumText(sum), to: request.to, toShop: shop, next: '' },
-      instructions: () => confirmCharge(wallet, until, charge),
-    });
-  };
+  const { state, reload, charge } = props;
+  // The node plans a payment only with available vouchers, so those of the code come back first.
+  const first = charge.acceptsVouchers ? withdrawals(state) : [];
+  const back = useLoad(async () => first.length > 0 && takeBack(wallet, first).finally(reload), [first.length]);
   return (
     <section class="card stack">
       <Notice tone="warning">{t.asks}</Notice>
       <p class="amount center">
-        <Text>{sumText(sum)}</Text>
+        <Text>{sumText(charge.sum)}</Text>
       </p>
-      <Facts items={facts} />
-      {available < sum.amount && <Notice tone="danger">{t.short(sumText({ amount: available, of: sum.of }))}</Notice>}
-      <Button block disabled={available < sum.amount} onClick={review}>
-        {words.review}
-      </Button>
+      <Facts items={payeeFacts(charge.request.to, charge.request.to_label, charge.shop)} />
+      <ErrorNotice error={back.error} onRetry={back.reload} />
+      {first.length === 0 ? <ChargeForm {...props} /> : !back.error && <Loading />}
     </section>
   );
 }
 
-function Paid({ sum, booking, shop, isOutbound }: CodePayment): JSX.Element | null {
+function ChargeForm({ until, state, charge }: ChargeProps): JSX.Element {
+  const wallet = useWallet();
+  const { request, sum, shop, acceptsVouchers } = charge;
+  const bill = { request: request.request, to: request.to, sum, acceptsVouchers };
+  const wanted = withStatus(state, 'withdrawn').map(({ shown }) => shown.asset);
+  const { field, plan } = useTenders(bill, wanted);
+  const available = availableOf(wallet.holdings, sum.of.asset);
+  const isShort = BigInt(plan?.money ?? 0) > available;
+  const review = () => {
+    if (!plan) return;
+    const intent = payingWith(wallet, bill, plan, {
+      title: t.confirmTitle,
+      confirm: t.confirm,
+      facts: payeeFacts(request.to, request.to_label, shop),
+      details: <p class="muted small">{t.final}</p>,
+      receipt: { result: 'paid', amount: sumText(sum), to: request.to, toShop: shop, next: '' },
+    });
+    const instructions = async () => [...(await endForCharge(wallet, until, state)), ...intent.instructions];
+    wallet.review({ ...intent, instructions });
+  };
+  return (
+    <>
+      {field}
+      {isShort && <Notice tone="danger">{t.short(sumText({ amount: available, of: sum.of }))}</Notice>}
+      <Button block disabled={!plan || isShort} onClick={review}>
+        {words.review}
+      </Button>
+    </>
+  );
+}
+
+function Paid({ state }: { state: CodeState }): JSX.Element | null {
   const { go, isFlowShown } = useWallet();
   // A confirmed charge has its own result, which this must not cover.
   if (isFlowShown) return null;
+  const { payment, covered } = state;
+  const parts = redeemedParts(state);
+  const done = () => go('', { replace: true });
+  if (payment) return <PaidByCode {...payment} parts={parts} onDone={done} />;
+  if (!covered) return null;
+  const { sum, to, shop, time } = covered;
+  const facts: Fact[] = [
+    ...partFacts([...parts, { amount: '0' }], sum.of),
+    ...payeeFacts(to, undefined, shop),
+    time !== undefined && [words.time, dateTime(time)],
+  ];
+  return <ResultScreen tone="success" title={results.paid} amount={sumText(sum)} facts={facts} onDone={done} />;
+}
+
+interface PaidProps extends CodePayment {
+  /** What vouchers paid beside the code. */
+  parts: Part[];
+  onDone: () => void;
+}
+
+function PaidByCode({ sum, booking, shop, isOutbound, parts, onDone }: PaidProps): JSX.Element {
   const payee = booking?.counterparty;
   const facts: Fact[] = [
+    ...(parts.length > 0 ? partFacts([...parts, { amount: String(sum.amount) }], sum.of) : []),
     ...(payee === undefined ? [] : payeeFacts(payee, booking && isOutbound ? nameInNote(booking) : undefined, shop)),
     booking && [words.time, dateTime(booking.time)],
   ];
-  const done = () => go('', { replace: true });
+  const amount = sumText({ ...sum, amount: parts.reduce((all, part) => all + BigInt(part.amount), sum.amount) });
   if (isOutbound && booking && payee) {
-    return <OutboundResult payment={booking.payment} payee={payee} amount={sumText(sum)} facts={facts} onDone={done} />;
+    return <OutboundResult payment={booking.payment} payee={payee} amount={amount} facts={facts} onDone={onDone} />;
   }
   return (
-    <ResultScreen tone="success" title={results.paid} amount={sumText(sum)} facts={facts} onDone={done}>
+    <ResultScreen tone="success" title={results.paid} amount={amount} facts={facts} onDone={onDone}>
       {!booking && <a href={hrefOf('activity')}>{t.activity}</a>}
     </ResultScreen>
   );

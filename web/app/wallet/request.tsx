@@ -16,10 +16,11 @@ import { type Asset, availableOf, loadAsset, sumText } from './assets.ts';
 import { Accept } from './checkout.tsx';
 import { useWallet } from './context.ts';
 import { AmountField, readAmount, useInput } from './fields.tsx';
-import { type Fact, type Intent, payeeFacts } from './flow.tsx';
+import { type Fact, payeeFacts } from './flow.tsx';
 import { toOtherBank } from './other-bank.tsx';
 import { ChangePlan, loadPlan } from './plan.tsx';
 import { Screen } from './screen.tsx';
+import { payingWith, useTenders } from './tenders.tsx';
 import { words } from './words.ts';
 
 const t = defineMessages(
@@ -157,44 +158,51 @@ function Collect({ request, of }: Props): JSX.Element {
 }
 
 function Answer({ request, checkout, of, route }: Props): JSX.Element | null {
-  const wallet = useWallet();
-  const { account, holdings, review } = wallet;
-  const typed = useInput();
-  const available = availableOf(holdings, of.asset);
-  const { request: id, paid_at: paidAt } = request;
+  const { account } = useWallet();
+  const { paid_at: paidAt } = request;
   const paidBefore = request.paid_by === account && paidAt ? t.paidBefore(dateTime(paidAt)) : undefined;
   if (request.status === 'paid') return <Notice tone="success">{paidBefore ?? t.paid}</Notice>;
   if (request.status === 'over') return null;
   const isForAnother = request.from !== undefined && (request.from !== account || route.kind !== 'local');
   if (isForAnother) return <Notice tone="warning">{t.forAnother}</Notice>;
+  return <PayForm request={request} checkout={checkout} of={of} route={route} paidBefore={paidBefore} />;
+}
 
-  const isShort = BigInt(request.amount ?? 0) > available;
+function PayForm({ request, checkout, of, route, paidBefore }: Props & { paidBefore: string | undefined }) {
+  const wallet = useWallet();
+  const { account, holdings, review } = wallet;
+  const typed = useInput();
+  const available = availableOf(holdings, of.asset);
+  const { request: id, to, note, reference } = checkout;
+  // A wallet on another ledger holds no vouchers under this account.
+  const acceptsVouchers = checkout.accepts_vouchers === true && route.kind === 'local';
+  const bill = { request: id, to, sum: { amount: BigInt(request.amount ?? 0), of }, acceptsVouchers };
+  const { field, plan } = useTenders(bill);
+  const isShort = BigInt(plan?.money ?? 0) > available;
   const warning = paidBefore && <Notice tone="warning">{paidBefore}</Notice>;
-  const payee = { to: checkout.to, toName: request.to_label, toShop: checkout.shop, returnUrl: checkout.return_url };
+  const payee = { to, toName: request.to_label, toShop: checkout.shop, returnUrl: checkout.return_url };
   const submit = () => {
     const amount = request.amount ? BigInt(request.amount) : readAmount(typed, of, available);
-    if (!amount) return;
-    const intent: Intent = {
-      id: `request-pay:${id}:${amount}`,
+    if (!amount || !plan || isShort) return;
+    const sum = { amount, of };
+    const intent = payingWith(wallet, { ...bill, sum }, request.amount ? plan : { ...plan, money: String(amount) }, {
       title: t.confirmTitle,
       confirm: t.confirm,
       facts: factsOf(checkout),
       details: warning,
-      spends: [{ amount, of }],
-      pays: { from: account, to: request.to, asset: of.asset, amount, endToEndId: request.reference },
-      receipt: { result: 'paid', amount: sumText({ amount, of }), ...payee, next: '' },
-      instructions: [{ type: 'RequestPay', request: id, by: account, amount }],
-    };
-    const { to, note, reference } = checkout;
-    const payment = { to, sum: { amount, of }, name: checkout.shop ?? request.to_label, note, reference, request: id };
+      pays: { from: account, to, asset: of.asset, amount, endToEndId: request.reference },
+      receipt: { result: 'paid', amount: sumText(sum), ...payee, next: '' },
+    });
+    const payment = { to, sum, name: checkout.shop ?? request.to_label, note, reference, request: id };
     review(route.kind === 'local' ? intent : toOtherBank(wallet, route, payment, intent));
   };
   return (
     <Form onSubmit={submit}>
       {warning}
+      {field}
       {isShort && <Notice tone="warning">{words.short(sumText({ amount: available, of }))}</Notice>}
       {!request.amount && <AmountField input={typed} of={of} available={available} />}
-      <Button type="submit" kind="primary" block disabled={isShort}>
+      <Button type="submit" kind="primary" block disabled={!plan || isShort}>
         {t.pay}
       </Button>
     </Form>

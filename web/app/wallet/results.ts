@@ -14,6 +14,7 @@ export const results = defineMessages(
     takenBack: 'Back in your wallet',
     offered: 'Your offer is published',
     swapped: 'Swapped',
+    converted: 'Converted',
     auctionStarted: 'Your auction has started',
     bidLeads: 'Your bid is the highest',
     bought: 'Bought',
@@ -51,6 +52,7 @@ export const results = defineMessages(
     takenBack: '已退回卡包',
     offered: '交换已发布',
     swapped: '交换成功',
+    converted: '兑换成功',
     auctionStarted: '拍卖已开始',
     bidLeads: '出价成功，你暂时领先',
     bought: '购买成功',
@@ -75,6 +77,20 @@ export const results = defineMessages(
     keyReplaced: '密钥已更换',
     named: '户名已修改',
     done: '上一笔操作已成功',
+  },
+);
+
+/** The general texts of these refusals are written for a bank's staff. */
+export const conversionRefusals = defineMessages<Record<string, string>>(
+  {
+    credit_line_exceeded:
+      'The two banks have reached their limit for conversions until they next settle with each other. ' +
+      'Convert fewer points, or try again later.',
+    tariff_not_met: 'The banks have changed the rate since it was shown to you. Go back to see the new rate.',
+  },
+  {
+    credit_line_exceeded: '两家银行之间的兑换额度不足，须待双方结算后恢复。请减少兑换数量，或稍后再试。',
+    tariff_not_met: '银行已调整兑换比例。请返回查看最新比例。',
   },
 );
 

@@ -25,6 +25,7 @@ import { PayCode } from './pay-code.tsx';
 import { Pay } from './pay.tsx';
 import { NewPaymentCode, PaymentCodeScreen } from './payment-code.tsx';
 import { PinScreen } from './pin.tsx';
+import { ConvertScreen, PointsScreen } from './points.tsx';
 import { NewRequest, Receive } from './receive.tsx';
 import { ConsentScreen } from './recovery-consent.tsx';
 import { ReplaceKey } from './replace-key.tsx';
@@ -45,6 +46,9 @@ const SCREENS = new Map<string, (argument: string, at: string) => JSX.Element>([
   ['pay-to', (account) => <Pay to={account} />],
   ['pay-code', (code) => <PayCode text={textOfRoutePart(code)} />],
   ['payment-code', (until) => (until ? <PaymentCodeScreen until={until} /> : <NewPaymentCode />)],
+  ['payment-code-with', (assets) => <NewPaymentCode wanted={assets.split(',')} />],
+  ['points', (asset) => <PointsScreen asset={asset} />],
+  ['convert', (pair) => <ConvertScreen pair={pair} />],
   ['top-up', () => <Cash kind="top-up" />],
   ['pay-out', () => <Cash kind="pay-out" />],
   ['receive', () => <Receive />],
@@ -74,9 +78,10 @@ const SCREENS = new Map<string, (argument: string, at: string) => JSX.Element>([
 ]);
 
 /** The screens whose purpose needs the account's full threshold of signatures. */
-const SPENDING = 'pay pay-to pay-code payment-code pay-out give packet ask new-offer new-auction replace-key'.split(
-  ' ',
-);
+const SPENDING = [
+  ...['pay', 'pay-to', 'pay-code', 'payment-code', 'payment-code-with', 'pay-out', 'give', 'packet'],
+  ...['ask', 'new-offer', 'new-auction', 'convert', 'replace-key'],
+];
 
 const ON_ANY_LEDGER = /^on\/([^/]+)\/([^/]+)\/((?:card|code|give|packet|gift|reserved)(?:\/.*)?)$/;
 const WITHIN_ONE_LEDGER = ['offer', 'auction', 'agreement'];

@@ -4,10 +4,11 @@ import type { JSX } from 'preact';
 import { UserError } from '../shared/errors.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
+import { type Availability, AvailabilityNotice, availabilityText, hasObstacle } from '../shared/ui/availability.tsx';
 import { Button, Loading, Notice, Text } from '../shared/ui/index.ts';
 import { acceptingShops, nameOfShop, shopWords } from '../shared/voucher-shops.ts';
 import { type Asset, cardSize } from './assets.ts';
-import { type Availability, AvailabilityNotice, availabilityText, CheckedCard, hasObstacle } from './availability.tsx';
+import { CheckedCard } from './availability.tsx';
 import { useWallet } from './context.ts';
 
 const t = defineMessages(

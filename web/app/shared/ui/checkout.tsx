@@ -5,6 +5,7 @@ import { dateTime, utcOffsetText } from '../format.ts';
 import { defineMessages } from '../i18n.ts';
 import { translate, WORDS } from '../sentences/vocabulary.ts';
 import { Facts, Icon, Text } from './index.ts';
+import { partFacts } from './payment-parts.tsx';
 import '../styles/checkout.css';
 
 export const checkoutText = defineMessages(
@@ -24,7 +25,9 @@ export const checkoutText = defineMessages(
     arrears: (periods: number) =>
       `An amount that was not collected in its period can be collected up to ${periods} ` +
       `${periods === 1 ? 'period' : 'periods'} late, on top of the amount for that later period.`,
+    vouchers: 'You can also pay with vouchers and gift cards that this shop accepts.',
     to: 'To',
+    bank: 'Bank',
     unverifiedName: 'Name (not verified)',
     reference: 'Reference',
     note: 'Note',
@@ -45,7 +48,9 @@ export const checkoutText = defineMessages(
     mandateRule: '商家可在限额内自动扣款，直到你在卡包中关闭。每笔扣款 8 周内可退。',
     days: (offset) => `每期按商家当地日期计算，自 ${offset} 零点开始。`,
     arrears: (periods) => `某一期未扣的金额，可在其后 ${periods} 期内补扣，不占用当期额度。`,
+    vouchers: '可使用本店受理的卡券和礼品卡抵扣。',
     to: '收款方',
+    bank: '收款银行',
     unverifiedName: '名称（未核实）',
     reference: '单号',
     note: '备注',
@@ -76,7 +81,7 @@ interface CardProps {
 }
 
 export function CheckoutCard({ checkout, isChange = false, children }: CardProps) {
-  const { status, kind, shop, to_label: label, reference, note, done_at: doneAt, payer } = checkout;
+  const { status, kind, shop, to_label: label, reference, note, done_at: doneAt, payer, bank, parts = [] } = checkout;
   const deadline = kind === 'payment' ? t.until : t.acceptBy;
   const rule = status === 'open' && !isChange && ruleOf(checkout);
   return (
@@ -95,9 +100,12 @@ export function CheckoutCard({ checkout, isChange = false, children }: CardProps
         {kind === 'mandate' && <p>{periodText(checkout)}</p>}
       </div>
       {rule && <p class="muted">{rule}</p>}
+      {status === 'open' && checkout.accepts_vouchers && <p class="muted small center">{t.vouchers}</p>}
       <Facts
         items={[
+          ...partFacts(parts, checkout.unit),
           [t.to, checkout.to],
+          !!bank && [t.bank, <Text key="bank">{bank}</Text>],
           !!label && !shop && [t.unverifiedName, <Text key="name">{label}</Text>],
           !!reference && [t.reference, <Text key="reference">{reference}</Text>],
           !!note && [t.note, <Text key="note">{note}</Text>],

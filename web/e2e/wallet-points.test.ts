@@ -1,0 +1,142 @@
+// A customer's points: earning, converting and spending them. Also the name on a shop's counter code.
+import assert from 'node:assert/strict';
+import * as sdk from '@syndic/sdk';
+import { writePaymentCode } from '../app/shared/emv.ts';
+import { payWithCode, readPaymentCode } from '../app/shared/payment-code.ts';
+import { balanceOf, browserTest, network, newAccount, newMerchant, newVoucher } from './harness/index.ts';
+import { operator, readQr, send } from './harness/index.ts';
+import { check, closeResult, confirm, fill, follow, inMilliseconds, press, see, visit } from './wallet-steps.ts';
+
+const { institution: own, otherInstitution: other } = network;
+
+const settlement = (value: sdk.SettlementInstruction): sdk.Instruction => ({ type: 'Settlement', value });
+const POWERS = { powers: { freeze: 'Never' } } as const;
+
+async function shopWithPoints(issuer: string, label: string, name: string) {
+  const shop = await newMerchant({ institution: issuer, label });
+  const asset = `${shop.prefix}P`;
+  const grant = { account: shop.account, assetPrefix: shop.prefix, name: label, until: inMilliseconds(3_600_000) };
+  await send(
+    [
+      { type: 'Rights', value: { type: 'Grant', ...grant } },
+      { type: 'AssetCreate', asset, issuer, kind: 'Points', decimals: 0, name, ...POWERS },
+      { type: 'AssetMint', asset, to: shop.account, amount: 1000n },
+    ],
+    [await operator(issuer)],
+  );
+  return { ...shop, asset };
+}
+
+browserTest('points are earned, converted at the shown rate, and spent', async ({ open }) => {
+  const [cafe, books, customer, ...banks] = await Promise.all([
+    shopWithPoints(own, 'Lotus Café', 'Stars'),
+    shopWithPoints(other, 'Paper Kite', 'Miles'),
+    newAccount({ funds: 1000n }),
+    operator(own),
+    operator(other),
+  ]);
+  // A clearing of its own keeps the credit line apart from those of other tests.
+  const currency = `${cafe.prefix}C`;
+  const pair = { currency, fromAsset: cafe.asset, toAsset: books.asset };
+  const tariff = (gives: bigint) => settlement({ type: 'Tariff', ...pair, tariff: { takes: 100n, gives, price: 40n } });
+  const award = { from: cafe.account, to: customer.account, asset: cafe.asset, amount: 350n, remittance: 'T-17' };
+  await send(
+    [
+      { type: 'AssetCreate', asset: currency, issuer: own, kind: 'Currency', decimals: 2, name: 'Unit', ...POWERS },
+      settlement({ type: 'Open', currency, anchor: inMilliseconds(-60_000), interval: 86_400_000n }),
+    ],
+    [await operator(own)],
+  );
+  await send(
+    [
+      ...[cafe, books].map(({ account }) => settlement({ type: 'Join', currency, account })),
+      settlement({ type: 'Limit', currency, by: other, counterparty: own, creditLine: 80n }),
+      tariff(50n),
+      sdk.transfer({ ...award, order: { run: 'points', id: 'T-17' } }),
+    ],
+    [...banks, cafe.signer, books.signer],
+  );
+  const voucher = await newVoucher(books, { name: 'Book token' });
+  const offerFor = (asset: string): sdk.Instruction => ({
+    type: 'OfferCreate',
+    from: books.account,
+    give: [{ asset: voucher, amount: 1n }],
+    want: [{ asset, amount: 30n }],
+    isDivisible: false,
+    until: inMilliseconds(600_000),
+    note: '',
+  });
+  await send([offerFor(books.asset), offerFor(network.currency)], [books.signer]);
+  const points = () => Promise.all([cafe, books].map(({ asset }) => balanceOf(customer.account, asset)));
+
+  const { page } = await open('wallet#/activity', { identity: customer });
+  await page.getByRole('button', { name: /Points earned.*Lotus Café · T-17.*\+350/ }).waitFor();
+  await press(page, 'Cards');
+  await see(page, '350');
+  await check(page, 'home-points');
+  await follow(page, /350 “Stars”/);
+  await see(page, 'Issued byLotus Café');
+  await see(page, '100 “Stars” for 50 “Miles” · Paper Kite');
+  await check(page, 'points');
+  await follow(page, /Convert to Miles/);
+  await see(page, /You pay300 “Stars”.*You get150 “Miles”/);
+  await check(page, 'convert');
+  for (const name of ['Continue', 'Convert now']) await press(page, name);
+  await see(page, 'Convert fewer points, or try again later.');
+  await closeResult(page, 'Back');
+  await fill(page, 'Points to convert', '99');
+  await press(page, 'Continue');
+  await see(page, 'You need at least 100 “Stars”');
+  await fill(page, 'Points to convert', '250');
+  await press(page, 'Continue');
+  await send([tariff(40n)], banks);
+  await press(page, 'Convert now');
+  await see(page, 'changed the rate');
+  await closeResult(page, 'Back');
+  assert.deepEqual(await points(), [350n, 0n]);
+  await see(page, /You pay200 “Stars”.*You get80 “Miles”/);
+  await press(page, 'Continue');
+  await check(page, 'convert-confirm');
+  await confirm(page, 'Convert now', 'Converted');
+  assert.deepEqual(await points(), [150n, 80n]);
+
+  await see(page, 'No bank converts these points');
+  await follow(page, 'Swaps for these points');
+  const rows = page.getByRole('link', { name: /Book token/ });
+  await rows.waitFor();
+  assert.match(await rows.innerText(), /for 30 “Miles”/);
+  await check(page, 'market-points');
+
+  await visit(page, `#/points/${cafe.asset}`);
+  await follow(page, /Pay at the till/);
+  await press(page, 'Show the code');
+  const code = readPaymentCode(await readQr(page.getByRole('img', { name: 'Payment code' })), network.chain);
+  const payment = payWithCode(code, { to: cafe.account, asset: cafe.asset, amount: 20n });
+  await send([payment], [await sdk.signerFromSeed(code.seed)]);
+  await page.getByRole('dialog', { name: 'Paid' }).getByText('20 “Stars”').waitFor();
+  await closeResult(page);
+  await press(page, 'Activity');
+  for (const name of [/Points converted.*−200/, /Points converted.*\+80/]) {
+    await page.getByRole('button', { name }).waitFor();
+  }
+});
+
+browserTest('a counter code’s name is doubted only if the payee is no shop', async ({ open }) => {
+  const [shop, person, customer] = await Promise.all([
+    newMerchant({ label: 'Lotus Café' }),
+    newAccount(),
+    newAccount({ funds: 1000n }),
+  ]);
+  const { page } = await open('wallet', { identity: customer });
+  const scan = async (account: string) => {
+    const code = writePaymentCode({ account, asset: network.currency, name: 'City Tax Office' }, network);
+    await visit(page, '#/scan');
+    await fill(page, 'Or paste a link, code or account number', code);
+    await press(page, 'Open');
+  };
+  await scan(person.account);
+  await see(page, 'Anyone can put a name into a code');
+  await scan(shop.account);
+  await see(page, 'ShopLotus Café');
+  assert.equal(await page.getByText(/Anyone can put a name|City Tax Office/).count(), 0);
+});
