@@ -8,10 +8,12 @@ import {
   checkScreen,
   cli,
   type Device,
+  eventually,
   network,
   type Open,
   type OpenOptions,
   operatorKeyFile,
+  send,
   tick,
 } from './harness/index.ts';
 import { fill, press } from './wallet-steps.ts';
@@ -60,6 +62,15 @@ export async function sign(page: Page, name: string): Promise<void> {
   for (const check of await dialog.getByRole('checkbox').all()) await tick(check);
   await activate(dialog.getByRole('button', { name, exact: true }));
   await dialog.waitFor({ state: 'detached' });
+}
+
+/** Gives the second approval of the request that the page shows, without a second browser. */
+export async function second(page: Page, officer: sdk.Signer): Promise<void> {
+  await page.waitForURL(/#\/approvals\/.+/);
+  const [, , owner = '', reference = ''] = new URL(page.url()).hash.split('/').map(decodeURIComponent);
+  const { terms } = await eventually(() => api.get('/v1/approval', { query: { owner, reference } }));
+  const wire = { ...terms, instructions: sdk.fromHex(terms.instructions), expires: BigInt(terms.expires) };
+  await send([sdk.approve(wire, officer.publicKey)], [officer]);
 }
 
 /** Approves a shop's or a customer's sign-up, which one member of staff can do. */

@@ -2,8 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import * as sdk from '@syndic/sdk';
-import type { Page } from 'playwright-core';
-import { addStaff, approveSignUp, ask, enrol, PIN, sign } from './console-steps.ts';
+import { addStaff, approveSignUp, ask, enrol, PIN, second, sign } from './console-steps.ts';
 import {
   api,
   balanceOf,
@@ -28,15 +27,6 @@ const statusOf = async ({ id }: { id: string }): Promise<string> =>
 const accountOf = (account: string) => api.get('/v1/accounts/{account}', { path: { account } });
 
 const cashAccountOf = (bank: string): string => sdk.accountId(bank, 9_999_999_999_999_999_903n);
-
-/** Gives the second approval of the request that the page shows, without a second browser. */
-async function second(page: Page, officer: sdk.Signer): Promise<void> {
-  await page.waitForURL(/#\/approvals\/.+/);
-  const [, , owner = '', reference = ''] = new URL(page.url()).hash.split('/').map(decodeURIComponent);
-  const { terms } = await eventually(() => api.get('/v1/approval', { query: { owner, reference } }));
-  const wire = { ...terms, instructions: sdk.fromHex(terms.instructions), expires: BigInt(terms.expires) };
-  await send([sdk.approve(wire, officer.publicKey)], [officer]);
-}
 
 const grantsOf = async (owner: string) => (await api.get('/v1/shop-grants', { query: { owner } })).grants;
 
@@ -122,6 +112,19 @@ browserTest('a teller approves a shop, declines a request and freezes, but moves
   await page.keyboard.press('Enter');
   await see(page, 'Zoë <i>Counter</i>');
   await checkScreen(page, 'console-search');
+  // A text may be a person's name, so it gets into a URL only on request.
+  const urls: string[] = [];
+  page.on('request', (request) => urls.push(request.url()));
+  await fill(page, 'Account number or name', 'tulip');
+  await page.keyboard.press('Enter');
+  await page.getByRole('link', { name: shop.account }).waitFor();
+  assert.deepEqual(
+    urls.filter((url) => url.includes('tulip')),
+    [],
+  );
+  await press(page, 'Search all public names');
+  await page.getByRole('link', { name: sdk.derivedAccount(network.institution, personKey.publicKey) }).waitFor();
+  await checkScreen(page, 'console-search-public');
 
   await visit(page, `#/accounts/${cashAccountOf(network.institution)}`);
   await see(page, 'need two officers');
@@ -137,7 +140,7 @@ browserTest('a teller approves a shop, declines a request and freezes, but moves
 browserTest('cash, recovery and votes happen once, and only with a second officer', async ({ open }) => {
   const [first, alice, newKey, third] = await Promise.all([
     enrol(open, { role: 'officer', label: 'Officer 1', desktop: true }),
-    newAccount({ funds: 1000n }),
+    newAccount({ label: 'Alice’s <Stall>', funds: 1000n }),
     sdk.generateSigner(),
     sdk.generateSigner(),
   ]);
@@ -152,7 +155,8 @@ browserTest('cash, recovery and votes happen once, and only with a second office
   ]);
   const { page } = first;
 
-  await visit(page, `#/requests/${topUp.reference}`);
+  await press(page, 'Requests');
+  await follow(page, `Top-up · ${account} · ${alice.label}`);
   await press(page, 'Approve');
   await press(page, 'Send for approval');
   await see(page, 'Confirm the check above first');
@@ -169,7 +173,7 @@ browserTest('cash, recovery and votes happen once, and only with a second office
   assert.equal(await balanceOf(account), 1000n);
 
   await press(other.page, '复核');
-  await other.page.getByRole('link', { name: account }).waitFor();
+  await other.page.getByRole('link', { name: `${account} · ${alice.label}` }).waitFor();
   await checkScreen(other.page, 'console-approvals');
   await other.page.getByRole('link', { name: account }).click();
   await press(other.page, '批准');
@@ -266,7 +270,7 @@ browserTest('cash, recovery and votes happen once, and only with a second office
 
   await send([{ type: 'KeyRecovery', account, action: { type: 'Object' } }], [alice.signer]);
   await press(page, 'Cases');
-  await follow(page, `Disputed recovery · ${account}`);
+  await follow(page, `Disputed recovery · ${account} · Alicia Holder`);
   await see(page, 'The old key stopped the last recovery');
   await checkScreen(page, 'console-dispute');
   await press(page, 'Close the case');

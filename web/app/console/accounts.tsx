@@ -14,13 +14,14 @@ import { UserError } from '../shared/errors.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { accountText } from '../shared/internal-accounts.ts';
-import { Badge, Button, ErrorNotice, Field, Form, Loaded, Row, Segmented, Select, Text } from '../shared/ui/index.ts';
+import { Badge, Button, ErrorNotice, Field, Form, Loaded, Row, Select, Text } from '../shared/ui/index.ts';
 import { usePlanner } from './confirm.tsx';
 import { sameNameWarning } from './decisions.ts';
-import { namesOf, recordHolder, useHolderFields } from './holder.tsx';
+import { grantsOf } from './grants.ts';
+import { recordHolder, useHolderFields } from './holder.tsx';
 import { PagedList, Section, usePaged } from './parts.tsx';
 import type { Plan } from './plans.ts';
-import { readPages } from './records.ts';
+import { namesOf, readPages } from './records.ts';
 import { collect, type Staff, useStaff } from './session.ts';
 import { w } from './words.ts';
 
@@ -45,7 +46,7 @@ const t = defineMessages(
     exists: (account: string) => `This key already has the account ${account}.`,
     next: 'Continue',
     holders: 'Holders on record',
-    byLabel: 'Public names',
+    byLabel: 'Search all public names',
     noHolder: 'No holder on record has this name',
     unrecorded: 'The account is open, but its holder was not recorded. Record the holder on this screen.',
   },
@@ -68,7 +69,7 @@ const t = defineMessages(
     exists: (account) => `该公钥已开立账户 ${account}。`,
     next: '继续',
     holders: '客户档案',
-    byLabel: '公开名称',
+    byLabel: '搜索全部公开名称',
     noHolder: '客户档案中没有该姓名',
     unrecorded: '账户已开立，但持有人未能登记，请在本页补登。',
   },
@@ -151,6 +152,29 @@ function Holders({ name }: { name: string }) {
   return <PagedList of={found} row={row} empty={<p class="muted">{t.noHolder}</p>} />;
 }
 
+const folded = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+
+/** The browser compares the shops' names, so that the text stays out of any URL. */
+function MatchingShops({ name }: { name: string }) {
+  const staff = useStaff();
+  const found = useLoad(() => grantsOf(staff, staff.bank.institution), []);
+  const words = folded(name).split(/\s+/);
+  const matching = found.data?.filter((grant) => words.every((word) => folded(grant.name).includes(word))) ?? [];
+  const shops = [...new Map(matching.flatMap((grant) => (grant.account ? [[grant.account, grant.name]] : [])))];
+  if (shops.length === 0) return <ErrorNotice error={found.error} onRetry={found.reload} />;
+  return (
+    <>
+      <h3>{w.shops}</h3>
+      <ul class="list">
+        {shops.slice(0, SHOWN_MAX).map(([account, label]) => (
+          <Row key={account} href={`#/accounts/${account}`} title={<Text>{label}</Text>} detail={account} />
+        ))}
+      </ul>
+      {shops.length > SHOWN_MAX && <p class="muted small">{t.more(SHOWN_MAX)}</p>}
+    </>
+  );
+}
+
 async function search({ client, bank: { institution } }: Staff, query: string): Promise<Api['Account'][]> {
   if (!isNumber(query)) {
     const options = { query: { institution, label: query || undefined } };
@@ -167,11 +191,10 @@ export function Accounts() {
   const [typed, setTyped] = useState('');
   const [query, setQuery] = useState('');
   // A search for public names puts the text in a URL, which proxies log, and reads all accounts. So it runs only on request.
-  const [among, setAmong] = useState<'holders' | 'byLabel'>('holders');
+  const [labelQuery, setLabelQuery] = useState<string>();
   const isName = query !== '' && !isNumber(query);
-  const isHolder = isName && among === 'holders';
-  const found = useLoad(async () => (isHolder ? undefined : search(staff, query)), [query, isHolder]);
-  const scopes = (['holders', 'byLabel'] as const).map((id) => ({ id, label: t[id] }));
+  const isListed = !isName || labelQuery === query;
+  const found = useLoad(async () => (isListed ? search(staff, query) : undefined), [query, isListed]);
   const open = (
     <a class="button button-secondary button-small" href="#/accounts/new">
       {w.openAccount}
@@ -185,8 +208,16 @@ export function Accounts() {
           {t.search}
         </Button>
       </Form>
-      {isName && <Segmented label={t.search} items={scopes} current={among} onSelect={setAmong} />}
-      {isHolder && <Holders name={query} />}
+      {isName && (
+        <>
+          <MatchingShops name={query} />
+          <h3>{t.holders}</h3>
+          <Holders name={query} />
+          <Button kind="quiet" aria-expanded={isListed} onClick={() => setLabelQuery(isListed ? undefined : query)}>
+            {t.byLabel}
+          </Button>
+        </>
+      )}
       <Loaded of={found}>
         {(accounts) =>
           accounts && (

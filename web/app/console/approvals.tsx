@@ -6,7 +6,6 @@ import { refusalText, UserError } from '../shared/errors.ts';
 import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages, language } from '../shared/i18n.ts';
-import { accountText } from '../shared/internal-accounts.ts';
 import { Badge, Button, Empty, Facts, Loaded, Notice, Row, Text } from '../shared/ui/index.ts';
 import { CaseScreen } from './case.tsx';
 import { EffectList, SignSheet, timing, timingNow } from './confirm.tsx';
@@ -14,6 +13,7 @@ import { departsFrom } from './decisions.ts';
 import { effectsOf, obstacleOf, requireNoObstacle } from './effects.ts';
 import { revokes } from './grants.ts';
 import { HolderCard } from './holder.tsx';
+import { NamedAccount } from './names.tsx';
 import { NodeText, REFRESH, Section } from './parts.tsx';
 import { signOnce } from './plans.ts';
 import {
@@ -140,7 +140,13 @@ function ApprovalRow({ approval }: { approval: Approval }) {
   return (
     <Row
       href={`#/${approvalRoute(approval.terms)}`}
-      title={[first?.title ?? t.action, accountText(first?.account ?? '')].filter(Boolean).join(' · ')}
+      title={
+        <>
+          {first?.title ?? t.action}
+          {(first?.account ?? first?.subject) && ' · '}
+          {first?.account ? <NamedAccount account={first.account} /> : <Text>{first?.subject}</Text>}
+        </>
+      }
       value={first?.amount}
       detail={
         <>
@@ -247,7 +253,9 @@ function Signing({ of, onDone }: { of: Review; onDone: () => void }) {
           title={open.approves ? w.approve : t.reject}
           confirm={open.approves ? w.approve : t.reject}
           danger={!open.approves}
-          effects={open.seen.effects.map((effect) => (open.approves ? effect : { ...effect, check: undefined }))}
+          effects={open.seen.effects.map((effect) =>
+            open.approves ? effect : { ...effect, check: undefined, warning: undefined },
+          )}
           instructions={open.approves ? approvalInstructions(termsOf(open.seen.approval)) : []}
           when={open.approves ? whenOf(open.seen) : t.rejects}
           onSign={(since) => sign(open.approves, open.seen, since)}

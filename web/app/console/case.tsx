@@ -227,7 +227,7 @@ function CaseCard({ of, onDone, isReadOnly }: Props & { isReadOnly: boolean }) {
         <Facts
           items={[
             amount && [w.amount, amount],
-            [w.account, <AccountLink account={account} />],
+            [w.account, <AccountLink account={account} isNamed />],
             request && [t.destination, <Text>{request.note ?? t.notGiven}</Text>],
             [t.opened, dateTime(own.opened)],
           ]}

@@ -5,6 +5,7 @@ import { defineMessages } from '../shared/i18n.ts';
 import { Badge, Button, Checkbox, Empty, ErrorNotice, Facts, Row, Segmented, Text } from '../shared/ui/index.ts';
 import { claimOf, closingPlan } from './case-steps.ts';
 import { usePlanner } from './confirm.tsx';
+import { NamedAccount } from './names.tsx';
 import { Money, PagedList, REFRESH, Section, usePaged } from './parts.tsx';
 import { type Case, listCases } from './records.ts';
 import { actorName, useStaff } from './session.ts';
@@ -61,7 +62,7 @@ export const caseAmount = ({ amount, asset }: Case) =>
   amount !== undefined && asset !== undefined ? <Money units={amount} asset={asset} /> : undefined;
 
 export const CaseSummary = ({ cases }: { cases: Case[] }) => (
-  <Facts items={cases.map((each) => [each.account, caseAmount(each) ?? caseTitle(each)])} />
+  <Facts items={cases.map((each) => [<NamedAccount account={each.account} />, caseAmount(each) ?? caseTitle(each)])} />
 );
 
 export function Cases({ account }: { account?: string }) {
@@ -86,7 +87,11 @@ export function Cases({ account }: { account?: string }) {
       <Row
         key={own.id}
         href={`#/cases/${own.id}`}
-        title={`${caseTitle(own)} · ${own.account}`}
+        title={
+          <>
+            {caseTitle(own)} · <NamedAccount account={own.account} />
+          </>
+        }
         value={caseAmount(own)}
         detail={
           <>

@@ -9,6 +9,7 @@ import { useReview } from '../shared/review.ts';
 import { Findings } from '../shared/ui/findings.tsx';
 import { Checkbox, ConfirmSheet, Facts, Notice, Text, toast } from '../shared/ui/index.ts';
 import { type Effect, effectsOf, requireNoObstacle } from './effects.ts';
+import { NameAfter } from './names.tsx';
 import { carryOut, type Plan, requireNew } from './plans.ts';
 import { useStaff } from './session.ts';
 import { w } from './words.ts';
@@ -43,13 +44,26 @@ export const timingNow = (effects: Effect[]): string =>
 export function EffectList({ effects }: { effects: Effect[] }) {
   return (
     <>
-      {effects.map(({ title, amount, facts }, index) => (
+      {effects.map(({ title, amount, account, facts, warning }, index) => (
         <div key={index} class="console-effect">
           <p class="spread">
             <strong>{title}</strong>
             {amount && <strong>{amount}</strong>}
           </p>
-          <Facts items={facts.map(([label, value]) => [label, <Text key={label}>{value}</Text>])} />
+          <Facts
+            items={facts.map(([label, value]) => [
+              label,
+              <>
+                <Text>{value}</Text>
+                {value === account && <NameAfter account={value} shown={facts.map(([, each]) => each)} />}
+              </>,
+            ])}
+          />
+          {warning && (
+            <Notice tone="warning">
+              <Text>{warning}</Text>
+            </Notice>
+          )}
         </div>
       ))}
     </>

@@ -184,7 +184,7 @@ async function approveShop(staff: Staff, request: BankRequest): Promise<Plan> {
     decisionKey(request),
     ...open,
     ...replaced,
-    toAccount ? grantToAccount(account, terms) : grantToKey(staff, key, terms),
+    toAccount ? grantToAccount(account, terms) : grantToKey(owner, key, terms),
     ...sponsorship(owner, campaigns.accounts_sponsored),
   ];
   const isStandard = open.length > 0 && !held && replaced.length === 0 && assetPrefix === standard;

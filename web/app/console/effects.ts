@@ -9,6 +9,7 @@ import { changeText } from '../shared/sentences/changes.ts';
 import { grantedKeys, revokes } from './grants.ts';
 import { findCase, keepOutage, Outage } from './records.ts';
 import { DAY, isFrozen, isStaffKey, keysOf, nameOfKey, shortKey, type Staff } from './session.ts';
+import { settlementEffect } from './tariffs.ts';
 import { freezeReasonText, w } from './words.ts';
 
 const t = defineMessages(
@@ -72,13 +73,17 @@ const t = defineMessages(
   },
 );
 
-type Pair = [label: string, value: string];
+export type Pair = [label: string, value: string];
 
 export interface Effect {
   title: string;
   facts: Pair[];
   amount?: string;
   account?: string;
+  /** What a list of actions shows in place of an account. */
+  subject?: string;
+  /** A risk that the signer should weigh. */
+  warning?: string;
   /** What the signer must confirm, because the ledger cannot check it. */
   check?: string;
   /** The bank owes the customer the amount outside the ledger once this is executed. */
@@ -295,6 +300,8 @@ async function effectOf(
       return keyEffect(staff, instruction);
     case 'Vote':
       return voteEffect(staff, instruction);
+    case 'Settlement':
+      return settlementEffect(staff, instruction.value);
     default:
       return undefined;
   }

@@ -18,10 +18,12 @@ import { Liquidity } from './liquidity.tsx';
 import { Log } from './log.tsx';
 import { Overview } from './overview.tsx';
 import { type Note, SCOPE } from './plans.ts';
+import { PointsScreen } from './points.tsx';
 import { Requests, RequestScreen } from './requests.tsx';
 import { nameOfKey, useStaff } from './session.ts';
 import { Shops } from './shops.tsx';
 import { StaffList } from './staff.tsx';
+import { NewTariff } from './tariff-form.tsx';
 import { Votes } from './votes.tsx';
 import { w } from './words.ts';
 
@@ -50,7 +52,7 @@ const TABS = [
 ] as const;
 
 /** The screens that the overview leads to. */
-const REPORTS = ['held', 'liquidity', 'exceptions', 'staff', 'shops', 'log'];
+const REPORTS = ['held', 'liquidity', 'points', 'exceptions', 'staff', 'shops', 'log'];
 
 function decoded(text: string): string {
   try {
@@ -81,6 +83,8 @@ function screenOf([section, name, reference]: string[]): ComponentChildren {
       return <Votes />;
     case 'liquidity':
       return <Liquidity />;
+    case 'points':
+      return name === 'new' ? <NewTariff /> : <PointsScreen />;
     case 'exceptions':
       return <Exceptions />;
     case 'staff':

@@ -26,9 +26,9 @@ export const grantToAccount = (account: string, terms: Terms): sdk.Instruction =
   value: { type: 'Grant', account, ...terms },
 });
 
-export const grantToKey = ({ bank }: Pick<Staff, 'bank'>, key: string, { name, ...terms }: Terms): sdk.Instruction =>
+export const grantToKey = (owner: string, key: string, { name, ...terms }: Terms): sdk.Instruction =>
   sdk.grantRestrictedKey({
-    owner: bank.institution,
+    owner,
     key,
     permissions: ['Campaign'],
     label: grantLabel(name),

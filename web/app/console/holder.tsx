@@ -8,8 +8,9 @@ import { useAction, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { Button, ConfirmSheet, ErrorNotice, Facts, Field, Form, Notice, Text } from '../shared/ui/index.ts';
+import { forgetName } from './names.tsx';
 import { Current, linesOf, PartialNotice, Section } from './parts.tsx';
-import { fromStore, readPages } from './records.ts';
+import { fromStore, namesOf, readPages } from './records.ts';
 import { DAY, type Staff, useStaff } from './session.ts';
 import { w } from './words.ts';
 
@@ -84,10 +85,6 @@ const RECENT = 30 * DAY;
 const NAMES_MAX = 16;
 const TEXT_BYTES_MAX = 200;
 
-export const namesOf = ({ names, listed_names }: Api['Customer']): string[] => [
-  ...new Set([...names, ...listed_names]),
-];
-
 /** Only case, spacing and the order of words may differ without a warning. */
 const comparable = (name: string): string =>
   name
@@ -100,6 +97,7 @@ const comparable = (name: string): string =>
 
 export async function recordHolder({ client }: Staff, account: string, change: Api['CustomerChange']): Promise<void> {
   await fromStore(client.postTo('/v1/bank/customers/{account}', { path: { account } }, change));
+  forgetName(account);
 }
 
 export function useHolderFields(customer?: Api['Customer']) {
@@ -156,9 +154,11 @@ function Erasure({ of, onDone }: { of: Details; onDone: () => void }) {
   const { client } = useStaff();
   const { customer, erasure_obstacles: codes, retained_until: until } = of;
   const path = { account: customer.account };
-  const erase = useAction(() =>
-    fromStore(client.postTo('/v1/bank/customers/{account}/erasure', { path }, {})).then(onDone),
-  );
+  const erase = useAction(async () => {
+    await fromStore(client.postTo('/v1/bank/customers/{account}/erasure', { path }, {}));
+    forgetName(customer.account);
+    onDone();
+  });
   if (codes.length > 0) {
     return (
       <Notice tone="warning">

@@ -147,6 +147,7 @@ export function Overview() {
         <Section title={t.bank}>
           <ul class="list">
             <Row icon="chart" href="#/liquidity" title={w.liquidity} />
+            <Row icon="swap" href="#/points" title={w.points} />
             <Row icon="alert" href="#/exceptions" title={w.exceptions} />
             <Row icon="key" href="#/staff" title={w.staff} />
             <Row icon="shop" href="#/shops" title={w.shops} />

@@ -7,6 +7,7 @@ import { common } from '../shared/i18n.ts';
 import { accountText } from '../shared/internal-accounts.ts';
 import { unitOf } from '../shared/ledger.ts';
 import { Button, ErrorNotice, Loaded, Notice, Text } from '../shared/ui/index.ts';
+import { NameAfter } from './names.tsx';
 import type { Listing } from './records.ts';
 import { w } from './words.ts';
 
@@ -30,8 +31,11 @@ export function Money({ units, asset }: { units: Whole; asset: string }) {
   return <>{unit ? money(units, unit) : '…'}</>;
 }
 
-export const AccountLink = ({ account }: { account: string }) => (
-  <a href={`#/accounts/${account}`}>{accountText(account)}</a>
+export const AccountLink = ({ account, isNamed = false }: { account: string; isNamed?: boolean }) => (
+  <>
+    <a href={`#/accounts/${account}`}>{accountText(account)}</a>
+    {isNamed && <NameAfter account={account} />}
+  </>
 );
 
 /** A text that the node writes, always in English. */

@@ -71,6 +71,12 @@ export function byTwo(id: string, approvals: sdk.ApprovalDraft[]): Plan {
 export const bankByTwo = (staff: Staff, id: string, ...instructions: sdk.Instruction[]): Plan =>
   byTwo(id, [newApproval(staff, staff.bank.institution, instructions)]);
 
+/** A change of a tariff or a credit line. */
+export function settlementPlan(staff: Staff, value: sdk.SettlementInstruction): Plan {
+  const approval = newApproval(staff, staff.bank.institution, [{ type: 'Settlement', value }]);
+  return byTwo(`settlement:${sdk.toHex(sdk.approvalTerms(approval).instructions)}`, [approval]);
+}
+
 export const startRecovery = (account: string, keys: sdk.KeySet): sdk.Instruction => ({
   type: 'KeyRecovery',
   account,

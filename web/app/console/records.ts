@@ -47,6 +47,10 @@ export async function readPages<Page extends { next?: string; partial?: string }
   return { items: items.slice(0, limit), hasMore: after !== undefined || items.length > limit, partial };
 }
 
+export const namesOf = ({ names, listed_names }: Api['Customer']): string[] => [
+  ...new Set([...names, ...listed_names]),
+];
+
 interface Filter {
   open?: boolean;
   account?: string;

@@ -20,6 +20,7 @@ import {
 import { usePlanner } from './confirm.tsx';
 import { approvalPlan, declinePlan, isSensitive } from './decisions.ts';
 import { HolderCard } from './holder.tsx';
+import { NamedAccount } from './names.tsx';
 import { AccountLink, Money, PagedList, REFRESH, Section, usePaged } from './parts.tsx';
 import { approvalRoute, attemptsOf, isOrphaned } from './queues.ts';
 import { findRequest, listRequests, payOutCase } from './records.ts';
@@ -116,13 +117,19 @@ const Status = ({ request: { status } }: { request: BankRequest }) => (
 const amountOf = ({ amount, asset }: BankRequest) =>
   amount !== undefined && asset !== undefined && <Money units={amount} asset={asset} />;
 
+/** An existing account goes by the name that the bank knows, and a new one by the name in the request. */
+function Sender({ request: { kind, account, shop_name: shop, name } }: { request: BankRequest }) {
+  const typed = shop ?? (kind === 'account' ? name : undefined);
+  return typed === undefined ? <NamedAccount account={account} /> : <Text>{typed}</Text>;
+}
+
 function RequestRow({ request }: { request: BankRequest }) {
   return (
     <Row
       href={`#/requests/${request.reference}`}
       title={
         <>
-          {kinds[request.kind]} · <Text>{request.shop_name ?? request.name ?? request.account}</Text>
+          {kinds[request.kind]} · <Sender request={request} />
         </>
       }
       detail={
@@ -170,7 +177,7 @@ export function RequestCard({ request }: { request: BankRequest }) {
       <Facts
         items={[
           amount && [w.amount, amount],
-          exists && [w.account, <AccountLink account={account} />],
+          exists && [w.account, <AccountLink account={account} isNamed />],
           shop && [t.shopName, <Text>{shop}</Text>],
           name && [t.name, <Text>{name}</Text>],
           contact && [w.contact, <Text>{contact}</Text>],
@@ -201,7 +208,7 @@ function Decision({ request, onDone }: { request: BankRequest; onDone: () => voi
   const { reference } = request;
   const isOfficer = staff.role === 'officer';
   const mayApprove = isOfficer || !isSensitive(request);
-  const summary = [kinds[request.kind], <Text>{request.shop_name ?? request.name ?? request.account}</Text>];
+  const summary = [kinds[request.kind], <Sender request={request} />];
   const approve = (): void =>
     planner.start({ verb: w.approve, intro: <Facts items={[summary]} /> }, () => approvalPlan(staff, reference));
   const decline = (): void =>

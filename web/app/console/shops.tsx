@@ -76,7 +76,7 @@ async function renewalPlan(
   if (key === undefined) return bankByTwo(staff, `renew:${account}`, grantToAccount(account, terms));
   const { keys } = await staff.client.get('/v1/accounts/{account}', { path: { account } });
   if (!keys.some((each) => each.key === key)) throw new UserError(t.formerKey);
-  return bankByTwo(staff, `renew:${key}`, grantToKey(staff, key, terms));
+  return bankByTwo(staff, `renew:${key}`, grantToKey(staff.bank.institution, key, terms));
 }
 
 const revocationPlan = (staff: Staff, { key, account = '' }: Grant): Plan =>
