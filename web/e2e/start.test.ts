@@ -3,34 +3,11 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { generateSigner, toHex } from '@syndic/sdk';
-import type { Locator, Page } from 'playwright-core';
-import { type DevNode, startDevNode } from './harness/dev-node.ts';
-import { browserTest, checkScreen, network, type Open } from './harness/index.ts';
+import type { Page } from 'playwright-core';
+import { checkScreen, network } from './harness/index.ts';
 import { button, enterCode, fill, press, shows } from './shop-steps.ts';
+import { link, newTab, startTest } from './start-steps.ts';
 import { CHINESE, ENGLISH } from './story-words.ts';
-
-function startTest(
-  name: string,
-  body: (open: Open, start: (...options: string[]) => Promise<DevNode>) => Promise<void>,
-) {
-  browserTest(name, async ({ open }) => {
-    let node: DevNode | undefined;
-    // A further network replaces the first on its port.
-    const start = async (...options: string[]) => {
-      await node?.stop();
-      const port = node ? new URL(node.url).port : String(Number(process.env.SYNDIC_BASE_PORT) + 40 || 0);
-      return (node = await startDevNode(network.programs, '--port', port, ...options));
-    };
-    await body(open, start).finally(() => node?.stop());
-  });
-}
-
-const link = (page: Page, name: string | RegExp): Locator => page.getByRole('link', { name });
-
-async function newTab(control: Locator): Promise<Page> {
-  const [tab] = await Promise.all([control.page().context().waitForEvent('page'), control.click()]);
-  return tab;
-}
 
 async function roleShows(start: Page, role: string, ...texts: string[]): Promise<void> {
   const tab = await newTab(link(start, new RegExp(`^${role}`)));
@@ -87,6 +64,7 @@ startTest('roles are made once, leave own keys alone, and outlast the clock and 
   const [{ page }, other] = await Promise.all([open(node.startPage, { identity }), open(node.startPage)]);
   for (const each of [page, other.page]) {
     await shows(each, 'Open a role');
+    await each.locator('[aria-busy=false]').waitFor();
     assert.equal(await each.getByText('could not be set up').count(), 0);
   }
   await other.context.close();
@@ -94,16 +72,27 @@ startTest('roles are made once, leave own keys alone, and outlast the clock and 
   await roleShows(page, 'Customer', 'Mia', '500.00', 'Coffee voucher');
   await roleShows(page, 'Shop owner', 'Corner Café', 'Coffee voucher', 'Gift card');
   await roleShows(page, 'Till', 'Bill total');
+  await roleShows(page, 'Bookshop owner', 'Lantern Books', 'Book voucher', 'Book points');
+  const officer = await newTab(link(page, /^Bank officer 1/));
+  await link(officer, 'Points').click();
+  await shows(officer, 'In force', '2 “Café points”', 'Corner Café', '1 “Book points”', 'Lantern Books');
+  await press(officer, 'Accounts');
+  await fill(officer, 'Account number or name', 'cafe');
+  await officer.keyboard.press('Enter');
+  await link(officer, 'Corner Café').waitFor();
+  await checkScreen(officer, 'start-console-search');
+  await officer.close();
   await roleShows(page, 'Treasurer 2', 'Harbour Trading', '50,000.00');
   assert.equal(await page.evaluate(() => localStorage.getItem('syndic.key')), toHex(identity.seed));
 
   await node.control('clock/advance', { by: '800d' });
   await roleShows(page, 'Till', 'Bill total');
   await roleShows(page, 'Bank officer 1', 'Approvals');
+  await roleShows(page, 'Bookshop owner', 'Lantern Books', 'Book voucher');
   await page.reload();
   const old = await newTab(link(page, 'Forward a voucher'));
   await button(old, 'Continue').waitFor();
-  assert.equal(await supply(), 405_150_000n);
+  assert.equal(await supply(), 405_400_000n);
   assert.equal((await node.api.balance('AB11-1001', 'DEM')).available, 100_000_000n);
   const { offers } = await node.api.get('/v1/fee-tariffs', { query: { account: 'AB83-3003' } });
   assert.equal(offers.length, 1);
@@ -111,6 +100,40 @@ startTest('roles are made once, leave own keys alone, and outlast the clock and 
   await start('--protocol', '4');
   await old.reload({ waitUntil: 'commit' });
   await roleShows(old, 'Customer', 'Mia', '500.00', 'Coffee voucher');
+  await roleShows(old, 'Bookshop owner', 'Lantern Books', 'Book voucher');
+  const earlier = await newTab(link(old, /^Bank officer 1/));
+  await link(earlier, 'Points').click();
+  await shows(earlier, 'In force', 'this ledger has protocol 4');
+  assert.equal(await earlier.getByRole('button', { name: /End the tariff|Change/ }).count(), 0);
+  await checkScreen(earlier, 'start-console-protocol-4');
+});
+
+/** Runs in the browser. A dev node always has a second bank's key. */
+function hidePartner(): void {
+  if (location.hash !== '#alone') return;
+  const original = fetch;
+  window.fetch = async (input, init) => {
+    const response = await original(input, init);
+    if (input !== '/start/operator') return response;
+    return new Response(JSON.stringify({ ...((await response.json()) as object), partner: null }));
+  };
+}
+
+startTest('a network without a second bank’s key has no bookshop', async (open, start) => {
+  const node = await start('--protocol', '5');
+  const { page } = await open(`${node.startPage}#alone`, { initScript: hidePartner });
+  await shows(page, 'Open a role', 'Then try');
+  assert.equal(await page.getByText(/bookshop|could not be set up/i).count(), 0);
+
+  // A later visit adds it.
+  await page.evaluate(() => (location.hash = ''));
+  await page.reload();
+  await roleShows(page, 'Bookshop owner', 'Lantern Books', 'Book voucher');
+  const { credit_lines: lines } = await node.api.get('/v1/settlement/points', { query: { institution: 'CD' } });
+  assert.deepEqual(
+    lines.map(({ counterparty, granted }) => [counterparty, granted]),
+    [['AB', '100000']],
+  );
 });
 
 startTest(
@@ -129,6 +152,9 @@ startTest(
     const command = await page.locator('.console-command').innerText();
     await promisify(execFile)('/bin/sh', ['-c', command], { env: { PATH: network.programs } });
     await shows(page, 'Approvals');
+    await link(page, 'Points').click();
+    await shows(page, 'has joined no clearing', 'syndic settlement join');
+    await checkScreen(page, 'start-console-no-clearing');
     assert.equal((await fetch(`${network.loopbackUrl}/start`)).status, 404);
   },
 );

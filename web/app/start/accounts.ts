@@ -16,7 +16,7 @@ export const cashAccountOf = ({ bank }: Cast): string => accountId(bank, CASH_NU
 export const currencyOf = async ({ bank }: Cast) =>
   (await loadAssets()).find(({ kind, issuer }) => kind === 'currency' && issuer === bank) ?? TEST_CURRENCY;
 
-const findAccount = (account: string) => ledger.find('/v1/accounts/{account}', { path: { account } });
+export const findAccount = (account: string) => ledger.find('/v1/accounts/{account}', { path: { account } });
 
 async function open(cast: Cast): Promise<void> {
   const { bank, operator, seedOf, accountOf } = cast;

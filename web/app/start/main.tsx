@@ -4,8 +4,9 @@ import { mount } from '../shared/mount.tsx';
 import { profile, roleUrl } from '../shared/profile.ts';
 import { ErrorNotice, Icon, Loaded, Loading, Notice, Page } from '../shared/ui/index.ts';
 import { ensureAccounts } from './accounts.ts';
-import { type Cast, loadCast, ROLE_NAMES, ROLES } from './cast.ts';
-import { currentSeason, ensureSeason, type Season } from './season.ts';
+import { type Cast, loadCast, type Role, ROLE_NAMES, ROLES } from './cast.ts';
+import { bookVoucher, ensureMarket } from './market.ts';
+import { CAFE_POINTS, currentSeason, ensureSeason, type Season } from './season.ts';
 import { signIn } from './sign-in.ts';
 import { ensureTariff } from './tariff.ts';
 import { roleDetails, roleNames, t } from './words.ts';
@@ -23,7 +24,10 @@ async function prepare() {
   const error = await ensureSeason(cast, season)
     .then(() => ensureTariff(cast))
     .catch((thrown: unknown) => thrown);
-  if (entering && profile && cast.chain.startsWith(profile.network)) await signIn(cast, entering);
+  if (entering && profile && cast.chain.startsWith(profile.network)) {
+    if (entering === 'bookshop') await ensureMarket(cast, season);
+    await signIn(cast, entering);
+  }
   return { cast, season, error };
 }
 
@@ -53,6 +57,47 @@ function FirstSteps({ cast: { chain }, season }: { cast: Cast; season: Season })
   );
 }
 
+/** The page does not wait for the bookshop, which only these steps need. */
+function MarketSteps({ cast, season }: { cast: Cast; season: Season }) {
+  const market = useLoad(() => ensureMarket(cast, season), [cast]);
+  const link = (label: string, role: Role, target?: string) => (
+    <a class="button button-secondary" href={roleUrl(cast.chain, role, target)} {...NEW_TAB}>
+      {label}
+    </a>
+  );
+  return (
+    <section class="card stack" aria-busy={market.loading}>
+      <h2>{t.market}</h2>
+      {market.error !== undefined && <Notice tone="warning">{t.noMarket}</Notice>}
+      <ErrorNotice error={market.error} onRetry={market.reload} />
+      <ol class="start-steps">
+        <li>
+          <p>{t.earn}</p>
+          {link(t.earnLink, 'customer', 'wallet#/payment-code')} {link(t.tillLink, 'till')}
+        </li>
+        <li>
+          <p>{t.convert}</p>
+          {link(t.convertLink, 'customer', `wallet#/points/${CAFE_POINTS}`)}
+        </li>
+        <li>
+          <p>{t.auction}</p>
+          {link(t.auctionLink, 'bookshop', `merchant#/campaign/${bookVoucher(season)}`)}
+        </li>
+        <li>
+          <p>{t.bid}</p>
+          {link(t.bidLink, 'customer', 'wallet#/market/auctions')}
+        </li>
+        {cast.protocol >= 6 && (
+          <li>
+            <p>{t.pay}</p>
+            {link(t.payLink, 'bookshop', 'merchant#/links')}
+          </li>
+        )}
+      </ol>
+    </section>
+  );
+}
+
 function Roles({ cast }: { cast: Cast }) {
   return (
     <section class="stack">
@@ -61,7 +106,7 @@ function Roles({ cast }: { cast: Cast }) {
         <p class="muted small">{t.rolesHint}</p>
       </div>
       <div class="start-roles">
-        {ROLE_NAMES.map((role) => (
+        {ROLE_NAMES.filter((role) => role !== 'bookshop' || cast.partner).map((role) => (
           <a key={role} class="card" href={roleUrl(cast.chain, role)} {...NEW_TAB}>
             <span class="list-icon">
               <Icon name={ICONS[ROLES[role].page]} />
@@ -108,6 +153,7 @@ function App() {
               <ErrorNotice error={error} onRetry={prepared.reload} />
               <FirstSteps cast={cast} season={season} />
               <Roles cast={cast} />
+              {cast.partner && <MarketSteps cast={cast} season={season} />}
               <Suggestions cast={cast} />
             </>
           )

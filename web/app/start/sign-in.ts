@@ -23,5 +23,6 @@ export async function signIn(cast: Cast, role: Role): Promise<void> {
     }
     await importKey(page, seed, account ? [account] : []);
   }
-  location.replace(walletTarget(`/${location.hash.slice(1)}`) ?? page);
+  const target = location.hash.slice(1);
+  location.replace(target.startsWith(`${page}#/`) ? target : (walletTarget(`/${target}`) ?? page));
 }
