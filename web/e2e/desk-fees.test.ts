@@ -51,7 +51,7 @@ browserTest('a shop accepts a tariff, and sees each sale once with its fee and i
 
   await press(page, 'Sales');
   const totals = 'Gross sales €97.00 Refunds €20.00 Fees €0.67 Net sales €76.33';
-  await shows(page, totals, 'Paid in cash €37.00 Gift card sales €25.00', /Front counter · \S+ \+€37\.00/);
+  await shows(page, totals, 'Wallet 1 €60.00 €20.00 Cash 1 €37.00 €0.00', 'Gift cards sold €25.00', /Front counter · \S+ \+€37\.00/);
   await shows(page, `Front counter · ${sale} Fee €1.00 · Net €59.00 +€60.00`);
   await shows(page, `Back counter · ${sale} Fee credit €0.33 −€20.00`);
   const bars = await page.locator('.chart tbody td').allTextContents();
@@ -59,7 +59,7 @@ browserTest('a shop accepts a tariff, and sees each sale once with its fee and i
   await review(page, 'desk-sales-fees');
   const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Export CSV')]);
   const rows = await readFile(await file.path(), 'utf8');
-  assert.match(rows, /,EUR,-20\.00,-0\.33,-19\.67,Back counter\r\n.*,EUR,60\.00,1\.00,59\.00,Front counter\r\n/);
+  assert.match(rows, /,EUR,-20\.00,-0\.33,-19\.67,Back counter,Wallet,Till,.*\r\n.*,EUR,60\.00,1\.00,59\.00,Front counter,/);
 
   // Two signers change the tariff, which leaves the earlier fees as they were.
   const partner = await newAccount();
@@ -67,7 +67,7 @@ browserTest('a shop accepts a tariff, and sees each sale once with its fee and i
   await Promise.all([treasury.share(shop, [partner]), offer('--rate 2')]);
   await page.reload();
   await page.getByRole('link', { name: 'Review the tariff' }).click();
-  await shows(page, 'Your tariff Fee per payment 1.50%', 'offer Fee per payment 2.00%', 'Sales €60.00');
+  await shows(page, 'Your tariff Fee per payment 1.50%', 'offer Fee per payment 2.00%', /\(UTC\) Day not ended Sales €60\.00/);
   await review(page, 'desk-tariff');
   await press(page, 'Accept the tariff');
   await treasury.pressInDialog(page, /Propose/);
@@ -105,10 +105,10 @@ browserTest('the desk shows arrears from before its period until the bank has co
     await shows(page, /Unpaid fees since .*: 0\.80 DEM/, 'No sales or payments');
     await review(page, 'desk-arrears');
     await syndic(`billing ${day} --bank AB --collect`, 'AB');
-    await press(page, 'Year');
+    await press(page, '30 days');
     await shows(page, 'Gross sales 40.00 DEM', 'Fees 0.80 DEM Net sales 39.20 DEM', 'Fees collected by the bank');
     assert.doesNotMatch(await page.locator('main').innerText(), new RegExp(`Unpaid|${feeAccount}`));
-    await review(page, 'desk-sales-year');
+    await review(page, 'desk-sales-month');
     await press(page, 'Refund');
     await press(page, 'Confirm the refund');
     await shows(page, 'Refunds 40.00 DEM Fees 0.00 DEM Net sales 0.00 DEM');

@@ -112,13 +112,13 @@ browserTest('sells a gift card in Chinese, and shows what is sold and still owed
   await fill(page, '数量', '3');
   await fill(page, '单价', '90');
   await press(page, '确认上架');
-  await shows(page, '€300.00 售 €270.00', '已售出或送出 €0.00');
+  await shows(page, '€300.00 售 €270.00', '近 30 天售出 €0.00');
   const offer = await sharedId(page, ['分享', '关闭']);
   await send([{ type: 'OfferTake', offer, by: customer.account, pay: 9000n }], [customer.signer]);
   await redeem(shop, customer, asset, 2000n, 10_000n);
   await press(page, '营销活动');
   await page.reload();
-  await shows(page, '已售出或送出 €100.00 已核销 €20.00 待兑付 €80.00');
+  await shows(page, '近 30 天售出 €100.00 待兑付 €80.00');
   assert.match(await page.locator('.chart-x').innerText(), /周末双人早午餐/);
   await review(page, 'desk-tiles');
 });
@@ -200,7 +200,7 @@ browserTest('shows a new campaign and its offer before the catalogue lists them'
     await press(page, 'Campaigns');
     await follow(page, template);
     await press(page, 'Create campaign');
-    await shows(page, 'ready to share');
+    await shows(page, template === 'Points' ? '1 point for each €1.00 Change the rule' : 'ready to share');
   }
   await page.reload();
   await press(page, 'Go to the campaign');
@@ -208,6 +208,13 @@ browserTest('shows a new campaign and its offer before the catalogue lists them'
   await fill(page, 'Price for each', '4');
   await press(page, 'Put on sale');
   await shows(page, 'Offer at €4.00 each');
+  await press(page, 'Auction');
+  await page.getByLabel('Price in').selectOption({ label: 'Loyalty points' });
+  await page.getByLabel('Duration').selectOption({ label: '5 minutes' });
+  await fill(page, 'Minimum bid', '30');
+  await review(page, 'desk-auction-points');
+  await press(page, 'Start the auction');
+  await shows(page, 'No bids yet, minimum 30 “Loyalty points”');
   await press(page, 'Campaigns');
   await shows(page, `${shop.prefix}1`, `${shop.prefix}2`);
 });

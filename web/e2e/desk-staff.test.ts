@@ -70,6 +70,12 @@ browserTest('each job of an online shop gets a key file with only its permission
     return [(found.permissions_v5 ?? found.terms.permissions).join(), found.terms.daily_limits?.[0]?.amount];
   };
   assert.deepEqual(await add('Online shop', ['Refunds per day (EUR)', '0']), ['read,refund,request', undefined]);
+  await press(page, 'Change');
+  await page.getByLabel('Refund to vouchers and gift cards').check();
+  await review(page, 'desk-online-key');
+  await press(page, 'Save');
+  await shows(page, 'Online shop · refunds to vouchers', 'Key file');
+  assert.equal((await keysOf(shop.account))[0]?.terms.permissions.join(), 'read,refund,request,reverse');
   assert.deepEqual(await add('Online shop: holds'), ['read,hold,request', undefined]);
   const subscriptions = await add('Online shop: subscriptions', ['Collections per day (EUR)', '50']);
   assert.deepEqual(subscriptions, ['read,request,collect', '5000']);

@@ -290,6 +290,7 @@ browserTest(
     ];
     for (const [index, [name, value, units]] of made.entries()) {
       await template(page, name);
+      if (name === 'Points') await page.getByLabel('Purchases at my tills earn points').uncheck();
       await press(page, 'Create campaign');
       await shows(page, 'ready to share', value);
       assert.equal(await claim(await linkOf(page), customer), 'applied');
@@ -338,8 +339,8 @@ browserTest(
 
     await press(page, 'Campaigns');
     await page.reload();
-    await shows(page, 'Sold or given away €30.00 Redeemed €0.00 Still owed €30.00');
-    await shows(page, 'Issued 10,000 Claimed 100 Redeemed 0');
+    await shows(page, 'Sold in the last 30 days €0.00 Still owed €30.00');
+    await shows(page, 'Issued 100,000 Claimed 100 Redeemed 0');
     await review(page, 'desk-dashboard-full');
     assert.ok((await storedKeys(page)).includes(shop.signer.publicKey));
     await press(page, 'Sign out');
@@ -355,21 +356,12 @@ browserTest('refunds a payment, and lets a bookkeeper export CSV without formula
   await transfer(shop, customer.account, asset, 1n);
   const code = await sdk.signerFromSeed(sdk.fromHex((await present(customer, asset)).hex));
   const sale = '@SUM(A1)';
-  await send(
-    [
-      { type: 'VoucherAccept', code: code.publicKey, by: shop.account, spend: 1200n, sale },
-      sdk.transfer({
-        from: customer.account,
-        to: shop.account,
-        asset: network.currency,
-        amount: 700n,
-        endToEndId: sale,
-      }),
-    ],
-    [shop.signer, code, customer.signer],
-  );
+  const redemption = { type: 'VoucherAccept', code: code.publicKey, by: shop.account, spend: 1200n, sale } as const;
+  await send([redemption], [shop.signer, code]);
+  const rest = { from: customer.account, to: shop.account, asset: network.currency, amount: 700n, endToEndId: sale };
+  await send([sdk.transfer(rest)], [customer.signer]);
   const { page } = await open('merchant#/sales', { identity: shop });
-  await shows(page, 'Own vouchers €5.00', 'Money in €7.00', 'Available balance €7.00', '=1+1,"咖啡券"<i>');
+  await shows(page, 'Discounts given €5.00', 'Gross sales €7.00', 'Available balance €7.00', '=1+1,"咖啡券"<i>');
   await review(page, 'desk-sales');
   await press(page, 'Refund');
   await fill(page, 'Amount to refund', '7.01');
@@ -390,7 +382,7 @@ browserTest('refunds a payment, and lets a bookkeeper export CSV without formula
   // A plain transfer has no sale number. It counts, and can be refunded like any other payment.
   await transfer(customer, shop.account, network.currency, 125n);
   await page.reload();
-  await shows(page, 'Available balance €4.25', 'Money in €8.25 Money out €4.00', /Payment received .* \+€1\.25/);
+  await shows(page, 'Available balance €4.25', 'Gross sales €8.25 Refunds €4.00', /Payment received .* \+€1\.25/);
   await button(page, 'Refund').first().click();
   await shows(page, customer.account, '€1.25 leaves your account now');
   await press(page, 'Confirm the refund');
@@ -416,5 +408,5 @@ browserTest('refunds a payment, and lets a bookkeeper export CSV without formula
   assert.ok(activity.includes(`,已核销,${name},1,${customer.account},${shop.account},'${sale},12.00,5.00,EUR\r\n`));
   await press(books, '交易明细');
   await shows(books, '本店核销自家券');
-  assert.match(await downloaded(books, '导出 CSV'), /,退款,.*,2\.00,EUR,-2\.00,0\.00,-2\.00,\r\n/);
+  assert.match(await downloaded(books, '导出 CSV'), /,退款,.*,2\.00,EUR,-2\.00,0\.00,-2\.00,,卡包,转账,,Asia\/Shanghai\r\n/);
 });

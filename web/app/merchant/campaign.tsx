@@ -9,11 +9,14 @@ import { BarChart } from '../shared/ui/charts.tsx';
 import { Button, ConfirmSheet, ErrorNotice, Loaded, Notice, Row, Stat, toast } from '../shared/ui/index.ts';
 import { loadActivity } from './activity.ts';
 import { ObstacleNotice, PartnerShops } from './availability.tsx';
-import { type Campaign, hasEnded, quantityText, quantityUnit } from './campaigns.ts';
+import { DueAwards } from './awards.tsx';
+import { type Campaign, canMint, hasEnded, quantityText, quantityUnit, versionOf } from './campaigns.ts';
+import { CardFigures, useCardTotals } from './card-totals.tsx';
 import { CustomerCard } from './customer-card.tsx';
 import type { Desk } from './desk.ts';
+import { Earning } from './earning.tsx';
 import { exportActivity } from './export.ts';
-import { BudgetMeter, figures, FUNNEL, funnelOf, StatusBadges } from './figures.tsx';
+import { BudgetMeter, figures, FUNNEL, StatusBadges } from './figures.tsx';
 import { FundingNotice, fundingOf, hasPartners } from './funding.tsx';
 import { HandoutSheet, TopUpSheet } from './handout.tsx';
 import {
@@ -97,10 +100,6 @@ const t = defineMessages(
 const CHART_DAYS = 14;
 
 export type CampaignProps = Desk & { campaign: Campaign };
-
-/** Changes whenever the campaign's figures do, which is when its details are worth reading again. */
-const versionOf = ({ asset, issued, stock, offered, redeemed }: Campaign): string =>
-  [asset, issued, stock, offered, redeemed].join();
 
 function DailyChart({ shop, campaign }: CampaignProps) {
   const activity = useLoad(() => loadActivity(shop, campaign, startOfDay(CHART_DAYS - 1)), [versionOf(campaign)]);
@@ -215,6 +214,7 @@ export function CampaignScreen(props: CampaignProps) {
   const { asset, voucher, card, isPaused } = campaign;
   const [sheet, setSheet] = useState<Series | Listing['kind'] | 'top-up'>();
   const issues = useLoad(async () => (shop.isOwner ? loadIssues(shop, asset) : []), [versionOf(campaign)]);
+  const cards = useCardTotals(shop, [campaign]);
   const toggle = useAction(async () => {
     const instruction = (isPaused ? resumeCampaign : pauseCampaign)({ by: shop.account, asset });
     const id = `${isPaused ? 'resume' : 'pause'}:${asset}`;
@@ -227,22 +227,29 @@ export function CampaignScreen(props: CampaignProps) {
   const canChange = shop.isOwner && !hasEnded(campaign);
   // A pause would also stop the cards that were sold as links.
   const canToggle = canChange && (isPaused || campaign.kind !== 'card');
-  const canTopUp = canChange && shop.prefix !== undefined && asset.startsWith(shop.prefix);
+  const canTopUp = canChange && canMint(shop, campaign);
   const canSell = canChange && card !== undefined && card.status !== 'never';
   const stats = [
-    ...funnelOf(campaign),
+    // A gift card's stock is only a reserve, so what was issued says nothing.
+    ...(campaign.kind === 'card' ? (['redeemed'] as const) : FUNNEL),
     'stock',
     'offered',
     ...(campaign.onSale > 0n ? ['onSale' as const] : []),
   ] as const;
   const usual = issues.data?.[0] && shareOf(issues.data[0].gift);
-  const linkKind = campaign.kind === 'card' ? 'secondary' : 'primary';
+  const linkKind = campaign.kind === 'coupon' ? 'primary' : 'secondary';
   const error = toggle.error ?? save.error;
   const close = (): void => setSheet(undefined);
   return (
     <div class="stack">
       <StatusBadges campaign={campaign} portfolio={portfolio} />
       <CampaignNotices campaign={campaign} />
+      {campaign.kind === 'points' && (
+        <>
+          <Earning {...props} />
+          <DueAwards {...props} />
+        </>
+      )}
       <div class="desk-columns">
         <div class="stack">
           <CustomerCard name={campaign.name} shop={shop.name} voucher={voucher} each={usual} />
@@ -295,6 +302,7 @@ export function CampaignScreen(props: CampaignProps) {
         </div>
         <div class="stack">
           <div class="card desk-stats">
+            {campaign.kind === 'card' && <CardFigures campaign={campaign} totals={cards} />}
             {stats.map((figure) => (
               <Stat
                 key={figure}

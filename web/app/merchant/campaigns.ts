@@ -2,6 +2,7 @@
 import type { Api } from '@syndic/sdk';
 import { loadOwnPoints, loadOwnVouchers, type Points } from '../cashier/catalogue.ts';
 import { loadBalances, loadCurrencies } from '../cashier/currencies.ts';
+import { loadPoints } from '../cashier/points.ts';
 import { loadBookings, smaller, sum } from '../cashier/takings.ts';
 import { count, money, type Unit } from '../shared/format.ts';
 import type { VoucherInfo } from '../shared/voucher.ts';
@@ -31,10 +32,6 @@ export interface Campaign extends Unit {
   redeemed: bigint;
   /** Issued and not yet redeemed. */
   outstanding: bigint;
-  /** Has left the stock for a customer, a link or paper. */
-  sold: bigint;
-  /** The part of `sold` that is not yet redeemed. */
-  owed: bigint;
   /** The discounts given so far, in the voucher's currency. */
   discounts: bigint;
 }
@@ -43,6 +40,8 @@ export interface Portfolio {
   campaigns: Campaign[];
   currencies: Unit[];
   balances: Api['Balance'][];
+  /** What a purchase earns. A shop has at most one rule. */
+  rule?: Api['EarningRule'];
 }
 
 export const availableOf = (balances: Api['Balance'][], asset: string): bigint =>
@@ -66,6 +65,29 @@ export const voucherOf = (card: Api['VoucherCard']): VoucherInfo => ({
   owedBy: card.owed_by,
   currency: { asset: card.terms.currency, decimals: card.currency_decimals },
 });
+
+interface Moved {
+  debit: bigint;
+  credit: bigint;
+}
+
+/** The sums of an account's bookings of points before a time. Each award is one, so a refresh reads only the rest. */
+const movedBefore = new Map<string, Moved & { time?: number }>();
+
+async function loadMoved(shop: Shop, asset: string): Promise<Moved> {
+  const key = `${shop.account}:${asset}`;
+  const before = movedBefore.get(key) ?? { debit: 0n, credit: 0n };
+  const bookings = await loadBookings(shop, { asset, from: before.time });
+  const sumsUntil = (end: number): Moved => {
+    const counted = bookings.filter(({ kind, time }) => kind !== 'issuance' && Number(time) < end);
+    const total = (side: keyof Moved): bigint =>
+      before[side] + sum(counted.filter(({ direction }) => direction === side).map(({ amount }) => amount));
+    return { debit: total('debit'), credit: total('credit') };
+  };
+  const time = bookings[0] && Number(bookings[0].time);
+  if (time !== undefined) movedBefore.set(key, { ...sumsUntil(time), time });
+  return sumsUntil(Infinity);
+}
 
 export async function loadPortfolio(shop: Shop): Promise<Portfolio> {
   const { account, client } = shop;
@@ -99,16 +121,12 @@ export async function loadPortfolio(shop: Shop): Promise<Portfolio> {
       claimed: owed + used - holding.offered,
       redeemed: used,
       outstanding: BigInt(supply),
-      sold: owed + used,
-      owed,
       discounts: BigInt(paid),
     };
   };
   // Customers spend points by paying them back to the shop, where they return to the stock.
   const ofPoints = async ({ asset, name, decimals, supply }: Points): Promise<Campaign> => {
-    const moved = (await loadBookings(shop, { asset })).filter(({ kind }) => kind !== 'issuance');
-    const total = (side: string): bigint =>
-      sum(moved.filter(({ direction }) => direction === side).map((m) => m.amount));
+    const moved = await loadMoved(shop, asset);
     const holding = holdingOf(balances, listings, asset);
     return {
       asset,
@@ -118,11 +136,9 @@ export async function loadPortfolio(shop: Shop): Promise<Portfolio> {
       kind: 'points',
       isPaused: paused.includes(asset),
       issued: BigInt(supply),
-      claimed: total('debit'),
-      redeemed: total('credit'),
+      claimed: moved.debit,
+      redeemed: moved.credit,
       outstanding: BigInt(supply),
-      sold: total('debit') + holding.offered,
-      owed: BigInt(supply) - holding.stock - holding.onSale,
       discounts: 0n,
     };
   };
@@ -131,12 +147,21 @@ export async function loadPortfolio(shop: Shop): Promise<Portfolio> {
     campaigns: [...cards.map(ofVoucher), ...(await Promise.all(points.map(ofPoints)))],
     currencies: currencies.map(({ asset, decimals }) => ({ asset, decimals })),
     balances,
+    rule: points.length > 0 ? (await loadPoints(shop)).rule : undefined,
   };
 }
 
 export const hasEnded = ({ card }: Campaign): boolean => card?.obstacle === 'expired';
 
 export const isScheduled = ({ card }: Campaign): boolean => card?.obstacle === 'not-yet-valid';
+
+/** Whether the bank allows the signed-in key to issue more of it. */
+export const canMint = ({ prefix }: Shop, { asset }: Campaign): boolean =>
+  prefix !== undefined && asset.startsWith(prefix);
+
+/** Changes whenever the campaign's figures do, which is when its details are worth reading again. */
+export const versionOf = ({ asset, issued, stock, offered, redeemed }: Campaign): string =>
+  [asset, issued, stock, offered, redeemed].join();
 
 /** The unit in which a campaign's quantities are entered and shown. */
 export const quantityUnit = (campaign: Campaign): Unit =>

@@ -11,7 +11,8 @@ import { cardRoute, cardsOf, withTillNames } from './card-actions.ts';
 import { CardScreen } from './card-screen.tsx';
 import { cardMoney, cardStatus, cardText as w } from './card-words.ts';
 import type { Desk } from './desk.ts';
-import { save, timestamp } from './export.ts';
+import { save } from './export.ts';
+import { timestamp } from './periods.ts';
 import type { Shop } from './session.ts';
 
 const t = defineMessages(

@@ -21,9 +21,11 @@ interface Props {
   voucher?: VoucherInfo;
   /** The balance of a gift card, or the number of points. */
   each?: bigint;
+  /** What a purchase earns of the points. */
+  rule?: string;
 }
 
-export function CustomerCard({ name, shop, voucher, each }: Props) {
+export function CustomerCard({ name, shop, voucher, each, rule }: Props) {
   if (voucher) return <VoucherCard voucher={voucher} balance={voucher.terms.worth === undefined ? each : undefined} />;
   return (
     <div class="card stack points-card">
@@ -31,6 +33,7 @@ export function CustomerCard({ name, shop, voucher, each }: Props) {
       <strong>
         <Text>{name}</Text>
       </strong>
+      {rule && <p>{rule}</p>}
       <p class="muted small">
         <Text>{pointsConditions(shop)}</Text>
       </p>

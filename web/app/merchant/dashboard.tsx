@@ -4,13 +4,15 @@ import { defineMessages } from '../shared/i18n.ts';
 import { BarChart } from '../shared/ui/charts.tsx';
 import { Button, Empty, Icon, Notice, Text } from '../shared/ui/index.ts';
 import { LostRequests } from '../wallet/cash-list.tsx';
+import { AwardsNotice } from './awards.tsx';
 import { Balance } from './balance.tsx';
 import { GrantNeeded, needsGrant, SponsorNeeded, StrayGrants } from './bank-notices.tsx';
 import { type Campaign, hasEnded, isScheduled, type Portfolio, quantityText } from './campaigns.ts';
+import { CardFigures, type CardTotals, useCardTotals } from './card-totals.tsx';
 import { cashNames } from './cash.tsx';
 import type { Desk } from './desk.ts';
 import { exportCampaigns } from './export.ts';
-import { BudgetMeter, figures, FUNNEL, funnelOf, StatusBadges } from './figures.tsx';
+import { BudgetMeter, figures, FUNNEL, StatusBadges } from './figures.tsx';
 import { FundingNotice, fundingOf } from './funding.tsx';
 import { KeyFileReminder } from './key-file.tsx';
 import { RenewalNotice } from './partner-vouchers.tsx';
@@ -51,11 +53,26 @@ function periodText(campaign: Campaign): string | undefined {
   return isScheduled(campaign) ? t.period(date(from), date(until)) : t.until(date(until));
 }
 
-function CampaignTile({ campaign, portfolio }: { campaign: Campaign; portfolio: Portfolio }) {
-  const { asset, name } = campaign;
-  const funnel = funnelOf(campaign);
-  const whole = campaign[funnel[0]];
+function Funnel({ campaign }: { campaign: Campaign }) {
+  const whole = campaign.issued;
   const percent = (units: bigint): number => (whole === 0n ? 0 : Math.min(100, Number((units * 100n) / whole)));
+  return (
+    <div class="funnel">
+      {FUNNEL.map((figure) => (
+        <div key={figure}>
+          <span class="muted small">{figures[figure]}</span>
+          <span class="funnel-bar">
+            <span style={{ width: `${percent(campaign[figure])}%` }} />
+          </span>
+          <strong class="number">{quantityText(campaign, campaign[figure])}</strong>
+        </div>
+      ))}
+    </div>
+  );
+}
+
+function CampaignTile({ campaign, portfolio, cards }: { campaign: Campaign; portfolio: Portfolio; cards: CardTotals }) {
+  const { asset, name } = campaign;
   return (
     <a class="card stack campaign-tile" href={`#/campaign/${asset}`}>
       <div class="spread">
@@ -65,17 +82,13 @@ function CampaignTile({ campaign, portfolio }: { campaign: Campaign; portfolio: 
         <StatusBadges campaign={campaign} portfolio={portfolio} />
       </div>
       <p class="muted small">{[asset, periodText(campaign)].filter(Boolean).join(' · ')}</p>
-      <div class="funnel">
-        {funnel.map((figure) => (
-          <div key={figure}>
-            <span class="muted small">{figures[figure]}</span>
-            <span class="funnel-bar">
-              <span style={{ width: `${percent(campaign[figure])}%` }} />
-            </span>
-            <strong class="number">{quantityText(campaign, campaign[figure])}</strong>
-          </div>
-        ))}
-      </div>
+      {campaign.kind === 'card' ? (
+        <div class="desk-pair">
+          <CardFigures campaign={campaign} totals={cards} />
+        </div>
+      ) : (
+        <Funnel campaign={campaign} />
+      )}
       <BudgetMeter campaign={campaign} />
     </a>
   );
@@ -85,6 +98,7 @@ export function Dashboard({ shop, portfolio, refresh, go }: Desk) {
   const { campaigns, currencies } = portfolio;
   const fundings = currencies.map((currency) => fundingOf(portfolio, currency)).filter(({ needed }) => needed > 0n);
   const charted = campaigns.filter((campaign) => campaign.kind === 'coupon' && !hasEnded(campaign)).slice(0, 8);
+  const cards = useCardTotals(shop, campaigns);
   return (
     <div class="stack">
       {!shop.isOwner && <Notice>{shop.isSigner ? t.joint : t.readOnly}</Notice>}
@@ -102,6 +116,7 @@ export function Dashboard({ shop, portfolio, refresh, go }: Desk) {
       </Balance>
       <StrayGrants shop={shop} />
       {shop.isOwner && <RenewalNotice shop={shop} />}
+      <AwardsNotice shop={shop} portfolio={portfolio} />
       <LostRequests account={shop.account} client={shop.client} />
       {needsGrant(shop) && <GrantNeeded shop={shop} refresh={refresh} />}
       {fundings.map((funding) => (
@@ -136,7 +151,7 @@ export function Dashboard({ shop, portfolio, refresh, go }: Desk) {
       )}
       <div class="campaign-tiles">
         {campaigns.map((campaign) => (
-          <CampaignTile key={campaign.asset} campaign={campaign} portfolio={portfolio} />
+          <CampaignTile key={campaign.asset} campaign={campaign} portfolio={portfolio} cards={cards} />
         ))}
       </div>
       {charted.length > 1 && (

@@ -7,6 +7,7 @@ import { defineMessages, language } from '../shared/i18n.ts';
 import { ledger, ledgerNow } from '../shared/ledger.ts';
 import type { VoucherInfo } from '../shared/voucher.ts';
 import type { Portfolio } from './campaigns.ts';
+import { POINTS_STOCK, readRule, type Rule } from './earning-rule.ts';
 import {
   checkSize,
   FieldErrors,
@@ -38,6 +39,7 @@ const t = defineMessages(
     codeTaken: 'Another asset has this code.',
     noCurrency: 'This ledger has no currency yet.',
     start: 'Choose a day from today to a year from now.',
+    smallStock: 'The stock must cover the first share link.',
     smallBudget: 'The budget must cover at least one voucher.',
   },
   {
@@ -53,6 +55,7 @@ const t = defineMessages(
     codeTaken: '该编号已被占用。',
     noCurrency: '账本上还没有任何币种。',
     start: '请选择从今天起一年内的日期。',
+    smallStock: '库存不能少于首个领取链接的积分总数。',
     smallBudget: '预算不能低于一张券的优惠金额。',
   },
 );
@@ -68,13 +71,18 @@ export type Stacking = (typeof STACKINGS)[number];
 
 export interface Draft {
   template: Template;
-  /** The amount off, the most that a percentage takes off, a card's balance, or the points for each customer. */
+  /** The amount off, the most that a percentage takes off, a card's balance, or the points that a link gives. */
   value: string;
   rate: string;
   /** How `rate` was meant when it was typed, in case the language has changed since. */
   rateStyle: RateStyle;
   minimum: string;
   count: string;
+  /** For points: how many are issued, and whether a purchase earns `points` for each `per`. */
+  stock: string;
+  isEarned: boolean;
+  points: string;
+  per: string;
   /** Empty for the default. */
   firstLink: string;
   /** The first day. Empty to start now. */
@@ -93,7 +101,7 @@ export interface Draft {
   code: string;
 }
 
-export type DraftField = Exclude<keyof Draft, 'template' | 'rateStyle' | 'isOwnShop' | 'stacking'>;
+export type DraftField = Exclude<keyof Draft, 'template' | 'rateStyle' | 'isOwnShop' | 'isEarned' | 'stacking'>;
 
 export interface Plan {
   asset: string;
@@ -103,7 +111,10 @@ export interface Plan {
   /** The units that one customer gets. */
   each: bigint;
   count: number;
+  /** The units that are issued. */
+  stock: bigint;
   firstLink: number;
+  rule?: Rule;
 }
 
 export const currentRateStyle = (): RateStyle => (language() === 'zh' ? 'zhe' : 'percent');
@@ -118,13 +129,18 @@ export async function freeCode(prefix: string, { campaigns }: Portfolio): Promis
   }
 }
 
-export function newDraft(template: Template, code: string, { currencies }: Portfolio): Draft {
+export function newDraft(template: Template, code: string, { currencies, rule }: Portfolio): Draft {
   return {
     template,
     ...TEMPLATE_DEFAULTS[template],
     rate: rateText(2000, currentRateStyle()),
     rateStyle: currentRateStyle(),
     count: '100',
+    stock: String(POINTS_STOCK),
+    // A new rule would end the one of other points.
+    isEarned: rule === undefined,
+    points: '1',
+    per: '1',
     firstLink: '',
     start: '',
     name: '',
@@ -245,7 +261,7 @@ export function readDraft(draft: Draft, shop: Shop, portfolio: Portfolio) {
   const errors = new FieldErrors<DraftField>();
   const isPoints = draft.template === 'points';
   const currency = portfolio.currencies.find(({ asset }) => asset === draft.currency) ?? { asset: '', decimals: 0 };
-  if (!isPoints && !currency.asset) errors.of.currency = t.noCurrency;
+  if ((!isPoints || draft.isEarned) && !currency.asset) errors.of.currency = t.noCurrency;
 
   const count = errors.read('count', () => readWhole(draft.count, 1, 1_000_000));
   const value = errors.read('value', () => {
@@ -253,24 +269,33 @@ export function readDraft(draft: Draft, shop: Shop, portfolio: Portfolio) {
     checkSize(amount * BigInt(count ?? 1));
     return amount;
   });
-  const linkMax = Math.min(count ?? SHARES_MAX, SHARES_MAX);
-  // Gift cards are sold, and a link would give them away.
+  const linkMax = isPoints ? SHARES_MAX : Math.min(count ?? SHARES_MAX, SHARES_MAX);
+  // Gift cards are sold and points are earned, and a link would give them away.
   const isCard = draft.template === 'card';
-  const defaultLink = isCard ? 0 : Math.min(linkMax, 20);
+  const defaultLink = isCard || (isPoints && draft.isEarned) ? 0 : Math.min(linkMax, 20);
   const firstLink = draft.firstLink.trim()
     ? errors.read('firstLink', () => readWhole(draft.firstLink, 0, linkMax))
     : defaultLink;
+  const each = isCard || isPoints ? value : 1n;
+  const stock = errors.read('stock', () => {
+    if (!isPoints) return (each ?? 0n) * BigInt(count ?? 0);
+    const points = readAmount(draft.stock, 0);
+    if (points < (each ?? 0n) * BigInt(firstLink ?? 0)) throw new UserError(t.smallStock);
+    return points;
+  });
   const terms = isPoints ? undefined : readTerms(draft, shop, currency, value ?? 0n, errors);
   const suggestedName = defaultName(draft, currency, value ? terms : undefined);
   const name = draft.name.trim() ? errors.read('name', () => readName(draft.name)) : suggestedName;
   const asset = errors.read('code', () => readCode(draft.code, shop.prefix ?? '', portfolio));
+  const points = { asset: asset ?? '', decimals: 0 };
+  const rule = isPoints && draft.isEarned ? readRule(draft, points, currency, errors) : undefined;
 
   let plan: Plan | undefined;
-  if (errors.isEmpty && asset && name && count && value && firstLink !== undefined) {
+  if (errors.isEmpty && asset && name && count && value && each && stock && firstLink !== undefined) {
     const owedBy = { account: shop.account, label: shop.name };
     const [decimals, shops] = [isCard ? currency.decimals : 0, draft.isOwnShop ? [owedBy] : []];
     const voucher = terms && { asset, name, decimals, currency, terms, shops, owedBy };
-    plan = { asset, name, voucher, each: isCard || isPoints ? value : 1n, count, firstLink };
+    plan = { asset, name, voucher, each, count, stock, firstLink, rule };
   }
   return { plan, errors: errors.of, suggestedName, defaultLink };
 }
@@ -292,7 +317,7 @@ function worthOf({ worth, basis_points }: Api['VoucherTerms']): Worth {
 /** One transaction creates the asset, fixes its terms, issues the stock and makes the first share link. */
 export function planInstructions(
   shop: Shop,
-  { asset, name, voucher, each, count, firstLink }: Plan,
+  { asset, name, voucher, each, stock, firstLink }: Plan,
   link: Serial,
 ): Instruction[] {
   const instructions: Instruction[] = [
@@ -326,7 +351,7 @@ export function planInstructions(
       },
     });
   }
-  instructions.push({ type: 'AssetMint', asset, to: shop.account, amount: each * BigInt(count) });
+  instructions.push({ type: 'AssetMint', asset, to: shop.account, amount: stock });
   if (firstLink === 0) return instructions;
   const handout = { asset, each, count: firstLink, note: '' };
   return [...instructions, ...handoutInstructions(shop, link, handout)];

@@ -1,4 +1,4 @@
-// CSV files for spreadsheets: plain decimal amounts, local times, and headings in the user's language.
+// CSV files for spreadsheets: plain decimal amounts, and headings in the user's language.
 import { decimalText, type Unit } from '../shared/format.ts';
 import { csv, download } from '../shared/files.ts';
 import { defineMessages } from '../shared/i18n.ts';
@@ -6,6 +6,8 @@ import { ledgerNow } from '../shared/ledger.ts';
 import type { Activity } from './activity.ts';
 import { type Campaign, quantityUnit } from './campaigns.ts';
 import { figures, statusText } from './figures.tsx';
+import { timestamp } from './periods.ts';
+import { channelNames, eventText, type Line, type Report, tenderNames, tillName, unitIn } from './report-words.ts';
 
 const t = defineMessages(
   {
@@ -27,6 +29,10 @@ const t = defineMessages(
     fee: 'Fee',
     net: 'Net',
     till: 'Till',
+    tender: 'Tender',
+    channel: 'Channel',
+    description: 'Description',
+    zone: 'Time zone',
     sold: 'Card sold',
     returned: 'Redeemed, then returned',
   },
@@ -49,16 +55,14 @@ const t = defineMessages(
     fee: '手续费',
     net: '净额',
     till: '收银台',
+    tender: '支付方式',
+    channel: '渠道',
+    description: '说明',
+    zone: '时区',
     sold: '售卡',
     returned: '核销后退券',
   },
 );
-
-/** Local time in the form that spreadsheets read as a date in every locale: 2027-01-31 18:05:00. */
-export function timestamp(time: number | string): string {
-  const offset = new Date(Number(time)).getTimezoneOffset() * 60_000;
-  return new Date(Number(time) - offset).toISOString().slice(0, 19).replace('T', ' ');
-}
 
 const decimal = (units: bigint | string | undefined, unit: Unit | undefined): string =>
   units === undefined || !unit ? '' : decimalText(units, unit.decimals);
@@ -102,40 +106,34 @@ export function exportActivity(campaign: Campaign, activity: Activity[]): void {
   ]);
 }
 
-export interface SaleLine {
-  time: number;
-  event: string;
-  name?: string;
-  customer?: string;
-  shop: string;
-  sale?: string;
-  bill?: string;
-  amount: string;
-  unit: Unit;
-  /** What it adds to sales: negative for a refund, and absent for anything else. */
-  gross?: bigint;
-  /** Negative for a credit, and absent if it is unknown. */
-  fee?: bigint;
-  till?: string;
-}
-
-export function exportSales(lines: SaleLine[]): void {
-  save('sales', [
-    [t.time, t.event, t.name, t.customer, t.shop, t.sale, t.bill, t.amount, t.currency, t.gross, t.fee, t.net, t.till],
-    ...lines.map(({ time, event, name = '', customer = '', shop, sale = '', bill, amount, unit, gross, fee, till = '' }) => [
-      timestamp(time),
-      event,
-      name,
-      customer,
-      shop,
-      sale,
-      decimal(bill, unit),
-      decimal(amount, unit),
-      unit.asset,
-      decimal(gross, unit),
-      decimal(fee, unit),
-      decimal(gross === undefined || fee === undefined ? undefined : gross - fee, unit),
-      till,
-    ]),
-  ]);
+/** Spreadsheets refer to columns by position, so a new one goes last. */
+export function exportSales(shop: string, report: Report): void {
+  const zone = report.time_zone;
+  const row = (line: Line): string[] => {
+    const { kind, partner = shop, till, tender, channel } = line;
+    const unit = unitIn(report, line.asset);
+    return [
+      timestamp(line.time, zone),
+      eventText(line),
+      line.name ?? '',
+      line.customer ?? '',
+      kind === 'paid-to-partner' || kind === 'returned-by-partner' ? partner : shop,
+      line.sale ?? '',
+      decimal(line.bill, unit),
+      decimal(line.amount, unit),
+      line.asset,
+      ...[line.gross, line.fee, line.net].map((amount) => decimal(amount, unit)),
+      till ? tillName(report, till) : '',
+      tender ? tenderNames[tender] : '',
+      channel ? channelNames[channel] : '',
+      line.text ?? '',
+      zone,
+    ];
+  };
+  const headings = [
+    ...[t.time, t.event, t.name, t.customer, t.shop, t.sale, t.bill, t.amount, t.currency, t.gross, t.fee, t.net],
+    ...[t.till, t.tender, t.channel, t.description, t.zone],
+  ];
+  const days = [Number(report.from), Number(report.until) - 1].map((time) => timestamp(time, zone).slice(0, 10));
+  download(`sales-${days.join('-to-')}.csv`, csv([headings, ...report.lines.map(row)]), 'text/csv');
 }

@@ -1,6 +1,6 @@
 // The shop's daily bills, and what Sales says about them.
 import { startOfDay, totalsText } from '../cashier/takings.ts';
-import { date, money } from '../shared/format.ts';
+import { date, money, utcOffsetText } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { Badge, Loading, Notice, Row } from '../shared/ui/index.ts';
@@ -12,6 +12,7 @@ const DAYS = 30;
 const t = defineMessages(
   {
     title: 'Daily bills',
+    zone: 'A bill covers a day in your bank’s time zone, which can differ from the days in Sales.',
     none: `No fees in the last ${DAYS} days.`,
     open: 'Day not ended',
     due: 'Unpaid',
@@ -34,6 +35,7 @@ const t = defineMessages(
   },
   {
     title: '每日账单',
+    zone: '账单按银行所用时区划分日期，可能与“交易明细”中的日期不同。',
     none: `近 ${DAYS} 天没有手续费。`,
     open: '当日未结束',
     due: '未结清',
@@ -58,7 +60,7 @@ const t = defineMessages(
 const TONES = { open: 'info', due: 'warning', settled: 'success', differs: 'danger' } as const;
 
 /** The bank's date, whatever the device's time zone. */
-const dayText = (bill: Bill): string => date(Date.parse(`${bill.date}T12:00`));
+const dayText = (bill: Bill): string => `${date(Date.parse(`${bill.date}T12:00`))} (${utcOffsetText(bill.utc_offset)})`;
 
 function Arrears({ bills }: { bills: Bill[] }) {
   const due = bills.filter(({ status }) => status === 'due').sort((left, right) => left.date.localeCompare(right.date));
@@ -72,9 +74,7 @@ function Arrears({ bills }: { bills: Bill[] }) {
   );
 }
 
-/** `fees` is absent if the node could not calculate them. */
-export function FeeNotices({ fees }: { fees: Fees | undefined }) {
-  if (!fees) return <Notice tone="warning">{t.unknown}</Notice>;
+export function FeeNotices({ fees }: { fees: Fees }) {
   return (
     <>
       <Arrears bills={fees.bills} />
@@ -107,11 +107,12 @@ function BillRow({ bill }: { bill: Bill }) {
 
 export function Bills({ shop }: { shop: Shop }) {
   const { data, loading } = useLoad(() => loadFees(shop, startOfDay(DAYS - 1)), [shop.account], { every: 60_000 });
-  if (!data) return loading ? <Loading /> : <FeeNotices fees={undefined} />;
+  if (!data) return loading ? <Loading /> : <Notice tone="warning">{t.unknown}</Notice>;
   const bills = [...data.bills].sort((left, right) => right.date.localeCompare(left.date));
   return (
     <section class="card stack">
       <h2>{t.title}</h2>
+      <p class="muted small">{t.zone}</p>
       <Arrears bills={bills} />
       {bills.length === 0 ? (
         <p class="muted">{t.none}</p>

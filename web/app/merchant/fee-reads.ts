@@ -5,11 +5,10 @@ import type { Unit } from '../shared/format.ts';
 import { unitOf } from '../shared/ledger.ts';
 
 export type Offer = Api['FeeOffer'] & { unit: Unit };
-export type Bill = Api['FeeBill'] & { unit: Unit };
+export type Bill = Api['FeeBill'] & Pick<Offer, 'unit' | 'utc_offset'>;
 
 export interface Fees {
   offers: Offer[];
-  lines: Api['FeeLine'][];
   bills: Bill[];
 }
 
@@ -20,14 +19,13 @@ export async function loadOffers({ account, client }: Reader): Promise<Offer[]> 
 
 /** The billing days from a time on, and all unpaid ones before. */
 export async function loadFees(shop: Reader, from: number): Promise<Fees> {
-  const fees: Fees = { offers: await loadOffers(shop), lines: [], bills: [] };
-  for (const { asset, unit } of fees.offers) {
+  const fees: Fees = { offers: await loadOffers(shop), bills: [] };
+  for (const { asset, unit, utc_offset } of fees.offers) {
     const query = { account: shop.account, asset, from: String(from), arrears: true };
     let after: string | undefined;
     do {
       const page = await shop.client.get('/v1/fees', { query: { ...query, after } });
-      for (const line of page.lines) fees.lines.push(line);
-      for (const bill of page.bills) fees.bills.push({ ...bill, unit });
+      for (const bill of page.bills) fees.bills.push({ ...bill, unit, utc_offset });
       after = page.next;
     } while (after !== undefined);
   }

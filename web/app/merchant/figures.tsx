@@ -14,8 +14,6 @@ export const figures = defineMessages(
     stock: 'In stock',
     offered: 'Waiting to be claimed',
     onSale: 'On sale',
-    sold: 'Sold or given away',
-    owed: 'Still owed',
     discounts: 'Discounts given',
   },
   {
@@ -25,8 +23,6 @@ export const figures = defineMessages(
     stock: '库存',
     offered: '待领取',
     onSale: '在售',
-    sold: '已售出或送出',
-    owed: '待兑付',
     discounts: '累计优惠',
   },
 );
@@ -57,9 +53,6 @@ const t = defineMessages(
 );
 
 export const FUNNEL = ['issued', 'claimed', 'redeemed'] as const;
-
-/** A gift card's stock is only a reserve, so its figures begin with what was sold. */
-export const funnelOf = ({ kind }: Campaign) => (kind === 'card' ? (['sold', 'redeemed', 'owed'] as const) : FUNNEL);
 
 const TONES = {
   active: 'success',

@@ -36,7 +36,7 @@ const t = defineMessages(
   },
 );
 
-const AMOUNT_MAX = 10n ** 15n;
+export const AMOUNT_MAX = 10n ** 15n;
 export const FULL_PRICE = 10_000;
 
 export function readAmount(text: string, decimals: number): bigint {

@@ -64,6 +64,7 @@ export async function loadListings(shop: Shop): Promise<Listing[]> {
 export interface SalePlan {
   asset: string;
   units: bigint;
+  /** The asset of the price: a currency, or the shop's points. */
   currency: string;
   /** The price of all the units, or the minimum bid. */
   price: bigint;
@@ -87,7 +88,7 @@ export async function startSale(shop: Shop, plan: SalePlan, since: number): Prom
       ? { type: 'OfferCreate', ...shared, give: [lot], want: [least], isDivisible: true }
       : { type: 'AuctionCreate', ...shared, lot, least, kind: { type: 'English', step, extension: EXTENSION } };
   const kind = step === undefined ? 'offer' : 'auction';
-  const id = `${kind}:${asset}:${units}:${price}`;
+  const id = `${kind}:${asset}:${units}:${price}:${currency}`;
   const transaction = await apply(shop, { id, since, route: `campaign/${asset}`, instructions: [instruction] });
   started.set(`${transaction}:0`, { account: shop.account, kind });
 }

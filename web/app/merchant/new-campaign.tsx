@@ -29,6 +29,8 @@ import {
   planInstructions,
   readDraft,
 } from './draft.ts';
+import { ruleInstructions, ruleText } from './earning-rule.ts';
+import { earningText, ReplacedRule, RuleFields } from './earning.tsx';
 import { exposureOf, FundingNotice, fundingOf, hasPartners, isShort } from './funding.tsx';
 import { FULL_PRICE, rateText } from './inputs.ts';
 import { Limits } from './limits.tsx';
@@ -42,7 +44,7 @@ const values = defineMessages(
     percent: 'At most',
     minimum: 'Amount off',
     card: 'Value of each card',
-    points: 'Points for each customer',
+    points: 'Points for each of those customers',
   },
   { amount: '面额', percent: '最高优惠', minimum: '减', card: '每张面值', points: '每人可领积分' },
 );
@@ -56,7 +58,9 @@ const t = defineMessages(
     optionalMinimum: 'Minimum spend',
     noMinimum: 'None',
     count: 'How many to issue',
-    customers: 'For how many customers',
+    stock: 'Points in stock',
+    stockHint: 'Awards come from the stock, and spent points return to it. You can top it up.',
+    earns: 'Purchases at my tills earn points',
     start: 'First day (optional)',
     startHint: 'Empty starts now. Customers can claim before this day, and use the voucher from it.',
     days: 'Valid for',
@@ -96,7 +100,9 @@ const t = defineMessages(
     optionalMinimum: '使用门槛',
     noMinimum: '无门槛',
     count: '发行数量',
-    customers: '可领取人数',
+    stock: '积分库存',
+    stockHint: '积分从库存中发放，顾客用掉的积分会回到库存，也可随时追加。',
+    earns: '在本店收银台消费可得积分',
     start: '开始日期（选填）',
     startHint: '不填则立即开始。顾客可提前领取，到这一天才能使用。',
     days: '有效期',
@@ -194,7 +200,11 @@ function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: 
     setFrozen(portfolio);
     const shown = await withLatestSerial('link', voucher?.terms.until, async (link) => {
       const route = plan.firstLink > 0 ? `${home}/link/${serialText(link)}` : home;
-      await apply(shop, { id: `create:${plan.asset}`, since, route, instructions: planInstructions(shop, plan, link) });
+      const instructions = async () => [
+        ...planInstructions(shop, plan, link),
+        ...(plan.rule ? await ruleInstructions(shop, plan.rule, portfolio.currencies) : []),
+      ];
+      await apply(shop, { id: `create:${plan.asset}`, since, route, instructions });
       return route;
     }).catch((error: unknown) => {
       setFrozen(undefined);
@@ -219,16 +229,23 @@ function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: 
   });
   const isPoints = template === 'points';
   const isDiscount = !isPoints && template !== 'card';
-  const amount = { inputMode: 'decimal', suffix: isPoints ? undefined : draft.currency } as const;
+  const amount = { inputMode: 'decimal', suffix: draft.currency } as const;
+  const advanced = isPoints ? [...ADVANCED, 'value' as const] : ADVANCED;
   const off = rateText(basisPoints, 'percent');
 
   return (
     <Form onSubmit={() => create.run()}>
       <div class="desk-columns draft">
-        <section class="stack draft-preview">
+        <section class={isPoints ? 'stack' : 'stack draft-preview'}>
           <h2>{t.preview}</h2>
           {plan ? (
-            <CustomerCard name={plan.name} shop={shop.name} voucher={voucher} each={plan.each} />
+            <CustomerCard
+              name={plan.name}
+              shop={shop.name}
+              voucher={voucher}
+              each={isPoints && plan.firstLink === 0 ? undefined : plan.each}
+              rule={plan.rule && ruleText(plan.rule, 0, portfolio.currencies)}
+            />
           ) : (
             <div class="card draft-incomplete">
               <Empty icon="edit" title={t.incomplete} />
@@ -236,27 +253,41 @@ function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: 
           )}
         </section>
         <section class="card stack draft-form">
-          <div class="desk-pair">
-            {template === 'percent' && (
-              <Field
-                label={t.rate}
-                inputMode="decimal"
-                suffix={t.rateSuffix}
-                hint={voucher && t.rateHint(off, rateText(FULL_PRICE - basisPoints, 'percent'))}
-                {...bind('rate')}
-              />
-            )}
-            {template === 'minimum' && <Field label={t.minimum} {...amount} {...bind('minimum')} />}
-            <Field label={values[template]} {...amount} {...bind('value')} />
-            {(template === 'amount' || template === 'percent') && (
-              <Field label={t.optionalMinimum} placeholder={t.noMinimum} {...amount} {...bind('minimum')} />
-            )}
-            <Field label={isPoints ? t.customers : t.count} inputMode="numeric" {...bind('count')} />
-            {!isPoints && <Field label={t.days} inputMode="numeric" suffix={t.daysSuffix} {...bind('days')} />}
-          </div>
+          {isPoints ? (
+            <>
+              <Checkbox label={t.earns} checked={draft.isEarned} onValue={(isEarned) => change({ isEarned })} />
+              {draft.isEarned && (
+                <>
+                  <RuleFields currency={draft.currency} bind={bind} />
+                  <p class="muted small">{earningText.how}</p>
+                  <ReplacedRule portfolio={portfolio} />
+                </>
+              )}
+              <Field label={t.stock} hint={t.stockHint} inputMode="numeric" {...bind('stock')} />
+            </>
+          ) : (
+            <div class="desk-pair">
+              {template === 'percent' && (
+                <Field
+                  label={t.rate}
+                  inputMode="decimal"
+                  suffix={t.rateSuffix}
+                  hint={voucher && t.rateHint(off, rateText(FULL_PRICE - basisPoints, 'percent'))}
+                  {...bind('rate')}
+                />
+              )}
+              {template === 'minimum' && <Field label={t.minimum} {...amount} {...bind('minimum')} />}
+              <Field label={values[template]} {...amount} {...bind('value')} />
+              {(template === 'amount' || template === 'percent') && (
+                <Field label={t.optionalMinimum} placeholder={t.noMinimum} {...amount} {...bind('minimum')} />
+              )}
+              <Field label={t.count} inputMode="numeric" {...bind('count')} />
+              <Field label={t.days} inputMode="numeric" suffix={t.daysSuffix} {...bind('days')} />
+            </div>
+          )}
           {isDiscount && <Field label={t.start} hint={t.startHint} type="date" {...bind('start')} />}
           <Field label={t.name} placeholder={suggestedName} {...bind('name')} />
-          {!isPoints && portfolio.currencies.length > 1 && (
+          {(!isPoints || draft.isEarned) && portfolio.currencies.length > 1 && (
             <Select
               label={t.currency}
               value={draft.currency}
@@ -275,7 +306,7 @@ function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: 
           )}
           <details
             ref={(details) => {
-              if (details && ADVANCED.some((name) => errors[name])) details.open = true;
+              if (details && advanced.some((name) => errors[name])) details.open = true;
             }}
           >
             <summary>{t.more}</summary>
@@ -289,6 +320,7 @@ function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: 
                   {...bind('firstLink')}
                 />
               )}
+              {isPoints && <Field label={values.points} inputMode="numeric" {...bind('value')} />}
               {!isPoints && (
                 <Field label={t.returnDays} inputMode="numeric" suffix={t.daysSuffix} {...bind('returnDays')} />
               )}

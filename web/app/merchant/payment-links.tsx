@@ -6,11 +6,12 @@ import { UserError } from '../shared/errors.ts';
 import { dateTime, type Unit, unitName } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledger, ledgerNow, pageUrl, unitOf } from '../shared/ledger.ts';
+import { ledgerNow, pageUrl, unitOf } from '../shared/ledger.ts';
 import { CheckoutCard, checkoutText } from '../shared/ui/checkout.tsx';
 import {
   Badge,
   Button,
+  Checkbox,
   ConfirmSheet,
   Empty,
   ErrorNotice,
@@ -24,7 +25,7 @@ import {
 import { ShareLink } from '../shared/ui/qr.tsx';
 import type { Desk } from './desk.ts';
 import { FieldErrors, readAmount, readText, readVisible } from './inputs.ts';
-import { apply, applyOrPropose, type Shop } from './session.ts';
+import { apply, applyOrPropose, loadProtocol, type Shop } from './session.ts';
 
 export const linkText = defineMessages(
   {
@@ -38,6 +39,7 @@ export const linkText = defineMessages(
     foreign: 'This link pays another account, not your shop.',
     validFor: 'Valid for',
     days: (count: number): string => (count === 1 ? '1 day' : `${count} days`),
+    vouchers: 'Accept my vouchers and gift cards',
     create: 'Create the link',
     none: 'No payment links yet',
     more: (count: number) => `Only ${count} links are shown. Sales has every payment.`,
@@ -57,6 +59,7 @@ export const linkText = defineMessages(
     foreign: '该链接的收款方不是本店。',
     validFor: '有效期',
     days: (count) => `${count} 天`,
+    vouchers: '接受本店的优惠券和礼品卡',
     create: '生成链接',
     none: '还没有收款链接',
     more: (count) => `仅显示 ${count} 个链接，全部收款请见“交易明细”。`,
@@ -78,16 +81,20 @@ async function loadLinks({ client, account }: Shop) {
   return Promise.all(checkouts.map(async (each) => ({ ...each, unit: await unitOf(each.asset) })));
 }
 
-/** A checkout hides its payer from others who have the link. It needs protocol 5. */
-async function asCheckout(payee: string): Promise<Instruction[]> {
-  if ((await ledger.status()).protocol.in_force < 5) return [];
-  return [{ type: 'Checkout', value: { type: 'Offer', payee, kind: { type: 'Payment' }, returnUrl: '' } }];
+/** A checkout hides its payer from others who have the link. It needs protocol 5, and with vouchers protocol 6. */
+async function asCheckout(payee: string, acceptsVouchers: boolean): Promise<Instruction[]> {
+  const protocol = await loadProtocol();
+  if (protocol < 5) return [];
+  const type = acceptsVouchers && protocol >= 6 ? 'WithVouchers' : 'Payment';
+  return [{ type: 'Checkout', value: { type: 'Offer', payee, kind: { type }, returnUrl: '' } }];
 }
 
 function NewLink({ shop, portfolio: { currencies }, go, first }: Desk & { first: Unit }) {
   const [since] = useState(Date.now);
   const [typed, setTyped] = useState({ amount: '', note: '', reference: '', asset: first.asset, days: '7' });
   const [isChecked, setChecked] = useState(false);
+  const [acceptsVouchers, setAcceptsVouchers] = useState(true);
+  const protocol = useLoad(loadProtocol, []).data ?? 0;
   const { asset, decimals } = currencies.find((each) => each.asset === typed.asset) ?? first;
   const errors = new FieldErrors<keyof typeof typed>();
   const amount = errors.read('amount', () => readAmount(typed.amount, decimals));
@@ -103,9 +110,9 @@ function NewLink({ shop, portfolio: { currencies }, go, first }: Desk & { first:
     const until = BigInt(Math.round(ledgerNow()) + Number(typed.days) * DAY);
     const instructions = async (): Promise<Instruction[]> => [
       { type: 'RequestCreate', to: shop.account, asset, amount, times: 1, until, reference, note },
-      ...(await asCheckout(shop.account)),
+      ...(await asCheckout(shop.account, acceptsVouchers)),
     ];
-    const id = `payment-link:${asset}:${amount}:${reference}:${note}`;
+    const id = `payment-link:${asset}:${amount}:${acceptsVouchers}:${reference}:${note}`;
     const change = { id, since, route: 'links', check, instructions };
     if (shop.isOwner) return go(`links/${paymentId(await apply(shop, change), 0)}`);
     await applyOrPropose(shop, change);
@@ -126,6 +133,7 @@ function NewLink({ shop, portfolio: { currencies }, go, first }: Desk & { first:
       <Field label={t.note} error={shown.note} {...bound('note')} />
       <Field label={t.reference} error={shown.reference} {...bound('reference')} />
       <Select label={t.validFor} options={lifetimes} {...bound('days')} />
+      {protocol >= 6 && <Checkbox label={t.vouchers} checked={acceptsVouchers} onValue={setAcceptsVouchers} />}
       <ErrorNotice error={create.error} />
       <Button type="submit" icon="link" busy={create.busy}>
         {t.create}

@@ -1,4 +1,5 @@
-// The dialog that refunds all or part of a payment that the shop received.
+// The dialog that refunds all or part of a payment that the shop received. The node divides one with vouchers.
+import type { Instruction } from '@syndic/sdk';
 import { useState } from 'preact/hooks';
 import { cancellation, type CardStanding } from '../cashier/card-standing.ts';
 import { refundInstruction } from '../cashier/refund-instruction.ts';
@@ -9,23 +10,24 @@ import {
   claimsOf,
   explainClaim,
   loadCardCover,
+  NO_CARDS,
   planCards,
   refundKeys,
 } from '../cashier/sold-cards.ts';
-import { saleNumberOf } from '../cashier/takings.ts';
 import { UserError } from '../shared/errors.ts';
-import { dateTime, decimalText, money } from '../shared/format.ts';
+import { decimalText, money, type Unit } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { isProxyAccount } from '../shared/other-banks.ts';
 import { useReview } from '../shared/review.ts';
 import { checkSimilar, SimilarPaymentError } from '../shared/similar.ts';
 import { Findings } from '../shared/ui/findings.tsx';
-import { ConfirmSheet, Field, Notice, Text, toast } from '../shared/ui/index.ts';
+import { ConfirmSheet, ErrorNotice, Facts, Field, Notice, Text, toast } from '../shared/ui/index.ts';
 import { Party } from '../shared/ui/party.tsx';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import { FieldErrors, readAmount } from './inputs.ts';
-import type { Refundable } from './sale-lines.ts';
+import { timeIn } from './periods.ts';
+import { loadRefundPlan, plannedInstructions, type RefundPlan, type RefundSubject } from './refund-reads.ts';
 import { applyOrPropose, type Shop } from './session.ts';
 import { staffText } from './staff-form.tsx';
 
@@ -43,6 +45,14 @@ const t = defineMessages(
     later: (amount: string) => `${amount} leaves your account once enough signers have signed.`,
     done: (amount: string) => `Refunded ${amount}`,
     pending: (amount: string) => `Sent ${amount} to the customer’s bank. If it refuses, the amount comes back.`,
+    left: 'Left to refund',
+    parts: 'What goes back',
+    money: 'Money',
+    share: (amount: string, left: string) => `${amount} of ${left}`,
+    ended: 'Its time for refunds has ended',
+    order: 'Gift cards are refunded first, then money. A voucher goes back last, and only whole.',
+    splits: 'A voucher goes back only whole. Refund less, or enough to include it.',
+    changed: 'This payment was just refunded elsewhere. Close this and open it again.',
   },
   {
     refundTitle: '退还这笔款项？',
@@ -57,73 +67,125 @@ const t = defineMessages(
     later: (amount) => `签齐后，${amount} 将从店铺账户转出。`,
     done: (amount) => `已退款 ${amount}`,
     pending: (amount) => `${amount} 已发往顾客的银行；如被拒收，款项将退回。`,
+    left: '可退金额',
+    parts: '退款去向',
+    money: '账户余额',
+    share: (amount, left) => `${amount}（可退 ${left}）`,
+    ended: '已超过退款期限',
+    order: '先退礼品卡，再退账户余额；优惠券最后退回，且只能整张退。',
+    splits: '优惠券只能整张退回。请减少金额，或增加到包含整张券。',
+    changed: '这笔收款刚刚已在别处退款，请关闭后重新打开。',
   },
 );
 
+/** Without a plan for the typed amount, the parts have no shares. */
+function Parts({ whole, plan, unit }: { whole: RefundPlan; plan: RefundPlan | undefined; unit: Unit }) {
+  const items = (plan ?? whole).parts.map(({ name, left, amount, is_refundable }) => [
+    name === undefined ? t.money : <Text key="name">{name}</Text>,
+    is_refundable || left === '0' ? t.share(plan ? money(amount, unit) : '…', money(left, unit)) : t.ended,
+  ]);
+  return (
+    <div>
+      <h3>{t.parts}</h3>
+      <Facts items={items} />
+      <p class="muted small">{t.order}</p>
+    </div>
+  );
+}
+
+/** How an amount is refunded. `share` is absent until that is known, and if there is an obstacle. */
+function useDivision(shop: Shop, { line, left, inMoney, whole }: RefundSubject, amount: bigint | undefined) {
+  const read = async (): Promise<RefundPlan | undefined> => {
+    if (!line.combined_payment || !amount) return undefined;
+    return amount === left ? whole : loadRefundPlan(shop, line.combined_payment, amount);
+  };
+  const loaded = useLoad(read, [amount]);
+  const obstacleOf = (plan: RefundPlan | undefined): string | undefined => {
+    if (!plan) return undefined;
+    if (plan.refundable !== whole?.refundable) return t.changed;
+    return plan.status === 'ready' ? undefined : plan.status === 'splits-voucher' ? t.splits : t.changed;
+  };
+  const shareOf = (wanted: bigint, plan?: RefundPlan): { money: bigint; instructions: Instruction[] } | undefined => {
+    if (!whole && inMoney) {
+      return { money: wanted, instructions: [refundInstruction(shop.account, { ...inMoney, amount: wanted })] };
+    }
+    if (!plan || obstacleOf(plan)) return undefined;
+    const part = plan.parts.find(({ tender }) => tender === 'money');
+    return { money: BigInt(part?.amount ?? 0), instructions: plannedInstructions(plan) };
+  };
+  const share = amount ? shareOf(amount, loaded.data) : undefined;
+  return { loaded, share, obstacle: obstacleOf(loaded.data), all: shareOf(left, whole)?.instructions };
+}
+
 interface Props {
   shop: Shop;
-  refundable: Refundable;
+  subject: RefundSubject;
   onClose: () => void;
 }
 
-export function RefundSheet({ shop, refundable, onClose }: Props) {
-  const { payment, left, sequence, counted } = refundable;
-  const { unit } = payment;
-  const sale = saleNumberOf(payment);
+export function RefundSheet({ shop, subject, onClose }: Props) {
+  const { line, unit, zone, left, inMoney, whole } = subject;
   const [since] = useState(Date.now);
-  const [text, setText] = useState(decimalText(left, payment.unit.decimals));
+  const [text, setText] = useState(decimalText(left, unit.decimals));
   const [returned, setReturned] = useState<CardStanding[]>([]);
   const [accepted, setAccepted] = useState<string>();
   const errors = new FieldErrors<'amount'>();
   const amount = errors.read('amount', () => {
-    const wanted = readAmount(text, payment.unit.decimals);
-    if (wanted > left) throw new UserError(t.atMost(money(left, payment.unit)));
+    const wanted = readAmount(text, unit.decimals);
+    if (wanted > left) throw new UserError(t.atMost(money(left, unit)));
     return wanted;
   });
-  const cover = useLoad(() => loadCardCover(shop, payment), []);
-  const plan = (of: CardCover, wanted: bigint) => planCards(of, wanted, unit, left, returned);
-  const cards = cover.data && amount ? plan(cover.data, amount) : undefined;
-  const returning = (wanted: bigint) => refundInstruction(shop.account, { payment, sequence, amount: wanted });
-  const review = useReview(shop.client, { instructions: [returning(left)] });
+  const { loaded, share, obstacle, all } = useDivision(shop, subject, amount);
+  // Only money buys gift cards, so only its share of a refund can leave one unpaid.
+  const loadCover = async () => (inMoney ? loadCardCover(shop, inMoney.payment) : NO_CARDS);
+  const cover = useLoad(loadCover, []);
+  const plan = (of: CardCover, wanted: bigint) => planCards(of, wanted, unit, inMoney?.left ?? 0n, returned);
+  const cards = cover.data && share ? plan(cover.data, share.money) : undefined;
+  const review = useReview(shop.client, { instructions: all });
   const refund = useAction(async () => {
-    if (!amount) return;
-    await checkCover(cover.data, () => loadCardCover(shop, payment));
-    const seen = cover.data ?? (await loadCardCover(shop, payment));
-    const { cancel, obstacle, notice } = plan(seen, amount);
+    if (!amount || !share) return;
+    await checkCover(cover.data, loadCover);
+    const seen = cover.data ?? (await loadCover());
+    const { cancel, obstacle, notice } = plan(seen, share.money);
     // Nothing happens to a card before the dialog has said so.
     if (!cards && (obstacle || notice)) return cover.reload();
     if (obstacle) return;
-    const { counterparty: to = '', asset, end_to_end_id: endToEndId } = payment;
-    const pays = { from: shop.account, to, asset, amount, endToEndId, counted };
-    const isOutbound = await isProxyAccount(shop.client, to);
+    const paid = share.money > 0n ? inMoney : undefined;
+    const { counterparty: to = '', end_to_end_id: endToEndId } = paid?.payment ?? {};
+    const pays = { from: shop.account, to, asset: unit.asset, amount: share.money, endToEndId, counted: paid?.counted };
+    const isOutbound = paid && (await isProxyAccount(shop.client, to));
+    const name = whole ? `${line.combined_payment}:${left}` : `${inMoney?.payment.payment}:${inMoney?.sequence}`;
     const state = await applyOrPropose(shop, {
-      id: `refund:${payment.payment}:${sequence}:${amount}${returned.map(({ gift }) => `:${gift}`).join('')}`,
+      id: `refund:${name}:${amount}${returned.map(({ gift }) => `:${gift}`).join('')}`,
       since,
       route: 'sales',
       check: async () => {
-        await review.check({ instructions: [returning(amount)] });
-        await checkSimilar(shop.client, [pays], accepted);
+        await review.check({ instructions: share.instructions });
+        if (paid) await checkSimilar(shop.client, [pays], accepted);
       },
       instructions: [
         ...cancel.map(cancellation),
-        returning(amount),
-        ...claimsOf(shop.account, refundKeys(seen, cancel, 'wallet')),
+        ...share.instructions,
+        ...(paid ? claimsOf(shop.account, refundKeys(seen, cancel, 'wallet')) : []),
       ],
     }).catch((error: unknown) => {
       throw explainClaim(error);
     });
-    if (state === 'applied') toast((isOutbound ? t.pending : t.done)(money(amount, payment.unit)));
+    if (state === 'applied') toast((isOutbound ? t.pending : t.done)(money(amount, unit)));
     onClose();
   });
   const stop = refund.error instanceof SimilarPaymentError ? refund.error : undefined;
+  const time = timeIn(zone, line.time);
+  const earlier = whole ? 0n : BigInt(line.amount) - left;
   return (
     <ConfirmSheet
       title={t.refundTitle}
       facts={[
-        [t.customer, <Party key="payer" account={payment.counterparty ?? ''} />],
-        [t.payment, `${money(payment.amount, payment.unit)} · ${dateTime(payment.time)}`],
-        counted.length > 0 && [t.earlier, money(BigInt(payment.amount) - left, payment.unit)],
-        !!sale && [t.sale, <Text key="sale">{sale}</Text>],
+        !!line.customer && [t.customer, <Party key="payer" account={line.customer} />],
+        [t.payment, whole ? time : `${money(line.amount, unit)} · ${time}`],
+        earlier > 0n && [t.earlier, money(earlier, unit)],
+        whole && [t.left, money(left, unit)],
+        !!line.sale && [t.sale, <Text key="sale">{line.sale}</Text>],
       ]}
       confirm={shop.isOwner ? t.confirm : staffText.propose}
       busy={refund.busy}
@@ -135,15 +197,19 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
       <Field
         label={t.refundAmount}
         inputMode="decimal"
-        suffix={payment.asset}
+        suffix={unit.asset}
         readOnly={refund.busy}
-        error={errors.of.amount ?? cards?.obstacle}
+        error={errors.of.amount ?? obstacle ?? cards?.obstacle}
         value={text}
         onValue={setText}
       />
+      {whole && <Parts whole={whole} plan={share && loaded.data} unit={unit} />}
+      <ErrorNotice error={loaded.error} onRetry={loaded.reload} />
       <Findings review={review} />
       {cards?.notice && <Notice tone="warning">{cards.notice}</Notice>}
-      {amount !== undefined && !cards?.obstacle && <p>{(shop.isOwner ? t.now : t.later)(money(amount, unit))}</p>}
+      {share && share.money > 0n && !cards?.obstacle && (
+        <p>{(shop.isOwner ? t.now : t.later)(money(share.money, unit))}</p>
+      )}
       {stop && <SimilarQuestion stop={stop} accepted={accepted} onAccept={setAccepted} />}
     </ConfirmSheet>
   );

@@ -1,11 +1,28 @@
-// A period's gross sales, refunds, fees and net sales, and their chart.
-import { startOfDay, sum, totalsText } from '../cashier/takings.ts';
-import { money, type Unit } from '../shared/format.ts';
-import { defineMessages, locale } from '../shared/i18n.ts';
-import { ledgerNow } from '../shared/ledger.ts';
+// A report's gaps, its totals in each asset, and the closes of its tills. The node calculates every figure.
+import type { Api } from '@syndic/sdk';
+import { useState } from 'preact/hooks';
+import { count, money, type Unit, unitName } from '../shared/format.ts';
+import { common, defineMessages } from '../shared/i18n.ts';
 import { BarChart } from '../shared/ui/charts.tsx';
-import { Stat } from '../shared/ui/index.ts';
-import type { Line } from './sale-lines.ts';
+import { Badge, Button, Facts, Notice, Row, Stat, Text } from '../shared/ui/index.ts';
+import { timeIn } from './periods.ts';
+import { channelNames, kindNames, type Report, tenderNames, tillName, unitOfTotals } from './report-words.ts';
+
+const gapTexts = defineMessages<Record<Api['ReportGap'], string>>(
+  {
+    history: 'Some payments and redemptions may be missing: this service lacks part of the period’s history.',
+    'till-records':
+      'Cash and card terminal sales and the tills’ closes may be missing: this service cannot read all the tills’ records.',
+    'unreadable-record': 'A sale or a close may be missing: a till stored a record that cannot be read.',
+    fees: 'Fees and net sales are unknown: this service may be behind, or lack older payments.',
+  },
+  {
+    history: '该服务缺少这段时间的部分历史记录，部分收款和核销可能未计入。',
+    'till-records': '该服务无法读取全部收银记录，现金、刷卡销售和日结可能未计入。',
+    'unreadable-record': '有一条收银记录无法读取，可能有一笔销售或一次日结未计入。',
+    fees: '暂时无法计算手续费和净销售额：该服务可能尚未同步，或缺少较早的交易。',
+  },
+);
 
 const t = defineMessages(
   {
@@ -14,9 +31,26 @@ const t = defineMessages(
     fees: 'Fees',
     net: 'Net sales',
     unknown: 'Unknown',
+    pointsSpent: 'Points spent',
     hour: 'Gross sales by hour',
     day: 'Gross sales by day',
     month: 'Gross sales by month',
+    tender: 'By tender',
+    channel: 'By channel',
+    other: 'Other',
+    count: 'Count',
+    sales: 'Sales',
+    discounts: 'Discounts given',
+    cardsSold: 'Gift cards sold',
+    cardsSpent: 'Gift cards spent',
+    cardsOwed: 'Gift cards still owed today',
+    counting: 'A gift card counts towards sales when it is sold, not when it is spent.',
+    closes: 'Closes of the tills',
+    drawer: (expected: string, counted: string) => `Cash expected ${expected} · counted ${counted}`,
+    short: (amount: string) => `${amount} short`,
+    over: (amount: string) => `${amount} over`,
+    exact: 'No difference',
+    uncounted: 'No cash was counted',
   },
   {
     gross: '销售额',
@@ -24,72 +58,184 @@ const t = defineMessages(
     fees: '手续费',
     net: '净销售额',
     unknown: '未知',
+    pointsSpent: '顾客使用积分',
     hour: '每小时销售额',
     day: '每日销售额',
     month: '每月销售额',
+    tender: '按支付方式',
+    channel: '按渠道',
+    other: '其他',
+    count: '笔数',
+    sales: '销售额',
+    discounts: '优惠金额',
+    cardsSold: '售出礼品卡',
+    cardsSpent: '礼品卡消费',
+    cardsOwed: '礼品卡当前待兑付',
+    counting: '礼品卡在售出时计入销售额，消费时不再重复计入。',
+    closes: '收银台日结',
+    drawer: (expected, counted) => `应有现金 ${expected} · 实点 ${counted}`,
+    short: (amount) => `短款 ${amount}`,
+    over: (amount) => `长款 ${amount}`,
+    exact: '账实相符',
+    uncounted: '未清点现金',
   },
 );
 
-const HOUR = 3_600_000;
-const LABELS = {
-  hour: { timeStyle: 'short' },
-  day: { month: 'short', day: 'numeric' },
-  month: { year: 'numeric', month: 'short' },
-} as const;
+const CLOSES_SHOWN = 5;
 
-/** When each bar of a period begins. */
-function barStarts(step: keyof typeof LABELS, days: number): number[] {
-  const each = (length: number, start: (index: number) => number): number[] =>
-    Array.from({ length }, (_, index) => start(index));
-  if (step === 'hour') return each((startOfDay(-1) - startOfDay()) / HOUR, (hour) => startOfDay() + hour * HOUR);
-  if (step === 'day') return each(days, (day) => startOfDay(days - 1 - day));
-  const first = new Date(startOfDay(days - 1));
-  const months = each(13, (month) => new Date(first.getFullYear(), first.getMonth() + month).getTime());
-  return months.filter((start) => start <= ledgerNow());
-}
-
-function SalesChart({ sales, unit, days }: { sales: Line[]; unit: Unit; days: number }) {
-  const step = days === 1 ? 'hour' : days <= 31 ? 'day' : 'month';
-  const [starts, label] = [barStarts(step, days), new Intl.DateTimeFormat(locale(), LABELS[step])];
-  const values = starts.map((start, index) => {
-    const end = starts[index + 1] ?? Infinity;
-    const own = sales.filter((line) => line.unit.asset === unit.asset && start <= line.time && line.time < end);
-    return Number(sum(own.map(({ amount }) => amount)));
-  });
+export function Gaps({ report }: { report: Report }) {
   return (
-    <BarChart
-      title={t[step]}
-      labels={starts.map((start) => label.format(start))}
-      series={[{ name: t.gross, values }]}
-      format={(units) => money(Math.round(units), unit, { trim: true })}
-    />
+    <>
+      {report.gaps.map((gap) => (
+        <Notice key={gap} tone="warning">
+          {gapTexts[gap]}
+        </Notice>
+      ))}
+    </>
   );
 }
 
-interface Props {
-  lines: Line[];
-  currencies: Unit[];
-  days: number;
-  areFeesKnown: boolean;
+function Shares({ title, shares, unit }: { title: string; shares: Api['SalesShare'][]; unit: Unit }) {
+  if (shares.length === 0) return null;
+  const nameOf = ({ tender, channel }: Api['SalesShare']): string =>
+    tender ? tenderNames[tender] : channel ? channelNames[channel] : t.other;
+  return (
+    <div class="scroll" tabIndex={0}>
+      <table class="table desk-shares">
+        <thead>
+          <tr>
+            <th scope="col">{title}</th>
+            {[t.count, t.sales, t.refunds].map((heading) => (
+              <th key={heading} scope="col" class="number">
+                {heading}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {shares.map((share) => (
+            <tr key={nameOf(share)}>
+              <th scope="row">{nameOf(share)}</th>
+              <td class="number">{count(share.count)}</td>
+              <td class="number">{money(share.gross, unit)}</td>
+              <td class="number">{money(share.refunds, unit)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
 }
 
-export function SalesSummary({ lines, currencies, days, areFeesKnown }: Props) {
-  const sales = lines.filter(({ gross = 0n }) => gross > 0n);
-  const total = (amountOf: (line: Line) => bigint): string =>
-    totalsText(lines.filter(amountOf), (line) => String(amountOf(line)), sales[0]?.unit ?? currencies[0]);
+interface TotalsProps {
+  report: Report;
+  totals: Api['SalesTotals'];
+}
+
+function CurrencyTotals({ report: { step, time_zone }, totals }: TotalsProps) {
+  const unit = unitOfTotals(totals);
+  const text = (amount: string | undefined): string => (amount === undefined ? t.unknown : money(amount, unit));
+  const cards = [
+    [t.cardsSold, totals.cards_sold],
+    [t.cardsSpent, totals.cards_spent],
+    [t.cardsOwed, totals.cards_owed],
+  ] as const;
+  const hasCards = cards.some(([, amount]) => amount !== '0');
+  const others = [
+    [t.discounts, totals.discounts],
+    [kindNames['paid-to-partner'], totals.paid_to_partners],
+  ].filter(([, amount]) => amount !== '0');
+  const facts = [...others, ...(hasCards ? cards : [])].map(([label, amount]) => [label, text(amount)]);
+  return (
+    <>
+      <div class="desk-stats desk-stats-wide">
+        {(['gross', 'refunds', 'fees', 'net'] as const).map((figure) => (
+          <Stat key={figure} label={t[figure]} value={text(totals[figure])} />
+        ))}
+      </div>
+      {totals.gross !== '0' && (
+        <BarChart
+          title={t[step]}
+          labels={totals.by_time.map(({ from = 0 }) => timeIn(time_zone, from, step))}
+          series={[{ name: t.gross, values: totals.by_time.map(({ gross }) => Number(gross)) }]}
+          format={(units) => money(Math.round(units), unit, { trim: true })}
+        />
+      )}
+      {totals.by_tender.length > 0 && (
+        <div class="desk-columns">
+          <Shares title={t.tender} shares={totals.by_tender} unit={unit} />
+          <Shares title={t.channel} shares={totals.by_channel} unit={unit} />
+        </div>
+      )}
+      {facts.length > 0 && <Facts items={facts} />}
+      {hasCards && <p class="muted small">{t.counting}</p>}
+    </>
+  );
+}
+
+/** The heading names the points, so the figures are bare numbers. */
+function PointTotals({ totals }: Pick<TotalsProps, 'totals'>) {
+  const { points_awarded, gross, refunds, fees = '0', decimals } = totals;
+  const text = (amount: string): string => money(amount, { asset: '', decimals }).trim();
+  return (
+    <div class="desk-stats desk-stats-wide">
+      <Stat label={kindNames['points-awarded']} value={text(points_awarded)} />
+      <Stat label={t.pointsSpent} value={text(gross)} />
+      {refunds !== '0' && <Stat label={t.refunds} value={text(refunds)} />}
+      {fees !== '0' && <Stat label={t.fees} value={text(fees)} />}
+    </div>
+  );
+}
+
+export function Totals({ report }: { report: Report }) {
+  return (
+    <>
+      {report.totals.map((totals) => (
+        <section key={totals.asset} class="card stack">
+          <h2>
+            <Text>{unitName(totals)}</Text>
+          </h2>
+          {totals.is_currency ? <CurrencyTotals report={report} totals={totals} /> : <PointTotals totals={totals} />}
+        </section>
+      ))}
+    </>
+  );
+}
+
+function Difference({ drawer }: { drawer: Api['DrawerCount'] }) {
+  const difference = BigInt(drawer.difference);
+  if (difference === 0n) return <Badge tone="success">{t.exact}</Badge>;
+  if (difference > 0n) return <Badge tone="warning">{t.over(money(difference, drawer))}</Badge>;
+  return <Badge tone="danger">{t.short(money(-difference, drawer))}</Badge>;
+}
+
+export function Closes({ report }: { report: Report }) {
+  const [limit, setLimit] = useState(CLOSES_SHOWN);
+  if (report.closes.length === 0) return null;
+  const rowsOf = ({ till, from, until, drawers }: Api['TillClose']) =>
+    (drawers.length > 0 ? drawers : [undefined]).map((drawer) => (
+      <Row
+        key={[from, until, drawer?.asset].join()}
+        title={<Text>{tillName(report, till)}</Text>}
+        detail={
+          <>
+            {timeIn(report.time_zone, until)}
+            <br />
+            {drawer ? t.drawer(money(drawer.expected, drawer), money(drawer.counted, drawer)) : t.uncounted}
+          </>
+        }
+        value={drawer && <Difference drawer={drawer} />}
+      />
+    ));
   return (
     <section class="card stack">
-      <div class="desk-stats desk-stats-wide">
-        <Stat label={t.gross} value={total(({ gross = 0n }) => (gross > 0n ? gross : 0n))} />
-        <Stat label={t.refunds} value={total(({ gross = 0n }) => (gross < 0n ? -gross : 0n))} />
-        <Stat label={t.fees} value={areFeesKnown ? total(({ fee = 0n }) => fee) : t.unknown} />
-        <Stat label={t.net} value={areFeesKnown ? total(({ gross = 0n, fee = 0n }) => gross - fee) : t.unknown} />
-      </div>
-      {currencies
-        .filter(({ asset }) => sales.some(({ unit }) => unit.asset === asset))
-        .map((unit) => (
-          <SalesChart key={unit.asset} sales={sales} unit={unit} days={days} />
-        ))}
+      <h2>{t.closes}</h2>
+      <ul class="list">{report.closes.slice(0, limit).flatMap(rowsOf)}</ul>
+      {report.closes.length > limit && (
+        <Button kind="quiet" onClick={() => setLimit(limit * 4)}>
+          {common.more}
+        </Button>
+      )}
     </section>
   );
 }

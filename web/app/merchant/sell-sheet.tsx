@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import { DAY } from '../cashier/takings.ts';
 import { UserError } from '../shared/errors.ts';
-import { dateTime, money } from '../shared/format.ts';
+import { dateTime, money, unitName } from '../shared/format.ts';
 import { useAction } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
@@ -30,6 +30,8 @@ const t = defineMessages(
     least: 'Minimum bid',
     step: 'Minimum raise',
     duration: 'Duration',
+    priceIn: 'Price in',
+    minutes: (minutes: number) => `${minutes} minutes`,
     hour: '1 hour',
     days: (days: number): string => (days === 1 ? '1 day' : `${days} days`),
     tooLong: 'The auction must end at least an hour before the voucher expires.',
@@ -54,6 +56,8 @@ const t = defineMessages(
     least: '起拍价',
     step: '加价幅度',
     duration: '时长',
+    priceIn: '计价方式',
+    minutes: (minutes) => `${minutes} 分钟`,
     hour: '1 小时',
     days: (days) => `${days} 天`,
     tooLong: '拍卖须在卡券过期前至少 1 小时结束。',
@@ -70,17 +74,23 @@ const t = defineMessages(
 );
 
 const HOUR = DAY / 24;
-const DURATIONS = { offer: [DAY, 7 * DAY, 30 * DAY], auction: [HOUR, DAY, 3 * DAY, 7 * DAY] };
+const MINUTE = HOUR / 60;
+const DURATIONS = { offer: [DAY, 7 * DAY, 30 * DAY], auction: [5 * MINUTE, HOUR, DAY, 3 * DAY, 7 * DAY] };
 const COUNT_MAX = 1_000_000;
 
 type Props = CampaignProps & { voucher: VoucherInfo; kind: Listing['kind']; onClose: () => void };
 
-export function SellSheet({ shop, campaign, voucher: { currency, terms }, kind, refresh, onClose }: Props) {
+export function SellSheet(props: Props) {
+  const { shop, campaign, portfolio, kind, refresh, onClose } = props;
+  const { currency, terms } = props.voucher;
   const [isAuction, isCard] = [kind === 'auction', campaign.kind === 'card'];
   const [{ since, stock }] = useState(() => ({ since: Date.now(), stock: campaign.stock }));
   const [typed, setTyped] = useState({ count: '1', value: '', price: '', step: '1' });
   const [duration, setDuration] = useState(String(isAuction ? DAY : 7 * DAY));
   const [isSubmitted, setSubmitted] = useState(false);
+  const [priceAsset, setPriceAsset] = useState(currency.asset);
+  const points = portfolio.campaigns.filter((each) => each.kind === 'points');
+  const priceUnit = points.find(({ asset }) => asset === priceAsset) ?? currency;
   const hasCount = !(isAuction && isCard);
 
   const errors = new FieldErrors<keyof typeof typed | 'duration'>();
@@ -93,16 +103,16 @@ export function SellSheet({ shop, campaign, voucher: { currency, terms }, kind, 
     return each * BigInt(count);
   });
   const price = errors.read('price', () =>
-    checkSize(readAmount(typed.price, currency.decimals) * BigInt(isAuction ? 1 : (count ?? 1))),
+    checkSize(readAmount(typed.price, priceUnit.decimals) * BigInt(isAuction ? 1 : (count ?? 1))),
   );
-  const step = isAuction ? errors.read('step', () => readAmount(typed.step, currency.decimals)) : undefined;
+  const step = isAuction ? errors.read('step', () => readAmount(typed.step, priceUnit.decimals)) : undefined;
   const endFromNow = (): number => Math.min(Math.round(ledgerNow()) + Number(duration), Number(terms.until));
   if (isAuction && endFromNow() + HOUR > Number(terms.until)) errors.of.duration = t.tooLong;
 
   const start = useAction(async () => {
     setSubmitted(true);
     if (!errors.isEmpty || !units || !price) return;
-    const plan = { asset: campaign.asset, units, currency: currency.asset, price, step, until: endFromNow() };
+    const plan = { asset: campaign.asset, units, currency: priceUnit.asset, price, step, until: endFromNow() };
     await startSale(shop, plan, since);
     await refresh();
     onClose();
@@ -115,10 +125,11 @@ export function SellSheet({ shop, campaign, voucher: { currency, terms }, kind, 
     onValue: (text: string) => setTyped((before) => ({ ...before, [name]: text })),
   });
   const amount = { inputMode: 'decimal', suffix: currency.asset } as const;
+  const priced = priceUnit === currency ? amount : ({ inputMode: 'decimal' } as const);
   const inStock = t.stock(quantityText(campaign, stock));
   const durations = DURATIONS[kind].map((length) => ({
     value: String(length),
-    label: length === HOUR ? t.hour : t.days(length / DAY),
+    label: length < HOUR ? t.minutes(length / MINUTE) : length === HOUR ? t.hour : t.days(length / DAY),
   }));
   return (
     <Sheet title={sellText[kind]} onClose={onClose}>
@@ -127,13 +138,21 @@ export function SellSheet({ shop, campaign, voucher: { currency, terms }, kind, 
         {hasCount && (
           <Field label={t.count} hint={isCard ? undefined : inStock} inputMode="numeric" {...bind('count')} />
         )}
-        <Field label={isAuction ? t.least : t.price} {...amount} {...bind('price')} />
-        {isAuction && <Field label={t.step} {...amount} {...bind('step')} />}
+        {points.length > 0 && (
+          <Select
+            label={t.priceIn}
+            value={priceUnit.asset}
+            options={[currency, ...points].map((unit) => ({ value: unit.asset, label: unitName(unit) }))}
+            onValue={setPriceAsset}
+          />
+        )}
+        <Field label={isAuction ? t.least : t.price} {...priced} {...bind('price')} />
+        {isAuction && <Field label={t.step} {...priced} {...bind('step')} />}
         <Select label={t.duration} value={duration} onValue={setDuration} options={durations} />
         {errors.of.duration && <Notice tone="danger">{errors.of.duration}</Notice>}
         <Facts
           items={[
-            !isAuction && price !== undefined && [t.total, money(price, currency)],
+            !isAuction && price !== undefined && [t.total, money(price, priceUnit)],
             [t.ends, dateTime(endFromNow())],
           ]}
         />

@@ -12,7 +12,7 @@ import { isKeyRejected, type Reader } from '../cashier/takings.ts';
 import { LIFETIME, referenceFor, termsOf } from '../shared/approvals.ts';
 import { errorCode, UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { chainId, ledgerAs, ledgerNow } from '../shared/ledger.ts';
+import { chainId, ledger, ledgerAs, ledgerNow } from '../shared/ledger.ts';
 import { submitNow } from '../shared/once.ts';
 import { deriveSecret, signerOf } from '../shared/secrets.ts';
 import { currentShopName } from '../shared/shops.ts';
@@ -97,6 +97,8 @@ export async function openShop(account: string, seed: Uint8Array): Promise<Shop>
     derive: (purpose, ...parts) => deriveSecret(seed, purpose, chain, account, ...parts),
   };
 }
+
+export const loadProtocol = async (): Promise<number> => (await ledger.status()).protocol.in_force;
 
 export interface Change {
   /** Names the change by its content, so that a second tap or tab does not repeat it. */

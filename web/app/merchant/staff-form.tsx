@@ -7,17 +7,20 @@ import { UserError } from '../shared/errors.ts';
 import { decimalText, type Unit } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
-import { ledger, ledgerNow } from '../shared/ledger.ts';
+import { ledgerNow } from '../shared/ledger.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
-import { Button, ErrorNotice, Field, Form, Select, Sheet, Text } from '../shared/ui/index.ts';
+import { Button, Checkbox, ErrorNotice, Field, Form, Select, Sheet, Text } from '../shared/ui/index.ts';
 import { hasEnded, type Portfolio, quantityUnit } from './campaigns.ts';
+import { suggestedLimit } from './earning-rule.ts';
 import { FieldErrors, readAmount, readName } from './inputs.ts';
 import { proposalsAbout } from './proposals.tsx';
-import { applyOrPropose, type Shop } from './session.ts';
+import { applyOrPropose, loadProtocol, type Shop } from './session.ts';
 import {
+  canReverse,
   grantInstructions,
   isServer,
   loadMembers,
+  LIMITS_MAX,
   type Member,
   type Role,
   roleNames,
@@ -57,13 +60,17 @@ export const staffText = defineMessages(
     refundsHint: 'It can send this much back to customers who paid from a wallet.',
     cards: (card: string) => `Sales per day of ${card}`,
     cardsHint: 'The till can issue gift cards of this total value from your stock.',
+    points: (points: string) => `Awards per day of ${points}`,
+    pointsHint: 'The till can award this many points from your stock. Further awards wait on the campaign’s screen.',
+    reverse: 'Refund to vouchers and gift cards',
+    reverseHint: 'It can then undo any of your shop’s redemptions, without a daily limit.',
     collections: (currency: string) => `Collections per day (${currency})`,
     collectionsHint: 'It can collect this much from all subscribers together.',
     createFile: 'Add and show the key file',
     propose: 'Propose to the other signers',
     waiting: 'Another change to this key awaits a signature. Sign or reject that first.',
     notAllowed: 'Not allowed',
-    tooMany: 'A till can have limits for at most 8 currencies and 8 gift cards.',
+    tooMany: 'A till can have limits for at most 8 currencies, and for 8 gift cards and kinds of points together.',
     revoked: 'This till has been revoked.',
     create: 'Add and show the pairing code',
     resets: 'The key stays the same. Saving restarts today’s count towards its limits.',
@@ -80,13 +87,17 @@ export const staffText = defineMessages(
     refundsHint: '可在限额内，把卡包支付的款项退还给顾客。',
     cards: (card) => `${card}每日售卡限额`,
     cardsHint: '收银台可在限额内，从库存中售出礼品卡。',
+    points: (points) => `${points}每日发放限额`,
+    pointsHint: '收银台可在限额内从库存发放积分；超出的部分可在活动页面补发。',
+    reverse: '可退回优惠券和礼品卡',
+    reverseHint: '开启后可撤销本店的任何核销，且不受每日限额限制。',
     collections: (currency) => `每日扣款限额（${currency}）`,
     collectionsHint: '每日向所有订阅用户扣款的合计上限。',
     createFile: '添加并获取密钥文件',
     propose: '提交给其他签署人',
     waiting: '该密钥还有一项变更待签署，请先签署或驳回。',
     notAllowed: '不允许',
-    tooMany: '每个收银台最多为 8 个币种和 8 种礼品卡设置限额。',
+    tooMany: '每个收银台最多为 8 个币种和 合计 8 种礼品卡、积分设置限额。',
     revoked: '该收银台已停用。',
     create: '添加并显示绑定码',
     resets: '无需重新绑定。保存后，今日已用额度重新计算。',
@@ -94,11 +105,10 @@ export const staffText = defineMessages(
 );
 const t = staffText;
 
-const LIMITS_MAX = 8;
 const SUGGESTED_REFUNDS = '200';
 
 interface LimitField {
-  kind: 'refunds' | 'collections' | 'cards';
+  kind: 'refunds' | 'collections' | 'cards' | 'points';
   asset: string;
   name: string;
   unit: Unit;
@@ -106,7 +116,7 @@ interface LimitField {
 }
 
 /** The limits that a till can have, with its present ones or the suggested ones. */
-function limitFields({ currencies, campaigns }: Portfolio, role: Role, member: Member | undefined): LimitField[] {
+function limitFields({ currencies, campaigns, rule }: Portfolio, role: Role, member: Member | undefined): LimitField[] {
   const present = (key: Api['RestrictedKey'] | undefined, { asset, decimals }: Unit): string => {
     const limit = key?.terms.daily_limits?.find((each) => each.asset === asset);
     return limit ? decimalText(limit.amount, decimals) : '';
@@ -121,31 +131,39 @@ function limitFields({ currencies, campaigns }: Portfolio, role: Role, member: M
       initial,
     };
   });
-  const cards = campaigns
-    .filter((campaign) => campaign.kind === 'card' && !hasEnded(campaign))
-    .map((card): LimitField => {
-      const isAmbiguous = campaigns.some((other) => other !== card && other.name === card.name);
-      const [name, initial] = [
-        isAmbiguous ? `${card.name} (${card.asset})` : card.name,
-        present(member?.cardKey, card),
-      ];
-      return { kind: 'cards', asset: card.asset, name, unit: quantityUnit(card), initial };
+  const stocked = campaigns
+    .filter((campaign) => campaign.kind !== 'coupon' && !hasEnded(campaign))
+    .map((campaign): LimitField => {
+      const { asset, decimals } = campaign;
+      const isAmbiguous = campaigns.some((other) => other !== campaign && other.name === campaign.name);
+      const suggested = !member && rule?.asset === asset && decimalText(suggestedLimit(rule, currencies), decimals);
+      return {
+        kind: campaign.kind === 'card' ? 'cards' : 'points',
+        asset,
+        name: isAmbiguous ? `${campaign.name} (${asset})` : campaign.name,
+        unit: quantityUnit(campaign),
+        initial: suggested || present(member?.cardKey, campaign),
+      };
     });
-  return [...refunds, ...cards];
+  return [...refunds, ...stocked];
 }
 
-const appliesTo = (role: Role, { kind }: LimitField): boolean =>
-  role === 'till' || (kind === 'cards' ? role === 'cashier' : role === 'online' || role === 'subscriptions');
+const isOfSecondKey = ({ kind }: LimitField): boolean => kind === 'cards' || kind === 'points';
+
+const appliesTo = (role: Role, field: LimitField): boolean =>
+  role === 'till' || (isOfSecondKey(field) ? role === 'cashier' : role === 'online' || role === 'subscriptions');
 
 function readLimits(fields: LimitField[], textOf: (field: LimitField) => string, errors: FieldErrors<string>) {
-  const limits: Record<LimitField['kind'], DailyLimit[]> = { refunds: [], collections: [], cards: [] };
+  const limits: Record<LimitField['kind'], DailyLimit[]> = { refunds: [], collections: [], cards: [], points: [] };
   for (const field of fields.filter((each) => !/^[0.]*$/.test(textOf(each).trim()))) {
     errors.read(field.asset, () => {
-      if (limits[field.kind].length === LIMITS_MAX) throw new UserError(t.tooMany);
+      const ofKey = isOfSecondKey(field) ? [...limits.cards, ...limits.points] : limits[field.kind];
+      if (ofKey.length === LIMITS_MAX) throw new UserError(t.tooMany);
       limits[field.kind].push({ asset: field.asset, amount: readAmount(textOf(field), field.unit.decimals) });
     });
   }
-  return { moneyLimits: [...limits.refunds, ...limits.collections], cardLimits: limits.cards };
+  const moneyLimits = [...limits.refunds, ...limits.collections];
+  return { moneyLimits, cardLimits: limits.cards, pointLimits: limits.points };
 }
 
 /** A grant from a stale screen must not bring back a till that another device has revoked, or proposed to. */
@@ -170,8 +188,9 @@ export function MemberSheet({ shop, portfolio, member, number, onSaved, onClose 
   const [role, setRole] = useState<Role>(member?.role ?? 'till');
   const [days, setDays] = useState('365');
   const [typed, setTyped] = useState<Record<string, string>>({});
+  const [reverses, setReverses] = useState(member?.role === 'online' && canReverse(member));
   const name = typedName ?? (isServer(role) ? roleNames[role] : t.suggestedName(number));
-  const protocol = useLoad(async () => (await ledger.status()).protocol.in_force, []).data ?? 0;
+  const protocol = useLoad(loadProtocol, []).data ?? 0;
   const fields = limitFields(portfolio, role, member).filter((field) => appliesTo(role, field));
   const textOf = ({ asset, initial }: LimitField): string => typed[asset] ?? initial;
   const errors = new FieldErrors<string>();
@@ -183,11 +202,11 @@ export function MemberSheet({ shop, portfolio, member, number, onSaved, onClose 
     const until = BigInt(member?.key.terms.until ?? opened + Number(days) * DAY);
     const key = publicKeyOf(seedOf(shop, label, until));
     const outcome = await applyOrPropose(shop, {
-      id: `grant:${key}:${role}:${fields.map(textOf).join()}`,
+      id: `grant:${key}:${role}:${reverses}:${fields.map(textOf).join()}`,
       since,
       route: 'staff',
       check: member ? () => checkNotRevoked(shop, key) : undefined,
-      instructions: grantInstructions(shop, { role, label, until, ...limits }, member),
+      instructions: grantInstructions(shop, { role, label, until, canReverse: reverses, ...limits }, member),
     });
     if (outcome === 'applied') onSaved(key);
     else onClose();
@@ -214,11 +233,17 @@ export function MemberSheet({ shop, portfolio, member, number, onSaved, onClose 
             error={errors.of[field.asset]}
             inputMode="decimal"
             placeholder={t.notAllowed}
-            suffix={field.unit.asset}
+            suffix={field.kind === 'points' ? undefined : field.unit.asset}
             value={textOf(field)}
             onValue={(text) => setTyped((before) => ({ ...before, [field.asset]: text }))}
           />
         ))}
+        {role === 'online' && (protocol >= 6 || (member && canReverse(member))) && (
+          <div>
+            <Checkbox label={t.reverse} checked={reverses} onValue={setReverses} />
+            <p class="muted small">{t.reverseHint}</p>
+          </div>
+        )}
         {member ? (
           <p class="muted small">{t.resets}</p>
         ) : (

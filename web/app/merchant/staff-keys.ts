@@ -44,12 +44,15 @@ const PERMISSIONS: Partial<Record<Role, Permission[]>> = {
 export const isServer = (role: Role | undefined): boolean =>
   role === 'online' || role === 'holds' || role === 'subscriptions';
 
+/** The ledger's most assets with a daily limit, for one key. */
+export const LIMITS_MAX = 8;
+
 type Key = Api['RestrictedKey'];
 
 /** A till or a member of staff. */
 export interface Member {
   key: Key;
-  /** The second key of a till that sells gift cards. */
+  /** The second key of a till that sells gift cards or awards points. */
   cardKey?: Key;
   /** Absent for a key with other permissions, which was granted elsewhere. */
   role?: Role;
@@ -64,6 +67,9 @@ export interface MemberTerms {
   /** For refunds, or for the collections of a subscriptions key. */
   moneyLimits: DailyLimit[];
   cardLimits: DailyLimit[];
+  pointLimits: DailyLimit[];
+  /** Whether an online shop may refund to vouchers and gift cards. */
+  canReverse: boolean;
 }
 
 /** The ledger lists a key's name and expiry, so the desk can show its pairing code again. */
@@ -72,9 +78,25 @@ export const seedOf = (shop: Shop, label: string, until: bigint | string): Uint8
 
 export const permissionsOf = (key: Key): string[] => key.permissions_v5 ?? key.all_permissions ?? key.terms.permissions;
 
+export const canReverse = ({ key }: Pick<Member, 'key'>): boolean => permissionsOf(key).includes('reverse');
+
+export const isTill = ({ role }: Member): boolean => role === 'till' || role === 'cashier';
+
+export const canAward = ({ cardKey }: Member, points: string): boolean =>
+  cardKey !== undefined &&
+  permissionsOf(cardKey).includes('transfer') &&
+  (cardKey.terms.daily_limits ?? []).some(({ asset }) => asset === points);
+
+/** Undefined for a till. */
+function fixedPermissions(role: Role, withReverse: boolean): Permission[] | undefined {
+  const permissions = PERMISSIONS[role];
+  return permissions && role === 'online' && withReverse ? [...permissions, 'Reverse'] : permissions;
+}
+
 function roleOf(key: Key): Role | undefined {
   const permissions = permissionsOf(key);
-  const fixed = ROLES.find((role) => PERMISSIONS[role]?.join().toLowerCase() === permissions.join());
+  const textOf = (role: Role) => fixedPermissions(role, canReverse({ key }))?.join().toLowerCase();
+  const fixed = ROLES.find((role) => textOf(role) === permissions.join());
   if (fixed) return fixed === 'holds' && key.terms.daily_limits?.length ? undefined : fixed;
   if (!isTillKey(key) || !permissions.includes('read') || !permissions.includes('request')) return undefined;
   return permissions.includes('reverse') ? 'till' : 'cashier';
@@ -98,9 +120,9 @@ export function pairingLinkOf({ account }: Shop, { role, seed }: Member): string
 
 /** Adds a member, or replaces the terms of `before`, which has the same name and expiry. */
 export function grantInstructions(shop: Shop, terms: MemberTerms, before?: Member): Instruction[] {
-  const { role, label, until, moneyLimits, cardLimits } = terms;
+  const { role, label, until, moneyLimits, cardLimits, pointLimits } = terms;
   const [owner, seed] = [shop.account, seedOf(shop, label, until)];
-  const permissions = PERMISSIONS[role];
+  const permissions = fixedPermissions(role, terms.canReverse);
   if (permissions) {
     return [grantRestrictedKey({ owner, key: publicKeyOf(seed), permissions, dailyLimits: moneyLimits, until, label })];
   }
@@ -112,8 +134,9 @@ export function grantInstructions(shop: Shop, terms: MemberTerms, before?: Membe
     canReturn: role === 'till',
     refundLimits: moneyLimits,
     cardLimits,
+    pointLimits,
   });
-  if (!before?.cardKey || cardLimits.length > 0) return grants;
+  if (!before?.cardKey || cardLimits.length + pointLimits.length > 0) return grants;
   return [...grants, revokeRestrictedKey({ owner, key: before.cardKey.key })];
 }
 

@@ -15,7 +15,10 @@ import { answerProposal, proposalsAbout } from './proposals.tsx';
 import { applyOrPropose, type Shop } from './session.ts';
 import { MemberSheet, staffText } from './staff-form.tsx';
 import {
+  canAward,
+  canReverse,
   isServer,
+  isTill,
   loadMembers,
   type Member,
   pairingLinkOf,
@@ -27,13 +30,16 @@ import {
 const t = defineMessages(
   {
     intro:
-      'Each till and each member of staff gets a key of their own. A till can refund and sell gift cards only ' +
-      'within the daily limits that you set, and cannot make any other payment.',
+      'Each till and each member of staff gets a key of their own. A till can refund, sell gift cards and award ' +
+      'points only within the daily limits that you set, and cannot make any other payment.',
     none: 'No tills yet',
     noneHint: 'Add one, and scan its code with the phone or tablet at the counter.',
     until: (day: string) => `until ${day}`,
     refunds: (limit: string) => `refunds up to ${limit} a day`,
     cards: (limit: string) => `gift cards up to ${limit} a day`,
+    points: (limit: string) => `awards up to ${limit} a day`,
+    noPoints: 'awards no points',
+    reverses: 'refunds to vouchers',
     custom: (permissions: string) => `Other permissions: ${permissions}`,
     collects: (limit: string) => `collects up to ${limit} a day`,
     joint: 'Another signer must approve each change. The signer who proposed a key then gets its pairing code here.',
@@ -54,12 +60,15 @@ const t = defineMessages(
     revoked: 'Revoked',
   },
   {
-    intro: '每个收银台、每位员工都使用各自的密钥。收银台只能在您设定的每日限额内退款和售卡，不能进行其他付款。',
+    intro: '每个收银台、每位员工都使用各自的密钥。收银台只能在您设定的每日限额内退款、售卡和发放积分，不能进行其他付款。',
     none: '还没有收银台',
     noneHint: '添加后，用柜台的手机或平板扫码即可绑定。',
     until: (day) => `有效期至 ${day}`,
     refunds: (limit) => `每日可退款 ${limit}`,
     cards: (limit) => `每日可售卡 ${limit}`,
+    points: (limit) => `每日可发放 ${limit}`,
+    noPoints: '不能发放积分',
+    reverses: '可退回卡券',
     custom: (permissions) => `其他权限：${permissions}`,
     collects: (limit) => `每日可扣款 ${limit}`,
     joint: '每项变更都须其他签署人签署。生效后，提议人可在此获取绑定码。',
@@ -83,13 +92,25 @@ const t = defineMessages(
 const nameOf = ({ key: { key, terms } }: Member): string => terms.label ?? `${key.slice(0, 16)}…`;
 const roleText = ({ role, key }: Member): string => (role ? roleNames[role] : t.custom(permissionsOf(key).join(', ')));
 
-function limitsText(key: Api['RestrictedKey'] | undefined, { currencies, campaigns }: Portfolio): string {
+function limitTexts(member: Member, { currencies, campaigns, rule }: Portfolio): string[] {
+  const campaignOf = (asset: string) => campaigns.find((each) => each.asset === asset);
   const unitOf = (asset: string): Unit => {
-    const campaign = campaigns.find((each) => each.asset === asset);
+    const campaign = campaignOf(asset);
     if (campaign) return quantityUnit(campaign);
     return currencies.find((each) => each.asset === asset) ?? { asset, decimals: 0 };
   };
-  return (key?.terms.daily_limits ?? []).map(({ asset, amount }) => money(amount, unitOf(asset))).join(' + ');
+  const text = (sentence: (limit: string) => string, limits: Api['KeyTerms']['daily_limits'] = []): string =>
+    limits.length > 0 ? sentence(limits.map(({ asset, amount }) => money(amount, unitOf(asset))).join(' + ')) : '';
+  const second = member.cardKey?.terms.daily_limits ?? [];
+  const points = second.filter(({ asset }) => campaignOf(asset)?.kind === 'points');
+  const cards = second.filter((limit) => !points.includes(limit));
+  return [
+    text(member.role === 'subscriptions' ? t.collects : t.refunds, member.key.terms.daily_limits),
+    text(t.cards, cards),
+    text(t.points, points),
+    rule && isTill(member) && !canAward(member, rule.asset) ? t.noPoints : '',
+    member.role === 'online' && canReverse(member) ? t.reverses : '',
+  ];
 }
 
 /** The dialog that is open, and the public key of its member. */
@@ -107,9 +128,7 @@ function MemberRow({ shop, portfolio, member, onOpen }: RowProps) {
   const { key, terms } = member.key;
   const isExpired = Number(terms.until) <= ledgerNow();
   const canPair = !isExpired && pairingLinkOf(shop, member) !== undefined;
-  const [refunds, cards] = [limitsText(member.key, portfolio), limitsText(member.cardKey, portfolio)];
-  const moneyText = member.role === 'subscriptions' ? t.collects : t.refunds;
-  const limits = member.role ? [refunds && moneyText(refunds), cards && t.cards(cards)] : [];
+  const limits = member.role ? limitTexts(member, portfolio) : [];
   return (
     <Row
       title={<Text>{nameOf(member)}</Text>}

@@ -23,14 +23,14 @@ export const templateExamples = defineMessages(
     percent: '20% off, up to a limit',
     minimum: 'Spend 100, get 20 off',
     card: 'A balance to use over several visits',
-    points: 'Collected, then spent at your till',
+    points: 'Earned with each purchase, spent at your till',
   },
   {
     amount: '无门槛立减，如减 5',
     percent: '按比例优惠，如 8 折',
     minimum: '满额立减，如满 100 减 20',
     card: '储值余额，可分次使用',
-    points: '顾客领取积分，到店兑换',
+    points: '消费得积分，到店兑换',
   },
 );
 

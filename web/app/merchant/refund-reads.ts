@@ -1,0 +1,64 @@
+// What the refund of a report's line needs: its payment in money, and the node's plan if vouchers paid a part.
+import { type Api, approvalInstructions, fromHex, type Instruction } from '@syndic/sdk';
+import { type Refundable, refundableOf } from '../cashier/standing.ts';
+import { loadBookings } from '../cashier/takings.ts';
+import { UserError } from '../shared/errors.ts';
+import type { Unit } from '../shared/format.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import type { Line } from './report-words.ts';
+import type { Shop } from './session.ts';
+
+const t = defineMessages(
+  {
+    missing: 'This service no longer has the payment.',
+    nothing: 'Nothing is left to refund of this payment, or its time for refunds has ended.',
+  },
+  { missing: '该服务已没有这笔收款的记录。', nothing: '这笔收款已全部退还，或已超过退款期限。' },
+);
+
+export type RefundPlan = Api['RefundPlan'];
+
+export interface RefundSubject {
+  line: Line;
+  unit: Unit;
+  zone: string;
+  /** What can be refunded of all parts. */
+  left: bigint;
+  /** Absent if vouchers paid everything. */
+  inMoney?: Refundable;
+  /** For a payment with vouchers: the plan that refunds all that is left. */
+  whole?: RefundPlan;
+}
+
+export const canRefund = ({ refundable = '0', combined_payment }: Line): boolean =>
+  combined_payment !== undefined || refundable !== '0';
+
+export const loadRefundPlan = ({ account, client }: Shop, payment: string, amount?: bigint): Promise<RefundPlan> =>
+  client.get('/v1/refund-plan', { query: { account, payment, amount: amount?.toString() } });
+
+/** A plan's list has the encoding of an approval request's. */
+export const plannedInstructions = ({ encoded }: RefundPlan): Instruction[] =>
+  encoded ? [...approvalInstructions({ instructions: fromHex(encoded) })] : [];
+
+/** A return names the booking of its payment, and counts the earlier returns. */
+async function loadMoney(shop: Shop, { id, asset, amount, combined_payment }: Line): Promise<Refundable | undefined> {
+  const instruction = combined_payment ?? id.replace(/\.\d+$/, '');
+  const booked = await loadBookings(shop, { asset, transaction: instruction.slice(0, 64) });
+  const payment = booked
+    .filter((each) => each.payment === instruction && each.direction === 'credit')
+    .find((each) => combined_payment !== undefined || each.amount === amount);
+  if (!payment) return undefined;
+  const { counterparty, time } = payment;
+  return refundableOf(payment, await loadBookings(shop, { asset, counterparty, from: Number(time) }));
+}
+
+export async function loadRefundSubject(shop: Shop, line: Line, unit: Unit, zone: string): Promise<RefundSubject> {
+  const [inMoney, whole] = await Promise.all([
+    loadMoney(shop, line),
+    line.combined_payment === undefined ? undefined : loadRefundPlan(shop, line.combined_payment),
+  ]);
+  const left = whole ? BigInt(whole.refundable) : inMoney?.left;
+  if (left === undefined) throw new UserError(t.missing);
+  if (left === 0n) throw new UserError(t.nothing);
+  return { line, unit, zone, left, inMoney, whole };
+}
