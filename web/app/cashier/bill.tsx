@@ -30,7 +30,7 @@ const t = defineMessages(
     unusual: 'It is unusually large for this till. Check the decimal point.',
     confirm: 'Yes, continue',
     code: 'Voucher, gift card or payment code',
-    codeHint: 'Use a scanner, or type the code under the customer’s QR code. A payment code is charged at once.',
+    codeHint: 'Scan or type the customer’s code. A payment code is charged at once.',
     redeem: 'Redeem',
     take: (amount: string) => `Take ${amount} with this code`,
     camera: 'Scan with camera',
@@ -213,6 +213,8 @@ interface CodeProps {
 }
 
 function CodeEntry({ sale, code, busy, onValue, onCamera, onSubmit }: CodeProps) {
+  // A partial payment adds a line, which moves these buttons under the second tap of a double tap on its tender.
+  const once = (act?: () => void) => (event: MouseEvent) => (event.detail < 2 ? act?.() : event.preventDefault());
   return (
     <section class="card stack">
       <Form onSubmit={onSubmit}>
@@ -226,11 +228,11 @@ function CodeEntry({ sale, code, busy, onValue, onCamera, onSubmit }: CodeProps)
           value={code}
           onValue={onValue}
         />
-        <div class="till-pair">
-          <Button type="submit" kind="secondary" busy={busy}>
+        <div class="till-pair till-code-actions">
+          <Button type="submit" kind="secondary" busy={busy} onClick={once()}>
             {isPaymentCode(code) ? t.take(money(chargeOf(sale), sale.unit)) : t.redeem}
           </Button>
-          <Button kind={isStarted(sale) ? 'secondary' : 'primary'} icon="scan" onClick={onCamera}>
+          <Button kind={isStarted(sale) ? 'secondary' : 'primary'} icon="scan" onClick={once(onCamera)}>
             {t.camera}
           </Button>
         </div>
