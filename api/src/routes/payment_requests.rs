@@ -18,7 +18,6 @@ use syndic_service::objects::checkouts::{LISTED_MAX, checkout_of, label_of, no_r
 use syndic_service::state::top_k::TopK;
 use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
-use syndic_types::families::checkout::Kind;
 use syndic_types::instruction::PaymentId;
 use syndic_types::request::RequestState;
 use syndic_types::state::{StateKey, StateValue};
@@ -44,7 +43,7 @@ pub(crate) async fn list_requests(
             if let (StateKey::Request(id), StateValue::Request(state)) = entry?
                 && (state.request.to == account || state.request.from == Some(account))
                 && status_of(&snapshot, &state) == RequestStatus::Open
-                && checkout_of(&snapshot, id)?.is_none_or(|own| own.kind == Kind::Payment)
+                && checkout_of(&snapshot, id)?.is_none_or(|own| own.kind.is_payment())
             {
                 found.add((id, *state));
             }
@@ -75,7 +74,7 @@ pub(crate) async fn get_request(
         let Some(StateValue::Request(state)) = snapshot.get(&StateKey::Request(id))? else { return Err(no_request()) };
         let mut request = describe(api, &snapshot, &id, &state)?;
         let Some(offered) = checkout_of(&snapshot, id)? else { return Ok(request) };
-        if offered.kind != Kind::Payment {
+        if !offered.kind.is_payment() {
             return Err(Failure::not_found("this request asks for a hold or a mandate, not for a payment").with_hint(
                 "read it with `syndic request outcome` or at /v1/checkouts, and accept it with `syndic request accept`",
             ));
