@@ -44,12 +44,12 @@ browserTest('points are earned, converted at the shown rate, and spent', async (
     [
       { type: 'AssetCreate', asset: currency, issuer: own, kind: 'Currency', decimals: 2, name: 'Unit', ...POWERS },
       settlement({ type: 'Open', currency, anchor: inMilliseconds(-60_000), interval: 86_400_000n }),
+      ...[cafe, books].map(({ account }) => settlement({ type: 'Join', currency, account })),
     ],
-    [await operator(own)],
+    [...banks, cafe.signer, books.signer],
   );
   await send(
     [
-      ...[cafe, books].map(({ account }) => settlement({ type: 'Join', currency, account })),
       settlement({ type: 'Limit', currency, by: other, counterparty: own, creditLine: 80n }),
       tariff(50n),
       sdk.transfer({ ...award, order: { run: 'points', id: 'T-17' } }),
