@@ -51,7 +51,8 @@ for (const words of [
     await shows(till, words.accepted);
     assert.equal(clicks, 10);
     const { vouchers } = await node.api.get('/v1/vouchers');
-    assert.deepEqual(vouchers.map(({ paid }) => paid).sort(), ['0', '500']);
+    const ofCafe = vouchers.filter(({ asset }) => asset.startsWith('STARTCAF'));
+    assert.deepEqual(ofCafe.map(({ paid }) => paid).sort(), ['0', '500']);
     await shows(friend, words.shop, '12.80');
   });
 }

@@ -94,7 +94,7 @@ export const t = defineMessages(
     earn: 'At the café’s till, type a total of 48 and the customer’s payment code. Each 1.00 earns 1 point.',
     earnLink: 'Show a payment code',
     tillLink: 'Take the payment',
-    convert: 'In the wallet, convert the café’s points into the bookshop’s: 2 give 1.',
+    convert: 'In the wallet, convert the café’s points into the bookshop’s, at 2 for 1.',
     convertLink: 'Convert the points',
     auction: 'As the bookshop, auction a voucher for 5 minutes, priced in its points, from a bid of 20.',
     auctionLink: 'Auction a voucher',
