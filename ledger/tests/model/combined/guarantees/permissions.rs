@@ -155,6 +155,11 @@ pub(super) fn is_for_officers(terms: &approvals::Terms) -> bool {
         Any::Idempotency(_) => true,
         Any::RestrictedKey(own) => matches!(**own, restricted_key::Instruction::Revoke(_)) || grants_campaigns(any),
         Any::Rights(own) => !is_account && !matches!(**own, rights::Instruction::Consent { .. }),
+        Any::Settlement(own) => {
+            use settlement::Instruction::{AcceptTariff, CreditLine, EndTariff, ProposeTariff};
+            !is_account
+                && matches!(**own, AcceptTariff { .. } | CreditLine { .. } | EndTariff { .. } | ProposeTariff { .. })
+        }
         Any::Transfer(_) | Any::AssetBurn { .. } => is_account,
         Any::Hold(own) => {
             is_account && matches!(own.action, hold::Action::Capture { .. } | hold::Action::Release { .. })

@@ -52,6 +52,23 @@ fn needs_one_key(before: &Ledger, any: &Any) -> bool {
     }
 }
 
+/// Whether a merchant has agreed to a redemption beforehand: the voucher's holder pays its checkout that accepts vouchers.
+fn is_offered(Step { before, after, sent }: Step<'_>, any: &Any) -> bool {
+    use families::checkout::{Key, Kind};
+    let Any::VoucherAccept { code, by: merchant, spend, .. } = any else { return false };
+    let Some(StateValue::Shown(shown)) = after.value(StateKey::Shown(*code)) else { return false };
+    sent.all.iter().any(|each| {
+        let Any::RequestPay { request, by, .. } = each else { return false };
+        match (before.value(StateKey::Request(*request)), before.value(StateKey::Checkout(Key(*request)))) {
+            (Some(StateValue::Request(asked)), Some(StateValue::Checkout(offered))) => {
+                offered.kind == Kind::WithVouchers
+                    && (asked.request.to, asked.request.amount, *by) == (*merchant, Some(*spend), shown.from)
+            }
+            _ => false,
+        }
+    })
+}
+
 /// What counts against a key's limit although it does not leave the owner's available balance at once.
 pub(super) fn promised(any: &Any) -> Vec<(AssetCode, u64)> {
     use families::mandate::{Action::Collect, Instruction::Mandate};
@@ -134,6 +151,7 @@ impl Checker {
         for (place, any) in (0u8..).zip(&sent.all) {
             for owner in before.actors(std::slice::from_ref(any), &signers) {
                 match self.basis(step, owner, any) {
+                    None if is_offered(step, any) => {}
                     None => after.report(GUARANTEE, "an instruction lacked authority", &format!("{owner:?}: {any:?}")),
                     Some(Basis::OwnKeys) => {}
                     Some(Basis::Shop) => coverage.add(BY_SHOP),
