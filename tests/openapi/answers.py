@@ -294,6 +294,7 @@ def read_everything(node: Node, instructions: dict[str, list[tuple[str, Any]]]) 
     stored = [each["payout"] for each in node.get(f"/v1/stored-files?payer={FIRM}")["files"]]
     for path in [
         *QUERIES,
+        *(f"/v1/payment-plan?account={ALICE}&request={each}" for each in ids("request-create")),
         *(f"/v1/stored-files/lines?payer={FIRM}&payout={each}" for each in stored),
         *(f"/v1/stored-files/review?payer={FIRM}&payout={each}" for each in stored),
         f"/v1/key-recoveries?account={FROZEN}&key={key('carol').public_key}",

@@ -65,11 +65,14 @@ fn without_refund(plan: &RefundPlan) -> TaskResult {
         RefundPlanStatus::Done => {
             TaskResult::new(TaskOutcome::AlreadyDone, first, "the refund was made before".to_owned())
         }
-        RefundPlanStatus::KeyConflict => TaskResult::new(
-            TaskOutcome::KeyConflict,
-            first,
-            "the idempotency key was used for another request".to_owned(),
-        ),
+        RefundPlanStatus::KeyConflict => TaskResult {
+            code: Some("idempotency_key_conflict".to_owned()),
+            ..TaskResult::new(
+                TaskOutcome::KeyConflict,
+                first,
+                "the idempotency key was used for another request".to_owned(),
+            )
+        },
         RefundPlanStatus::SplitsVoucher => TaskResult::refused(
             "refund_splits_voucher",
             format!("a voucher goes back only whole: refund less, or all {left}"),

@@ -75,6 +75,20 @@ impl DevNode {
         advance_clock(self.api, &json!({ "milliseconds": seconds * 1000 }));
     }
 
+    /// The JSON answer to a GET, or to a POST of a body, whatever its status is.
+    ///
+    /// # Panics
+    /// There is no such answer.
+    pub fn ask(&self, path: &str, body: Option<&serde_json::Value>) -> serde_json::Value {
+        let url = format!("http://127.0.0.1:{}{path}", self.api);
+        let (_, answer) = super::http::call(|client| match body {
+            Some(body) => client.post(url).header("content-type", "application/json").body(body.to_string()),
+            None => client.get(url),
+        })
+        .unwrap();
+        serde_json::from_str(&answer).unwrap()
+    }
+
     /// Advances the clock by a duration such as `30d`, and gives the `SYNDIC_CHAIN_TIME` with which commands follow it.
     pub fn advance_far(&self, by: &str) -> String {
         text(&advance_clock(self.api, &json!({ "by": by })), "chain_time")

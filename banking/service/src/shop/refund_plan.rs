@@ -27,6 +27,9 @@ use syndic_types::transaction::{INSTRUCTIONS_MAX, TransactionId};
 use syndic_types::used_keys::find_claim;
 use syndic_types::voucher::{Shown, Worth};
 
+/// The first protocol in which a part of a gift card's payment can be refunded.
+const CARDS_SINCE: u32 = 5;
+
 /// What the ledger still lets a payee return of a payment.
 pub(super) struct MoneyLeft {
     original: Original,
@@ -81,7 +84,9 @@ impl Parts {
             {
                 continue;
             }
-            let tender = if terms.worth == Worth::Balance { RefundTender::GiftCard } else { RefundTender::Voucher };
+            let is_divisible =
+                terms.worth == Worth::Balance && service.shared.epoch().terms.parameters.protocol >= CARDS_SINCE;
+            let tender = if is_divisible { RefundTender::GiftCard } else { RefundTender::Voucher };
             let left = if matches!(state.shown, Shown::Redeemed(_)) { redemption.paid.get() } else { 0 };
             // An expired voucher would give the customer nothing.
             let is_refundable = clock::now() < redemption.at.saturating_add(terms.reversible).min(terms.until);

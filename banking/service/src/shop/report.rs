@@ -2,7 +2,7 @@
 
 use super::ledger_lines::LedgerLines;
 use super::till_lines::TillBooks;
-use super::tills::tag_of;
+use super::tills::{sale_in_note, tag_in, tag_of};
 use crate::Service;
 use crate::failure::Failure;
 use crate::objects::vouchers::asset_of;
@@ -168,7 +168,8 @@ fn add_fees(
     Ok(fees.map(|fees| fees.values().sum()))
 }
 
-/// A shop's gift card campaigns. It owes every unit but those in its own holding, where only printed cards are customers'.
+/// A shop's gift card campaigns. It owes every unit but those in its own holding, where only printed cards and
+/// the links that tills have sold are customers'.
 fn cards_of(service: &Service, shop: AccountId, lines: &[ShopLine]) -> Result<Vec<CardTotals>, Failure> {
     let assets = service.catalogue.assets_of(service, shop)?;
     let snapshot = service.shared.store.snapshot()?;
@@ -181,6 +182,24 @@ fn cards_of(service: &Service, shop: AccountId, lines: &[ShopLine]) -> Result<Ve
         {
             let sum = printed.entry(paper.asset).or_default();
             *sum = sum.saturating_add(paper.left.get());
+        }
+    }
+    let mut after = None;
+    loop {
+        // Gifts come first among an account's reservations.
+        let (keys, next) = service.shared.reservations.of_account(&service.shared.store, shop, after, 500)?;
+        for key in keys {
+            if let Some(StateValue::Gift(gift)) = snapshot.get(&key)?
+                && !gift.left.is_empty()
+                && tag_in(sale_in_note(gift.note.as_str())).is_some()
+            {
+                let sum = printed.entry(gift.asset).or_default();
+                *sum = sum.saturating_add(gift.amount.get());
+            }
+        }
+        after = next.filter(|key| matches!(key, StateKey::Gift(_)));
+        if after.is_none() {
+            break;
         }
     }
     let mut all = Vec::new();

@@ -28,6 +28,11 @@ pub(super) fn tag_in(number: &str) -> Option<String> {
     (has(day, 4, 10) && has(tag, 4, 16) && has(random, 6, 36)).then(|| tag.to_owned())
 }
 
+/// The sale number with which a till begins the note of a card or a link.
+pub(super) fn sale_in_note(note: &str) -> &str {
+    note.split_once(" · ").map_or(note, |(sale, _)| sale)
+}
+
 /// A shop's present keys.
 pub(super) struct Tills {
     /// The keys that can redeem, with their labels.

@@ -5,7 +5,7 @@ use super::office::{EMPLOYER, Office, STAFF};
 use serde_json::{Value, json};
 
 fn get(office: &Office, path: &str) -> Value {
-    office.json(&format!("curl -sS 'http://127.0.0.1:{}{path}'", office.shell.base_port + 100))
+    office.ask(path, None)
 }
 
 /// The employer owes the voucher, and its terms name the employer and the first member of staff as shops.

@@ -66,6 +66,11 @@ impl Office {
         ))
     }
 
+    /// The node's answer to a GET, or to a POST of a body.
+    pub(crate) fn ask(&self, path: &str, body: Option<&Value>) -> Value {
+        self.dev.as_ref().unwrap().ask(path, body)
+    }
+
     pub(crate) fn json(&self, script: &str) -> Value {
         self.run(script).done().json()
     }

@@ -11,7 +11,7 @@ const SHOP: &str = STAFF[0];
 const MALL: &str = STAFF[1];
 
 fn get(office: &Office, path: &str) -> Value {
-    office.json(&format!("curl -sS 'http://127.0.0.1:{}{path}'", office.shell.base_port + 100))
+    office.ask(path, None)
 }
 
 fn report(office: &Office, query: &str) -> Value {
@@ -47,9 +47,7 @@ fn store(office: &Office, (kind, id, version): (&str, &str, u32), time: u64, bod
         "account": EMPLOYER, "till": till.trim(), "kind": kind, "id": id, "version": version, "time": time.to_string(),
         "body": body.to_string(),
     });
-    office.write("record.json", &record.to_string());
-    let url = format!("http://127.0.0.1:{}/v1/till-records", office.shell.base_port + 100);
-    assert_eq!(office.json(&format!("curl -sS -H 'content-type: application/json' -d @record.json {url}"))["id"], id);
+    assert_eq!(office.ask("/v1/till-records", Some(&record))["id"], id);
 }
 
 fn cash_sale(id: &str, time: u64, cents: &str, refunds: &Value) -> Value {
@@ -74,6 +72,7 @@ fn a_checkout_is_paid_with_a_voucher_a_card_and_money_and_refunded_to_each() {
         |request: &str| format!("syndic request pay {request} --by $EMPLOYER --voucher CARD --voucher TEA $ALICE");
     office.refused(&pay(&ask("")), "accepts only money");
     let request = ask("--accept-vouchers");
+    assert_eq!(office.json(&format!("syndic request show {request} --json"))["status"], "open");
     office.run(&pay(&request)).done();
     let held = || ["EUR", "CARD", "TEA"].map(|asset| balance(&office, asset)).join(" ");
     assert_eq!(held(), "98700 0 0");

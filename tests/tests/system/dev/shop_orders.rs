@@ -5,7 +5,7 @@ use super::office::{EMPLOYER, Office, STAFF};
 use syndic_client::api::families::checkout::orders::ShopOrderStatus as Status;
 use syndic_client::client::Client;
 use syndic_client::signer::Signer;
-use syndic_client::tasks::{Call, Collect, MandateName, Pay, Request, ReturnPayment, TaskOutcome};
+use syndic_client::tasks::{Call, Collect, MandateName, Pay, RefundOrder, Request, ReturnPayment, TaskOutcome};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::signature::SecretKey;
@@ -119,4 +119,29 @@ async fn an_invoice_is_paid_once_under_any_idempotency_key() {
     use TaskOutcome::{AlreadyDone, Done, KeyConflict};
     assert_eq!(outcomes, [Done, AlreadyDone, AlreadyDone, KeyConflict, KeyConflict, Done]);
     assert_eq!(office.received(), [1000, 0]);
+}
+
+#[tokio::test]
+async fn an_order_that_accepts_vouchers_is_refunded_to_each_part_once() {
+    let Shop { office, client, account, key, euro } = Shop::open();
+    let signers: [&dyn Signer; 1] = [&key];
+    let terms = format!("--name Card --balance EUR --for 90d --redeemers {account} --fund {account}");
+    office
+        .run(&format!(
+            "syndic voucher create CARD --issuer CD {terms} $CD $BOB; syndic asset mint CARD 30 --to $EMPLOYER $CD"
+        ))
+        .done();
+    let request = Request::new(account, "A-1", euro, "48.00").order("A-1").accept_vouchers(true);
+    let link = client.request_payment(request, Call::for_order(&signers)).await.unwrap().request.unwrap();
+    office.run(&format!("syndic request pay {link} --by $EMPLOYER --voucher CARD $ALICE")).done();
+    assert_eq!(office.received(), [1800, 0]);
+    for (amount, outcome) in
+        [("35.00", TaskOutcome::Done), ("35.00", TaskOutcome::AlreadyDone), ("1.00", TaskOutcome::KeyConflict)]
+    {
+        let refund = RefundOrder::new(account, "A-1").amount(amount);
+        assert_eq!(client.refund_order(refund, Call::new("note-1", &signers)).await.unwrap().outcome, outcome);
+    }
+    let state = client.get_order(account, "A-1").await.unwrap();
+    assert_eq!([state.paid, state.refunded, state.refundable].join(" "), "48.00 35.00 13.00");
+    assert_eq!(office.received(), [1300, 0]);
 }

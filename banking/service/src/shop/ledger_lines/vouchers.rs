@@ -6,7 +6,7 @@ use crate::history::references::redeemed_by;
 use crate::objects::cards::paper_of;
 use crate::objects::vouchers::{asset_of, kind_of};
 use crate::shop::given;
-use crate::shop::tills::{tag_in, tag_of};
+use crate::shop::tills::{sale_in_note, tag_in, tag_of};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::shop_report::{SaleChannel, SaleTender, ShopLine, ShopLineKind};
 use syndic_api_schema::text::{AccountText, AssetText};
@@ -15,6 +15,7 @@ use syndic_types::families::{card, idempotency};
 use syndic_types::instruction::{FamilyInstruction, Instruction};
 use syndic_types::numbers::Amount;
 use syndic_types::payment_record::{Payment, PaymentKind};
+use syndic_types::signature::PublicKey;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::voucher::{Redemption, Shown, ShownCode, VoucherTerms, Worth};
 
@@ -162,33 +163,50 @@ impl LedgerLines<'_> {
         Ok(Some(line))
     }
 
+    /// A link that gives one gift card, as a card.
+    fn link_as_card(&self, key: PublicKey) -> Result<Option<card::Paper>, Failure> {
+        let Some(StateValue::Gift(gift)) = self.service.shared.store.state(&StateKey::Gift(key))? else {
+            return Ok(None);
+        };
+        let Some(StateValue::VoucherTerms(kind)) =
+            self.service.shared.store.state(&StateKey::VoucherTerms(gift.asset))?
+        else {
+            return Ok(None);
+        };
+        // A till sells a link also where such limits rule out a printed card.
+        Ok(card::Paper::of_gift(key, &gift, &VoucherTerms { per_holder: None, passes: None, ..kind.terms }))
+    }
+
     /// The cards that tills issued, and the cancelled ones. Only a till's record says that a card was paid for.
     pub(super) fn card_lines(&self, content: &Content) -> Result<Vec<ShopLine>, Failure> {
         let mut lines = Vec::new();
         for (index, instruction) in content.instructions.iter().enumerate() {
-            let (key, kind, amount) = match instruction.family() {
-                FamilyInstruction::Card(card::Instruction::Issue { card, amount, till: Some(_), .. }) => {
-                    (*card, ShopLineKind::CardUnrecorded, *amount)
+            let (key, kind, stated) = match (instruction, instruction.family()) {
+                (_, FamilyInstruction::Card(card::Instruction::Issue { card, amount, till: Some(_), .. })) => {
+                    (*card, ShopLineKind::CardUnrecorded, Some(*amount))
                 }
-                FamilyInstruction::Card(card::Instruction::Cancel { card, left }) => {
-                    (*card, ShopLineKind::CardCancelled, *left)
+                (_, FamilyInstruction::Card(card::Instruction::Cancel { card, left })) => {
+                    (*card, ShopLineKind::CardCancelled, Some(*left))
+                }
+                // The desk pays a card out in this way if it was sold as a link.
+                (Instruction::GiftReturn { gift }, _) if is_for_cash(content, *gift) => {
+                    (*gift, ShopLineKind::CardCancelled, None)
                 }
                 _ => continue,
             };
-            let Some(paper) = paper_of(self.service, key)?.filter(|paper| paper.from == self.shop) else { continue };
+            let paper = if stated.is_some() { paper_of(self.service, key)? } else { self.link_as_card(key)? };
+            let Some(paper) = paper.filter(|paper| paper.from == self.shop) else { continue };
+            let amount = stated.unwrap_or(paper.left);
             let terms = kind_of(self.service, paper.asset)?.terms;
             let id = format!("{}:{index}", content.id);
             let mut line = self.voucher_line((id.clone(), content), kind, (paper.asset, &terms), amount)?;
-            let code = key.to_string();
-            line.sale = given(paper.note.as_str());
+            let sale = sale_in_note(paper.note.as_str());
+            line.sale = given(sale);
             line.channel = Some(SaleChannel::Till);
+            line.code = Some(key.to_string());
             if kind == ShopLineKind::CardUnrecorded {
-                line.till = tag_in(paper.note.as_str()).or(paper.till.map(|till| tag_of(&till.to_string())));
-            }
-            let cash_key =
-                format!("{CASH_KEY_PREFIX}{}", code.get(code.len().saturating_sub(24)..).unwrap_or_default());
-            line.code = Some(code);
-            if kind == ShopLineKind::CardCancelled && content.instructions.iter().any(|each| claims(each, &cash_key)) {
+                line.till = tag_in(sale).or(paper.till.map(|till| tag_of(&till.to_string())));
+            } else if is_for_cash(content, key) {
                 let mut cash = line.clone();
                 cash.id = format!("{id}:cash");
                 cash.kind = ShopLineKind::Refund;
@@ -201,10 +219,14 @@ impl LedgerLines<'_> {
     }
 }
 
-fn claims(instruction: &Instruction, wanted: &str) -> bool {
-    let Instruction::Idempotency(claim) = instruction else { return false };
-    let idempotency::Instruction::Claim { key, .. } = &**claim;
-    key.as_str() == wanted
+/// Whether the desk hands back cash for a card that this transaction cancels.
+fn is_for_cash(content: &Content, card: PublicKey) -> bool {
+    let card = card.to_string();
+    content.instructions.iter().any(|instruction| {
+        let Instruction::Idempotency(claim) = instruction else { return false };
+        let idempotency::Instruction::Claim { key, .. } = &**claim;
+        key.as_str().strip_prefix(CASH_KEY_PREFIX).is_some_and(|end| end.len() == 24 && card.ends_with(end))
+    })
 }
 
 /// The money that the instruction of a burn or a mint moved between a fund and a merchant.
