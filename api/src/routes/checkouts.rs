@@ -13,7 +13,8 @@ use syndic_api_schema::families::checkout::orders::{
 use syndic_api_schema::families::checkout::{CHECKOUT, CHECKOUTS, Checkout, CheckoutList, CheckoutsQuery};
 use syndic_service::access::caller::Caller;
 use syndic_service::failure::Failure;
-use syndic_service::objects::{checkouts, mandates, shop_orders};
+use syndic_service::objects::{checkouts, mandates};
+use syndic_service::shop::orders as shop_orders;
 
 /// Returns the terms and the outcome of a checkout, or of any other payment request.
 #[cfg_attr(feature = "openapi", utoipa::path(

@@ -12,9 +12,8 @@ use syndic_api_schema::points::{
 use syndic_api_schema::shop_report::{ShopReport, ShopReportQuery};
 use syndic_api_schema::tenders::{PaymentPlan, PaymentPlanQuery, RefundPlan, RefundPlanQuery};
 use syndic_service::access::caller::Caller;
-use syndic_service::banks::point_terms;
 use syndic_service::failure::Failure;
-use syndic_service::shop::{payment_plan, points, refund_plan, report};
+use syndic_service::shop::{payment_plan, point_terms, points, refund_plan, report};
 
 /// Returns a shop's sales, refunds, fees, discounts, gift cards and closes for a period.
 ///

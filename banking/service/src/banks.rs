@@ -9,7 +9,6 @@ pub mod kyc;
 pub mod locations;
 pub mod outbound;
 pub mod own;
-pub mod point_terms;
 pub mod profile;
 pub mod quotes;
 pub mod settlement;

@@ -14,7 +14,6 @@ pub mod mandates;
 pub mod orders;
 pub mod payouts;
 pub mod shop_grants;
-pub mod shop_orders;
 pub mod shops;
 pub mod standbys;
 pub mod vouchers;

@@ -115,15 +115,15 @@ fn position_of(cursor: &str) -> Option<Position> {
 }
 
 /// Describes the requests of one snapshot.
-pub(super) struct CheckoutReader<'a> {
-    pub(super) service: &'a Service,
-    pub(super) snapshot: &'a StateSnapshot<'a>,
-    pub(super) public_url: Option<&'a str>,
+pub(crate) struct CheckoutReader<'a> {
+    pub(crate) service: &'a Service,
+    pub(crate) snapshot: &'a StateSnapshot<'a>,
+    pub(crate) public_url: Option<&'a str>,
 }
 
 impl CheckoutReader<'_> {
     /// A request as its payee sees it.
-    pub(super) fn read(&self, id: PaymentId, state: &RequestState) -> Result<Checkout, Failure> {
+    pub(crate) fn read(&self, id: PaymentId, state: &RequestState) -> Result<Checkout, Failure> {
         let mut checkout = self.describe(id, state)?;
         if let (CheckoutStatus::Done, None, Some((by, at))) = (checkout.status, &checkout.payment, state.last) {
             checkout.payment = last_payment(self.service, id, by, at)?.map(|payment| payment.to_string());

@@ -2,7 +2,7 @@
 
 mod vouchers;
 
-use super::tills::{Tills, tag_in};
+use super::tills::{Tills, is_signed_by_code, tag_in};
 use super::{given, too_many};
 use crate::Service;
 use crate::billing::fees::offers::offers_of;
@@ -137,6 +137,7 @@ impl<'a> LedgerLines<'a> {
                 None => self.is_incomplete = true,
             }
         }
+        self.limit_forgotten_discounts(&mut lines)?;
         Ok(lines)
     }
 
@@ -175,19 +176,37 @@ impl<'a> LedgerLines<'a> {
         let mut sale = reference;
         let mut till = None;
         if let Some(StateValue::Request(state)) = snapshot.get(&StateKey::Request(request))? {
-            sale = sale_number(given(state.request.reference.as_str()), given(state.request.note.as_str()));
             let leads_back = checkout_of(&snapshot, request)?.is_some_and(|own| !own.return_url.as_str().is_empty());
             if state.request.until.since(state.created) <= TILL_REQUEST_MAX && !leads_back {
                 till = self.tills.signer_of(self.service, request.transaction)?;
+            }
+            sale = given(state.request.reference.as_str());
+            // A till asks the holder of a payment code to confirm an amount above the code's limit.
+            let number = given(state.request.note.as_str()).filter(|note| till.is_some() || tag_in(note).is_some());
+            if state.request.from.is_some() && sale.as_deref().is_some_and(is_code_reference) {
+                sale = number.or(sale);
             }
         }
         let till = sale.as_deref().and_then(tag_in).or(till);
         Ok(Origin { channel: if till.is_some() { SaleChannel::Till } else { SaleChannel::Online }, sale, till })
     }
 
-    fn origin_of_sale(&self, content: &Content, payment: &Payment) -> Result<Origin, Failure> {
+    /// A payment by code has the code's reference as its end-to-end id, and the sale number as its text.
+    fn sale_number(&self, payment: &Payment) -> Result<Option<String>, Failure> {
+        let id = &payment.references.end_to_end_id;
+        let text = payment.references.remittance.as_ref().filter(|_| id.as_deref().is_some_and(is_code_reference));
+        let is_by_code = match (text, payment.originator) {
+            (Some(text), _) if tag_in(text).is_some() => true,
+            (Some(_), Some(payer)) if payment.kind == PaymentKind::Transfer => {
+                is_signed_by_code(self.service, payer, payment.id.instruction.transaction)?
+            }
+            _ => false,
+        };
+        Ok(if is_by_code { text.cloned() } else { id.clone() })
+    }
+
+    fn origin_of_sale(&self, content: &Content, payment: &Payment, sale: Option<String>) -> Result<Origin, Failure> {
         let references = &payment.references;
-        let sale = sale_number(references.end_to_end_id.clone(), references.remittance.clone());
         if let Some(Instruction::RequestPay { request, .. }) = content.instruction(payment.id.instruction) {
             return self.origin_of_request(*request, sale);
         }
@@ -221,9 +240,9 @@ impl<'a> LedgerLines<'a> {
         let mut line = ShopLine::new(payment.id.to_string(), time, kind, AssetText(asset), Whole(amount.get()));
         let references = &payment.references;
         line.customer = other.map(AccountText);
-        line.sale = sale_number(references.end_to_end_id.clone(), references.remittance.clone());
+        line.sale = self.sale_number(payment)?;
         line.end_to_end_id.clone_from(&references.end_to_end_id);
-        line.text = references.remittance.clone().filter(|text| Some(text) != line.sale.as_ref());
+        line.text.clone_from(&references.remittance);
         let order = references.order.as_ref();
         let award = order.filter(|order| asset_kind == AssetKind::Points && order.run.as_str() == AWARD_RUN);
         if other.is_some_and(|other| self.fee_accounts.contains(&other)) {
@@ -243,11 +262,15 @@ impl<'a> LedgerLines<'a> {
         } else if is_credit && other != Some(self.shop) && is_sale(payment) {
             line.kind = ShopLineKind::Sale;
             line.tender = Some(SaleTender::Wallet);
-            self.origin_of_sale(content, payment)?.write_to(&mut line);
-            line.refundable = self.refundable(content, payment)?;
+            self.origin_of_sale(content, payment, line.sale.take())?.write_to(&mut line);
+            // A refund cannot take back what the market has delivered.
+            if line.channel != Some(SaleChannel::Market) {
+                line.refundable = self.refundable(content, payment)?;
+            }
             let combined = content.combined_payment().filter(|id| *id == payment.id.instruction);
             line.combined_payment = combined.map(|id| id.to_string());
         }
+        line.text = line.text.take().filter(|text| Some(text) != line.sale.as_ref());
         let is_other = matches!(line.kind, ShopLineKind::Received | ShopLineKind::Paid | ShopLineKind::Deposit);
         Ok((asset_kind == AssetKind::Currency || !is_other).then_some(line))
     }
@@ -307,8 +330,7 @@ fn is_sale(payment: &Payment) -> bool {
     kinds.contains(&payment.kind) && !payment.is_to_customer
 }
 
-/// A payment by code has the code's reference as its end-to-end id, and the sale number as its text.
-fn sale_number(end_to_end_id: Option<String>, text: Option<String>) -> Option<String> {
-    let is_of_code = |id: &String| id.len() == 32 && id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
-    text.filter(|_| end_to_end_id.as_ref().is_some_and(is_of_code)).or(end_to_end_id)
+/// Whether an end-to-end id has the form of a payment code's reference. Other ids can have it too.
+fn is_code_reference(id: &str) -> bool {
+    id.len() == 32 && id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'))
 }

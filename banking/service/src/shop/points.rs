@@ -74,13 +74,16 @@ fn purchases(
     Ok(all)
 }
 
-/// One customer's purchases in a period, with what is set off and what is due.
+/// One customer's purchases in a period, with what is set off and what is due. The earlier ones are read too, because a
+/// complete set-off leaves no trace but the refund that caused it.
 async fn of_customer(
     service: &Arc<Service>,
     (shop, customer): (AccountId, AccountId),
     rules: Arc<Rules>,
     period: Range<u64>,
 ) -> Result<Vec<PointsAward>, Failure> {
+    let awarded_from = period.start;
+    let period = rules.first().map_or(period.start, |(since, _)| *since)..period.end;
     let mut tills = TillBooks::read(service, shop, period.clone(), Some(customer)).await?;
     let read = move |service: &Service| {
         if !can_earn(service, shop, customer, clock::now())? {
@@ -94,9 +97,11 @@ async fn of_customer(
         }
         let mut lines = ledger.at(&places)?;
         lines.extend(tills.take_lines().filter(|line| period.contains(&line.time.0)));
+        lines.extend(ledger.cards_paid_out(&lines)?);
         let mut all = purchases(service, shop, &rules, &lines)?;
         all.retain(|each| each.customer.0 == customer);
         points::set_off(&mut all);
+        all.retain(|each| each.time.0 >= awarded_from);
         Ok(all)
     };
     service.scan(read).await

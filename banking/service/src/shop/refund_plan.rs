@@ -51,14 +51,14 @@ pub(super) fn money_left(service: &Service, payment: &Payment, time: Timestamp) 
 }
 
 /// The parts of one payment to a shop.
-pub(crate) struct Parts {
+pub(super) struct Parts {
     asset: AssetCode,
-    pub(crate) all: Vec<RefundPart>,
+    pub(super) all: Vec<RefundPart>,
     money: Option<MoneyLeft>,
 }
 
 impl Parts {
-    pub(crate) fn of(service: &Service, shop: AccountId, id: PaymentId) -> Result<Self, Failure> {
+    pub(super) fn of(service: &Service, shop: AccountId, id: PaymentId) -> Result<Self, Failure> {
         let unknown =
             || Failure::not_found(format!("payment: this node has no such payment to {shop}")).with_field("payment");
         let content =
@@ -115,7 +115,7 @@ impl Parts {
     }
 }
 
-fn first_use(service: &Service, claim: &idempotency::Instruction) -> Result<Option<TransactionId>, Failure> {
+pub(super) fn first_use(service: &Service, claim: &idempotency::Instruction) -> Result<Option<TransactionId>, Failure> {
     let idempotency::Instruction::Claim { by, key } = claim;
     let snapshot = service.shared.store.snapshot()?;
     Ok(match find_claim(idempotency::Key::of(*by, key), |key| snapshot.get(key))? {

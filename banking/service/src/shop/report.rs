@@ -1,6 +1,7 @@
 //! A shop's report for a period.
 
 use super::ledger_lines::LedgerLines;
+use super::papers_of;
 use super::till_lines::TillBooks;
 use super::tills::{sale_in_note, tag_in, tag_of};
 use crate::Service;
@@ -19,11 +20,9 @@ use syndic_api_schema::text::{AccountText, AssetText};
 use syndic_node_core::process::clock;
 use syndic_rules::period::Zone;
 use syndic_rules::sales;
-use syndic_storage::StatePrefix;
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
-use syndic_types::families::card::{Key, LISTED_TAG};
-use syndic_types::state::{KeyPrefix, StateKey, StateValue};
+use syndic_types::state::{StateKey, StateValue};
 use syndic_types::voucher::Worth;
 
 /// A card without a record that is taken back whole within so many milliseconds was removed from an open bill.
@@ -175,14 +174,9 @@ fn cards_of(service: &Service, shop: AccountId, lines: &[ShopLine]) -> Result<Ve
     let snapshot = service.shared.store.snapshot()?;
     let now = snapshot.head().timestamp;
     let mut printed: BTreeMap<AssetCode, u64> = BTreeMap::new();
-    for entry in snapshot.scan(StatePrefix::Of(KeyPrefix::Card.then(&LISTED_TAG).then(&shop)), None)? {
-        if let (StateKey::Card(Key::Listed(_, _, key)), _) = entry?
-            && let Some(StateValue::Card(state)) = snapshot.get(&StateKey::Card(Key::Card(key)))?
-            && let Some(paper) = state.paper().filter(|paper| paper.ended.is_none())
-        {
-            let sum = printed.entry(paper.asset).or_default();
-            *sum = sum.saturating_add(paper.left.get());
-        }
+    for (_, paper) in papers_of(&snapshot, shop)?.into_iter().filter(|(_, paper)| paper.ended.is_none()) {
+        let sum = printed.entry(paper.asset).or_default();
+        *sum = sum.saturating_add(paper.left.get());
     }
     let mut after = None;
     loop {

@@ -6,8 +6,8 @@ use crate::history::content::BatchReader;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_storage::StatePrefix;
 use syndic_types::account::AccountId;
-use syndic_types::families::restricted_key::Permission;
-use syndic_types::instruction::Actor;
+use syndic_types::families::restricted_key::{Key, Permission};
+use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
@@ -58,12 +58,37 @@ impl Tills {
     }
 
     /// The tag of the till that signed one of the shop's transactions. An unknown key is that of a revoked till, unless a
-    /// known one has signed too.
+    /// known one has signed too, or the transaction has an idempotency key, as every task of an SDK has.
     pub(super) fn signer_of(&self, service: &Service, id: TransactionId) -> Result<Option<String>, Failure> {
-        let mut batches = BatchReader::new(service);
-        let Some(signed) = service.locate(&id)?.and_then(|at| batches.transaction(&id, &at)) else { return Ok(None) };
-        let signers: &[PublicKey] = &signed.content.signers;
-        let revoked = signers.first().filter(|_| signers.iter().all(|key| !self.others.contains(key)));
+        let Some((signers, has_claim)) = signing_of(service, id)? else { return Ok(None) };
+        let revoked = signers.first().filter(|_| !has_claim && signers.iter().all(|key| !self.others.contains(key)));
         Ok(signers.iter().find(|key| self.names.contains_key(key)).or(revoked).map(|key| tag_of(&key.to_string())))
     }
+}
+
+/// A transaction's signers, and whether it claims an idempotency key.
+fn signing_of(service: &Service, id: TransactionId) -> Result<Option<(Vec<PublicKey>, bool)>, Failure> {
+    let mut batches = BatchReader::new(service);
+    let Some(signed) = service.locate(&id)?.and_then(|at| batches.transaction(&id, &at)) else { return Ok(None) };
+    let has_claim = signed.content.instructions.iter().any(|each| matches!(each, Instruction::Idempotency(_)));
+    Ok(Some((signed.content.signers.to_vec(), has_claim)))
+}
+
+/// Whether a payment code signed for a payer. The state soon forgets a code, so this rules out the payer's other keys.
+pub(super) fn is_signed_by_code(service: &Service, payer: AccountId, id: TransactionId) -> Result<bool, Failure> {
+    let (Some((signers, false)), Some(account)) = (signing_of(service, id)?, service.find_account(payer)?) else {
+        return Ok(false);
+    };
+    for key in signers {
+        let granted =
+            service.shared.store.state(&StateKey::RestrictedKey(Key { owner: Actor::Account(payer), key }))?;
+        let is_staffs = matches!(
+            granted,
+            Some(StateValue::RestrictedKey(state)) if !state.terms.permissions.contains(&Permission::PayOnce)
+        );
+        if is_staffs || account.keys.keys.iter().any(|own| own.key == key) {
+            return Ok(false);
+        }
+    }
+    Ok(true)
 }

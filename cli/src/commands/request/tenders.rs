@@ -87,7 +87,13 @@ impl Refund {
         let plan: RefundPlan = client.fetch(REFUND_PLAN, &query).await?;
         let first = plan.transaction.as_ref().map(|id| id.0.to_string()).unwrap_or_default();
         let left = book.text(plan.refundable.0, &plan.asset);
+        let ended: u64 = plan.parts.iter().filter(|part| !part.is_refundable).map(|part| part.left.0).sum();
         match plan.status {
+            RefundPlanStatus::Ready if self.amount.is_none() && ended > 0 => {
+                let ended = book.text(ended, &plan.asset);
+                return Err(Failure::usage(format!("the time for refunds has ended for {ended} of this payment"))
+                    .hint(format!("to refund the other {left}, give that amount")));
+            }
             RefundPlanStatus::Ready => {}
             RefundPlanStatus::Done => {
                 global.answer(&plan, || format!("already refunded by transaction {first}"));

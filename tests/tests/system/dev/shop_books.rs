@@ -183,3 +183,86 @@ fn a_buyer_is_warned_of_a_voucher_whose_fund_is_empty() {
     let said = office.run(&format!("syndic offer take {offer} --by {SHOP} $BOB")).done();
     assert!(said.err.contains("MALL cannot be used now: its funding account cannot pay"), "{said:?}");
 }
+
+#[test]
+fn a_set_off_is_final_and_a_card_that_is_paid_out_loses_its_points() {
+    let office = Office::open();
+    let points = || get(&office, &format!("/v1/shop-points?account={EMPLOYER}&from=0"));
+    let document = text(&points(), "next_record");
+    let script = format!(
+        "syndic asset create STARS --issuer AB --name Stars --kind points --decimals 0 $AB
+        syndic asset mint STARS 1000 --to $EMPLOYER $AB
+        syndic notarise --hash blake3:{document} --by $EMPLOYER --topic 'earn 1 STARS per 100 EUR' $ALICE
+        syndic voucher create CARD --issuer AB --name Card --balance EUR --for 300d --redeemers $EMPLOYER \
+            --fund $EMPLOYER $AB $ALICE
+        syndic asset mint CARD 50 --to $EMPLOYER $AB"
+    );
+    office.run(&script).done();
+    let card = office.json("syndic card issue 50 CARD --from $EMPLOYER --sale 0102-9F3A-K7M2QX $ALICE --json");
+    let card = text(&office.json(&format!("syndic card show '{}' --json", text(&card, "link"))), "card");
+    let time = now(&office);
+    store(&office, ("sale", "a", 1), time, &cash_sale("a", time, "5000", &json!([])));
+    let order = text(&points()["awards"][0], "order");
+    let script = format!(
+        "syndic transfer 50 STARS --from $EMPLOYER --to {SHOP} --run points --order {order} $ALICE
+        syndic card cancel {card} --left 50 --idempotency-key $EMPLOYER/card-cash:{} $ALICE",
+        &card[card.len() - 24..]
+    );
+    office.run(&script).done();
+
+    let sell = |id: &str| {
+        let time = now(&office);
+        let mut sale = cash_sale(id, time, "5000", &json!([]));
+        sale["sale"]["number"] = json!(id);
+        store(&office, ("sale", id, 1), time, &sale);
+    };
+    office.advance_days(175);
+    sell("b");
+    assert_eq!(points()["awards"], json!([]));
+    office.advance_days(6);
+    sell("c");
+    let due =
+        points()["awards"].as_array().unwrap().iter().map(|each| figures(each, ["sale", "due"])).collect::<Vec<_>>();
+    assert_eq!(due, ["c 50"]);
+}
+
+#[test]
+fn the_books_do_not_judge_by_the_form_of_an_id_and_do_not_change_with_age() {
+    let office = Office::open();
+    let id = "9f2b8c1d9e4a4b7c8d6e5f4a3b2c1d0f";
+    let newest = |names| figures(&report(&office, "lines=1")["lines"][0], names);
+    let transfer = format!("syndic transfer 2 EUR --from $EMPLOYER --to {SHOP} --end-to-end-id {id}");
+    office.run(&format!("{transfer} --remittance Catering $ALICE")).done();
+    assert_eq!(newest(["channel", "sale", "text"]), format!("transfer {id} Catering"));
+
+    campaign(&office, "TEA", SHOP, "--worth '5 EUR'", "2");
+    campaign(&office, "CARD", SHOP, "--balance EUR", "30");
+    let create = format!("syndic request create EUR 8 --to {SHOP} --invoice {id} --note Sencha --accept-vouchers");
+    let request = text(&office.json(&format!("{create} $BOB --json")), "request");
+    office.run(&format!("syndic request pay {request} --by $EMPLOYER --voucher TEA --voucher TEA $ALICE")).done();
+    assert_eq!(newest(["channel", "sale", "amount"]), format!("online {id} 300"));
+
+    office.run(&format!("syndic asset mint CARD 50 --to {SHOP} $CD")).done();
+    let card = text(&office.json(&format!("syndic card issue 50 CARD --from {SHOP} --sale G1 $BOB --json")), "link");
+    office.run(&format!("syndic card cancel '{card}' --left 50 $BOB")).done();
+    let today = report(&office, "");
+    assert_eq!(figures(&today["totals"][0], ["discounts", "cards_sold"]), "800 0");
+    for _ in 0..3 {
+        office.advance_days(150);
+    }
+    let later = report(&office, &format!("from={}&to={}", text(&today, "from"), text(&today, "until")));
+    assert_eq!(figures(&later["totals"][0], ["discounts", "cards_sold"]), "800 0");
+}
+
+#[test]
+fn a_sale_on_the_market_offers_no_refund() {
+    let office = Office::open();
+    campaign(&office, "CARD", SHOP, "--balance EUR", "1");
+    let offer = format!("syndic offer create --from {SHOP} --give '30 CARD' --want '27 EUR' $BOB");
+    office.run(&format!("syndic asset mint CARD 30 --to {SHOP} $CD; {offer}")).done();
+    let offer = text(&get(&office, "/v1/catalogue?section=offers")["items"][0]["offer"], "offer");
+    office.run(&format!("syndic offer take {offer} --by $EMPLOYER $ALICE")).done();
+    let lines = report(&office, "lines=9")["lines"].clone();
+    let sale = lines.as_array().unwrap().iter().find(|line| line["kind"] == "sale").unwrap();
+    assert_eq!(figures(sale, ["channel", "amount", "refundable"]), "market 2700 -");
+}

@@ -5,22 +5,25 @@ use crate::failure::Failure;
 use crate::history::references::redeemed_by;
 use crate::objects::cards::paper_of;
 use crate::objects::vouchers::{asset_of, kind_of};
-use crate::shop::given;
+use crate::shop::refund_plan::first_use;
 use crate::shop::tills::{sale_in_note, tag_in, tag_of};
+use crate::shop::{given, papers_of};
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::shop_report::{SaleChannel, SaleTender, ShopLine, ShopLineKind};
 use syndic_api_schema::text::{AccountText, AssetText};
 use syndic_types::asset::AssetCode;
 use syndic_types::families::{card, idempotency};
-use syndic_types::instruction::{FamilyInstruction, Instruction};
+use syndic_types::instruction::{Actor, FamilyInstruction, Instruction};
 use syndic_types::numbers::Amount;
 use syndic_types::payment_record::{Payment, PaymentKind};
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{StateKey, StateValue};
-use syndic_types::voucher::{Redemption, Shown, ShownCode, VoucherTerms, Worth};
+use syndic_types::voucher::{Redemption, SALE_MILLISECONDS, Shown, ShownCode, VoucherTerms, Worth};
 
 /// The beginning of the idempotency key with which the desk cancels a card for cash. The end of the card's key follows.
 const CASH_KEY_PREFIX: &str = "card-cash:";
+const CASH_KEY_END: usize = 24;
 
 impl LedgerLines<'_> {
     /// A line about a voucher, in its currency.
@@ -65,7 +68,7 @@ impl LedgerLines<'_> {
         let paid = match (reimbursement(content, burn), terms.worth) {
             (Some(money), _) => money,
             (None, Worth::Balance) => burn.amount,
-            // Once the state has forgotten it, a discount counts as if it had been the first of its sale.
+            // `limit_forgotten_discounts` corrects one that was not the first of its sale.
             (None, _) => match self.stored_redemption(code)?.filter(|own| own.at == content.time) {
                 Some(own) => own.paid,
                 None => terms.worth_of(burn.amount, *spend),
@@ -95,6 +98,44 @@ impl LedgerLines<'_> {
             .write_to(&mut line);
         }
         Ok(Some(line))
+    }
+
+    /// The state forgets what a discount paid. That then follows from what its sale's earlier vouchers left of the bill.
+    pub(super) fn limit_forgotten_discounts(&self, lines: &mut [ShopLine]) -> Result<(), Failure> {
+        // When each sale began, and what its vouchers have paid.
+        let mut sales: BTreeMap<String, (u64, u64)> = BTreeMap::new();
+        let mut redeemed: BTreeMap<String, (String, Whole)> = BTreeMap::new();
+        for line in lines {
+            if let Some((sale, amount)) = line.returns.as_ref().and_then(|id| redeemed.get(id)) {
+                if line.kind == ShopLineKind::DiscountReturned {
+                    line.amount = *amount;
+                }
+                if let Some((_, covered)) = sales.get_mut(sale) {
+                    *covered = covered.saturating_sub(line.amount.0);
+                }
+            }
+            let sale = match line.channel {
+                Some(SaleChannel::Online) => line.combined_payment.clone(),
+                Some(_) => line.sale.clone(),
+                None => None,
+            };
+            let (Some(sale), Some(bill), Some(voucher)) = (sale, line.bill, &line.voucher) else { continue };
+            let (began, covered) = sales.entry(sale.clone()).or_default();
+            if line.time.0 >= began.saturating_add(SALE_MILLISECONDS) {
+                (*began, *covered) = (line.time.0, 0);
+            }
+            if *covered > 0
+                && line.kind == ShopLineKind::Discount
+                && let Some(code) = line.code.as_ref().and_then(|code| code.parse().ok())
+                && self.stored_redemption(code)?.is_none_or(|own| own.at.get() != line.time.0)
+            {
+                let left = Amount::new(bill.0.saturating_sub(*covered));
+                line.amount = Whole(kind_of(self.service, voucher.0)?.terms.worth_of(Amount::new(1), left).get());
+            }
+            *covered = covered.saturating_add(line.amount.0);
+            redeemed.insert(line.id.clone(), (sale, line.amount));
+        }
+        Ok(())
     }
 
     /// The line of a reversal, or of a refund to a gift card. Of its payments, the mint stands for all.
@@ -213,9 +254,47 @@ impl LedgerLines<'_> {
                 cash.tender = Some(SaleTender::Cash);
                 lines.push(cash);
             }
-            lines.push(line);
+            // A card that no till sold was never counted.
+            if paper.till.is_some() || tag_in(sale).is_some() {
+                lines.push(line);
+            }
         }
         Ok(lines)
+    }
+
+    /// The cash that the desk handed back for gift cards, as refunds of those sales among some lines that bought them.
+    pub(in crate::shop) fn cards_paid_out(&self, lines: &[ShopLine]) -> Result<Vec<ShopLine>, Failure> {
+        let sales = lines.iter().filter(|line| line.kind == ShopLineKind::Sale && line.voucher.is_none());
+        let mut sales = Vec::from_iter(sales);
+        // The largest payment of a sale comes last, and so stays in the map.
+        sales.sort_by_key(|line| line.amount);
+        let sales: BTreeMap<&str, &ShopLine> =
+            sales.into_iter().filter_map(|line| Some((line.sale.as_deref()?, line))).collect();
+        // Only a till's record names a card that was sold as a link.
+        let sold = lines.iter().filter(|line| line.kind == ShopLineKind::CardSold);
+        let mut cards: BTreeSet<String> = sold.filter_map(|line| line.code.clone()).collect();
+        for (key, paper) in papers_of(&self.service.shared.store.snapshot()?, self.shop)? {
+            let is_cancelled = matches!(paper.ended, Some((_, card::Ending::Cancelled)));
+            if is_cancelled && sales.contains_key(sale_in_note(paper.note.as_str())) {
+                cards.insert(key.to_string());
+            }
+        }
+        let mut refunds = Vec::new();
+        for card in cards {
+            let end = card.get(card.len().saturating_sub(CASH_KEY_END)..).unwrap_or_default();
+            let Ok(key) = format!("{CASH_KEY_PREFIX}{end}").parse() else { continue };
+            let claim = idempotency::Instruction::Claim { by: Actor::Account(self.shop), key };
+            let Some(id) = first_use(self.service, &claim)? else { continue };
+            let Some(content) = Content::read(self.service, id)? else { continue };
+            for mut line in self.card_lines(&content)? {
+                let Some(sale) = line.sale.as_deref().and_then(|sale| sales.get(sale)) else { continue };
+                if line.kind == ShopLineKind::Refund && line.code.as_ref() == Some(&card) {
+                    line.returns = Some(sale.id.clone());
+                    refunds.push(line);
+                }
+            }
+        }
+        Ok(refunds)
     }
 }
 
@@ -225,7 +304,7 @@ fn is_for_cash(content: &Content, card: PublicKey) -> bool {
     content.instructions.iter().any(|instruction| {
         let Instruction::Idempotency(claim) = instruction else { return false };
         let idempotency::Instruction::Claim { key, .. } = &**claim;
-        key.as_str().strip_prefix(CASH_KEY_PREFIX).is_some_and(|end| end.len() == 24 && card.ends_with(end))
+        key.as_str().strip_prefix(CASH_KEY_PREFIX).is_some_and(|end| end.len() == CASH_KEY_END && card.ends_with(end))
     })
 }
 

@@ -3,12 +3,12 @@
 //! Each link claims the next of the order's idempotency keys, so of two transactions that follow one link only one is applied. That
 //! transaction also cancels the link if it is open, which the ledger refuses once it is paid.
 
-use super::checkouts::{CheckoutReader, checkout_of};
+use super::refund_plan::Parts;
 use crate::Service;
 use crate::access::caller::{Caller, Scope};
 use crate::failure::Failure;
 use crate::history::missing::missing_history;
-use crate::shop::refund_plan::Parts;
+use crate::objects::checkouts::{CheckoutReader, checkout_of};
 use crate::statuses::tracking::Tracker;
 use http::StatusCode;
 use std::sync::Arc;
