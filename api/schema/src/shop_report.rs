@@ -283,9 +283,7 @@ pub struct DrawerCount {
     pub asset: String,
     /// Its number of decimal places.
     pub decimals: u8,
-    /// The opening float.
-    pub float: String,
-    /// The float and the cash sales, less the cash refunds.
+    /// The opening cash and the cash sales, less the cash refunds.
     pub expected: String,
     /// The cash that was counted.
     pub counted: String,

@@ -12,7 +12,7 @@ use syndic_api_schema::text::AssetText;
 use syndic_types::calendar::DAY;
 use syndic_types::hash::{self, Context};
 
-/// For how long after a purchase its award can be made, and its refund is set off, in milliseconds.
+/// For how long after a purchase its award can be made, in milliseconds.
 pub const POINTS_PERIOD: u64 = 180 * DAY;
 
 /// A shop's rules with the times at which they were set, oldest first. None ends the earning.

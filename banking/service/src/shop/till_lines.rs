@@ -185,7 +185,6 @@ impl Close {
             let mut drawer = DrawerCount::default();
             drawer.asset = count.unit.asset.0.to_string();
             drawer.decimals = count.unit.decimals;
-            drawer.float = count.float.0.to_string();
             drawer.expected = expected.to_string();
             drawer.counted = count.counted.0.to_string();
             drawer.difference = (i128::from(count.counted.0) - expected).to_string();

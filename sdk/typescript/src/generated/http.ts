@@ -6867,10 +6867,8 @@ export interface components {
             decimals: number;
             /** @description `counted` less `expected`. */
             difference: string;
-            /** @description The float and the cash sales, less the cash refunds. */
+            /** @description The opening cash and the cash sales, less the cash refunds. */
             expected: string;
-            /** @description The opening float. */
-            float: string;
         };
         /** @description A purchase earns `points` for each whole `per`. */
         EarningRule: {
