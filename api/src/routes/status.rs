@@ -20,6 +20,7 @@ use syndic_consensus::agreement::{ViewEnd, VotingState};
 use syndic_network::PeerState;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::freshness::Stale;
+use syndic_node_core::context::health::has_epoch_just_begun;
 use syndic_node_core::context::health::membership::{self, WITHOUT_QUORUM};
 use syndic_node_core::context::health::presence::{self, Neighbour};
 use syndic_node_core::context::protocol;
@@ -123,6 +124,11 @@ pub(super) fn voting(
         (None, Some(VotingState::Observer)) => {
             let lacks_quorum = health.problem.is_some() && !set.is_quorum(heard.iter().copied());
             (ShownVoting::Observer, observer_reason(shared, lacks_quorum))
+        }
+        (None, Some(VotingState::WaitingForStartRecords { .. }))
+            if has_epoch_just_begun(shared) && health.keeps_from_voting().is_none() =>
+        {
+            (ShownVoting::Voting, "the node is entering a new epoch".to_owned())
         }
         (None, Some(VotingState::WaitingForStartRecords { recorded })) => {
             let names: Vec<String> = recorded.iter().map(|index| epoch.code_of(*index)).collect();

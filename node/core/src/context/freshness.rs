@@ -11,7 +11,7 @@ use crate::process::status::{Health, Progress};
 use std::collections::VecDeque;
 use std::fmt;
 use std::time::Duration;
-use syndic_types::numbers::Height;
+use syndic_types::numbers::{Height, Timestamp};
 use tokio::time::Instant;
 
 /// How long a final block may wait for its execution on a current node.
@@ -92,6 +92,11 @@ pub fn state_age(shared: &NodeContext) -> Duration {
         Some(at) => at.elapsed(),
         None => Duration::from_millis(clock::now().get().abs_diff(shared.store.head().timestamp.get())),
     }
+}
+
+/// Whether this process was running at a time.
+pub(super) fn was_running(shared: &NodeContext, time: Timestamp) -> bool {
+    shared.board.progress().is_some_and(|progress| progress.start_time < time)
 }
 
 /// The time since the node last had all final blocks, or else since it started; `None` without a health monitor.

@@ -248,6 +248,14 @@ impl Monitor {
     }
 }
 
+/// Whether the running node has only just entered its epoch, so that it is no fault if a quorum has yet to record its start.
+pub fn has_epoch_just_begun(shared: &NodeContext) -> bool {
+    let epoch = shared.epoch();
+    let began = epoch.terms.ends.saturating_sub(epoch.terms.parameters.epoch_length);
+    let is_recent = began <= clock::now() && Duration::from_millis(clock::now().since(began)) < HANDOVER;
+    is_recent && super::freshness::was_running(shared, began)
+}
+
 /// Whether a validator tells its peers that it votes. At the start of every epoch each validator waits one round trip for
 /// a quorum to record its start, which is no absence.
 const fn takes_part(voting: &VotingState, is_handing_over: bool) -> bool {
