@@ -7,7 +7,7 @@
 use super::guard::Note;
 use super::mutator::{Material, next_input};
 use super::targets::Target;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::{Duration, Instant};
 use syndic_sim::simulation::random::Random;
 
@@ -40,7 +40,7 @@ pub struct Ran {
 
 /// The folder of the kept corpus, or of findings.
 pub fn folder(kind: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("fuzz").join(kind)
+    syndic_testkit::checkout().join("tests/fuzz").join(kind)
 }
 
 fn kept(target: &Target) -> impl Iterator<Item = Vec<u8>> {

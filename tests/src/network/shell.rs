@@ -3,16 +3,10 @@
 
 use crate::network::ports;
 use crate::network::processes::{Said, programs};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 
-/// The root of the checkout.
-///
-/// # Panics
-/// Never.
-pub fn checkout() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap()
-}
+pub use syndic_testkit::checkout;
 
 /// The shell.
 #[derive(Debug)]

@@ -1,6 +1,7 @@
 //! What the tests of every crate share: where outside data is, and how a soak run differs from the suite.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 /// The path of a file of other people's data, such as `vectors/iban/iban.csv`: below `SYNDIC_DATA`, or else below
 /// `../shared/data` beside the checkout. Mark a test that calls this `#[ignore = "needs data"]`.
@@ -26,9 +27,18 @@ fn data_path(file: &str) -> PathBuf {
 }
 
 /// The checkout that the test runs in. It is not compiled in, so that another checkout can reuse what depends on this crate.
-fn checkout() -> PathBuf {
-    let here = std::env::current_dir().expect("a test has a working directory");
-    here.ancestors().find(|folder| folder.join("tests/testkit").is_dir()).unwrap_or(&here).to_owned()
+///
+/// # Panics
+/// The process has no working directory.
+pub fn checkout() -> &'static Path {
+    static ROOT: LazyLock<PathBuf> = LazyLock::new(|| {
+        let here = std::env::current_dir().expect("a test has a working directory");
+        // Cargo sets this for a test, and a program that the test starts in another directory inherits it.
+        let package = PathBuf::from(std::env::var_os("CARGO_MANIFEST_DIR").unwrap_or_default());
+        let mut folders = here.ancestors().chain(package.ancestors());
+        folders.find(|folder| folder.join("tests/testkit").is_dir()).unwrap_or(&here).to_owned()
+    });
+    &ROOT
 }
 
 /// Whether the test has the machine to itself, as in `scripts/soak`, which sets `SYNDIC_QUIET_MACHINE`. Only then does a

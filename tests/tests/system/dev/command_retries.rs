@@ -238,8 +238,8 @@ fn a_proposal_of_operator_keys_warns_until_only_they_can_control_the_cash_accoun
 
 #[test]
 fn two_uploads_of_a_module_at_once_both_succeed() {
-    let module = concat!(env!("CARGO_MANIFEST_DIR"), "/../sdk/contracts/compiled/stamp-card.wasm");
-    let deploy = format!("contract deploy '{module}' --by AB --key net/keys/AB.key");
+    let module = syndic_testkit::checkout().join("sdk/contracts/compiled/stamp-card.wasm");
+    let deploy = format!("contract deploy '{}' --by AB --key net/keys/AB.key", module.display());
     assert_eq!(Scene::start().race(&deploy, &deploy), "0 0");
 }
 

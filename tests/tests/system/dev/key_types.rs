@@ -79,7 +79,7 @@ fn sm2_with_another_user_id_is_refused() {
 fn wycheproof_file() -> Vec<u8> {
     let output = Command::new(env!("CARGO"))
         .args(["metadata", "--format-version", "1", "--locked"])
-        .current_dir(env!("CARGO_MANIFEST_DIR"))
+        .current_dir(syndic_testkit::checkout().join("tests"))
         .output()
         .unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));

@@ -37,7 +37,7 @@ fn vectors() -> BTreeMap<&'static str, String> {
 }
 
 fn page() -> String {
-    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/wire-format.md")).unwrap()
+    std::fs::read_to_string(syndic_testkit::checkout().join("docs/reference/wire-format.md")).unwrap()
 }
 
 #[test]

@@ -29,7 +29,7 @@ const NOT_LINKED: &[&str] = &["attohttpc"];
 fn metadata() -> Value {
     let output = Command::new(env!("CARGO"))
         .args(["metadata", "--format-version", "1", "--locked", "--manifest-path"])
-        .arg(concat!(env!("CARGO_MANIFEST_DIR"), "/../Cargo.toml"))
+        .arg(syndic_testkit::checkout().join("Cargo.toml"))
         .output()
         .unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
@@ -63,7 +63,7 @@ fn the_node_links_no_kafka_client_and_the_command_line_no_client_of_an_outside_s
 fn check_links_none(package: &str, unwanted: &[&str]) {
     let tree = Command::new(env!("CARGO"))
         .args(["tree", "--locked", "--prefix", "none", "-e", "normal", "-p", package])
-        .current_dir(env!("CARGO_MANIFEST_DIR"))
+        .current_dir(syndic_testkit::checkout().join("tests"))
         .output()
         .unwrap();
     let tree = String::from_utf8_lossy(&tree.stdout);

@@ -2,10 +2,10 @@
 #![allow(clippy::unwrap_used, reason = "a test that can't read the tree has failed")]
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_owned()
+    syndic_testkit::checkout().to_owned()
 }
 
 /// The number and the last cell of each row.

@@ -130,7 +130,7 @@ const IGNORE_REASONS: &[&str] =
     &["needs chromium", "needs data", "needs nginx", "needs python", "needs root", "needs softhsm", "soak"];
 
 pub(super) fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_owned()
+    syndic_testkit::checkout().to_owned()
 }
 
 fn files(folder: &Path, found: &mut Vec<PathBuf>) {
