@@ -71,12 +71,12 @@ pub fn refundable(parts: &[RefundPart]) -> u64 {
     parts.iter().filter(|part| part.is_refundable).map(|part| part.left.0).fold(0, u64::saturating_add)
 }
 
-/// Divides a refund among a payment's parts; by default, all that is left. Gift cards come first, so that a refund does not turn
-/// them into money. A voucher goes back only whole, after all else.
+/// Divides a refund among a payment's parts. The default is all that is left, which is too much if the time for refunds has ended
+/// for a part. Gift cards come first, so that a refund does not turn them into money. A voucher goes back only whole, after all else.
 pub fn share_refund(parts: &mut [RefundPart], amount: Option<u64>) -> RefundPlanStatus {
     parts.sort_by_key(|part| part.tender);
     let most = refundable(parts);
-    let mut rest = amount.unwrap_or(most);
+    let mut rest = amount.unwrap_or_else(|| parts.iter().map(|part| part.left.0).fold(0, u64::saturating_add));
     if rest == 0 || rest > most {
         return RefundPlanStatus::TooMuch;
     }
@@ -111,6 +111,7 @@ mod tests {
         assert_eq!(check(true, Some(45)), (SplitsVoucher, [0, 0, 0]));
         assert_eq!(check(true, None), (Ready, [30, 13, 5]));
         assert_eq!(check(true, Some(49)), (TooMuch, [0, 0, 0]));
-        assert_eq!(check(false, None), (Ready, [0, 13, 5]));
+        assert_eq!(check(false, None), (TooMuch, [0, 0, 0]));
+        assert_eq!(check(false, Some(18)), (Ready, [0, 13, 5]));
     }
 }

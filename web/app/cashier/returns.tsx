@@ -47,6 +47,7 @@ const t = defineMessages(
     refund: 'Refund',
     refunded: (amount: string) => `${amount} refunded`,
     refundHint: 'This till may not refund wallet payments. Refund them in the merchant desk, under “Sales”.',
+    pointsHint: 'A till cannot refund points. Refund them in the merchant desk, under “Sales”.',
     soldCards: 'This sale includes a gift card. To take it back unused, choose Refund and tick the card.',
     used: 'Used or in a wallet',
     cancelled: 'Cancelled',
@@ -74,6 +75,7 @@ const t = defineMessages(
     refund: '退款',
     refunded: (amount) => `已退款 ${amount}`,
     refundHint: '本收银台没有退款权限，请在商家后台的“交易明细”中退款。',
+    pointsHint: '收银台不能退还积分，请在商家后台的“交易明细”中退还。',
     soldCards: '本单含礼品卡。如需退回未使用的礼品卡，请点“退款”并勾选该卡。',
     used: '已使用或已存入卡包',
     cancelled: '已作废',
@@ -172,7 +174,7 @@ function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
     );
   }
   const returnable = redemptions.filter(isReturnable);
-  const needsDesk = payments.some(({ left, payment }) => left > 0n && !till.refundAssets.includes(payment.asset));
+  const forDesk = payments.find(({ left, payment }) => left > 0n && !till.refundAssets.includes(payment.asset));
   return (
     <section class="card stack">
       {number !== undefined && (
@@ -201,7 +203,7 @@ function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
         ))}
       </ul>
       {cards.some(({ status }) => status === 'unused') && <Notice tone="warning">{t.soldCards}</Notice>}
-      {needsDesk && <Notice>{t.refundHint}</Notice>}
+      {forDesk && <Notice>{forDesk.payment.unit.kind === 'points' ? t.pointsHint : t.refundHint}</Notice>}
       {!till.canReverse && returnable.length > 0 && <Notice tone="warning">{t.notAllowed}</Notice>}
       {till.canReverse && returnable.length > 1 && (
         <Button kind="primary" icon="undo" block onClick={() => onTask({ kind: 'return', redemptions: returnable })}>

@@ -159,6 +159,14 @@ function newSaleNumber(tag: string): string {
 
 export const tagIn = (number: string): string | undefined => /^\d{4}-([0-9A-F]{4})-[0-9A-Z]{6}$/.exec(number)?.[1];
 
+/**
+ * The text of a sale's payment or request, by which the node knows its till. A typed number lacks the till's tag, so the
+ * text ends with it. With a payment code, the end-to-end id is the code's reference, so the text also has the number.
+ */
+export function saleText({ tag }: { tag: string }, { number }: Sale, isByCode: boolean): string {
+  return [...(isByCode ? [number] : []), ...(tagIn(number) ? [] : [`till ${tag}`])].join(' · ');
+}
+
 export const byteLength = (text: string): number => new TextEncoder().encode(text).length;
 
 export const newNonce = (): string => toHex(randomBytes(16));

@@ -64,9 +64,9 @@ const PAYMENT_KINDS: string[] = ['transfer', 'payout', 'standing-order', 'direct
 export const isReceived = ({ direction, kind, counterparty }: Api['Booking']): boolean =>
   direction === 'credit' && counterparty !== undefined && PAYMENT_KINDS.includes(kind);
 
-/** A payment by code has the code's reference as its end-to-end id, and the sale number as its remittance text. */
+/** A payment by code has the code's reference as its end-to-end id, and the sale number in its text: see `saleText`. */
 export const saleNumberOf = ({ end_to_end_id: id, remittance }: Api['Booking']): string | undefined =>
-  id !== undefined && /^[0-9a-f]{32}$/.test(id) && remittance ? remittance : id;
+  (id !== undefined && /^[0-9a-f]{32}$/.test(id) && remittance?.replace(/(^| · )till [0-9A-F]{4}$/, '')) || id;
 
 export const isRefund = (booking: Api['Booking']): boolean =>
   booking.direction === 'debit' && booking.kind === 'return';

@@ -52,10 +52,17 @@ async function loadMoney(shop: Shop, { id, asset, amount, combined_payment }: Li
   return refundableOf(payment, await loadBookings(shop, { asset, counterparty, from: Number(time) }));
 }
 
+/** Without an amount, the node plans no refund if the time for refunds has ended for a part. */
+async function loadLargestPlan(shop: Shop, payment: string): Promise<RefundPlan> {
+  const plan = await loadRefundPlan(shop, payment);
+  const most = BigInt(plan.refundable);
+  return plan.status === 'ready' || most === 0n ? plan : loadRefundPlan(shop, payment, most);
+}
+
 export async function loadRefundSubject(shop: Shop, line: Line, unit: Unit, zone: string): Promise<RefundSubject> {
   const [inMoney, whole] = await Promise.all([
     loadMoney(shop, line),
-    line.combined_payment === undefined ? undefined : loadRefundPlan(shop, line.combined_payment),
+    line.combined_payment === undefined ? undefined : loadLargestPlan(shop, line.combined_payment),
   ]);
   const left = whole ? BigInt(whole.refundable) : inMoney?.left;
   if (left === undefined) throw new UserError(t.missing);

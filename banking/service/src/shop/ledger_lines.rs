@@ -2,16 +2,16 @@
 
 mod vouchers;
 
-use super::tills::{Tills, is_signed_by_code, tag_in};
+use super::tills::{SaleTexts, Tills};
 use super::{given, too_many};
 use crate::Service;
 use crate::billing::fees::offers::offers_of;
 use crate::failure::Failure;
 use crate::history::bookings::{BookingReader, Posted};
 use crate::history::references::redeemed_by;
-use crate::objects::checkouts::checkout_of;
 use crate::objects::vouchers::asset_of;
 use crate::statuses::tracking::Place;
+use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use syndic_api_schema::number::Whole;
@@ -25,13 +25,12 @@ use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::payment_record::{Payment, PaymentKind};
 use syndic_types::receipt::Outcome;
+use syndic_types::request::PaymentRequest;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
 
 /// Through how many returns of returns a sale is followed.
 const RETURNS_MAX: u8 = 8;
-/// A till's request lasts for 10 minutes. This allows for a device whose clock is ahead.
-const TILL_REQUEST_MAX: u64 = 15 * 60_000;
 
 /// An applied transaction.
 pub(super) struct Content {
@@ -91,29 +90,41 @@ pub(super) struct LedgerLines<'a> {
     shop: AccountId,
     pub(super) tills: Tills,
     fee_accounts: BTreeSet<AccountId>,
-    /// Whether a transaction could not be read.
-    pub(super) is_incomplete: bool,
+    /// Whether a transaction, or a gift card that it names, could not be read.
+    pub(super) is_incomplete: Cell<bool>,
 }
 
 impl<'a> LedgerLines<'a> {
     pub(super) fn new(service: &'a Service, shop: AccountId) -> Result<Self, Failure> {
         let (offers, _) = offers_of(&service.shared.store.snapshot()?, shop.institution)?;
         let fee_accounts = offers.iter().map(|each| each.offer.account).collect();
-        Ok(Self { service, shop, tills: Tills::of(service, shop)?, fee_accounts, is_incomplete: false })
+        Ok(Self { service, shop, tills: Tills::of(service, shop)?, fee_accounts, is_incomplete: Cell::new(false) })
     }
 
     /// This node's blocks of a period.
-    pub(super) fn heights(&mut self, period: &Range<u64>) -> Result<Range<Height>, Failure> {
+    pub(super) fn heights(&self, period: &Range<u64>) -> Result<Range<Height>, Failure> {
         let service = self.service;
         let origin = service.shared.store.history_start()?;
-        self.is_incomplete |= origin.is_some_and(|origin| origin.timestamp.get() >= period.start);
+        if origin.is_some_and(|origin| origin.timestamp.get() >= period.start) {
+            self.is_incomplete.set(true);
+        }
         let kept = service.heights_kept()?;
         let first = |time: u64| service.first_height_from(Timestamp::new(time), &kept);
         Ok(first(period.start)?..first(period.end)?)
     }
 
     /// The lines of a period, oldest first.
-    pub(super) fn of_period(&mut self, period: &Range<u64>) -> Result<Vec<ShopLine>, Failure> {
+    pub(super) fn of_period(&self, period: &Range<u64>) -> Result<Vec<ShopLine>, Failure> {
+        let mut lines = self.at(&self.places(period)?)?;
+        let Some(start) = self.start_of_forgotten_sales(&lines)? else { return Ok(lines) };
+        let earlier = self.at(&self.places(&(start..period.start))?)?;
+        let count = earlier.len();
+        lines.splice(0..0, earlier);
+        self.limit_forgotten_discounts(&mut lines)?;
+        Ok(lines.split_off(count))
+    }
+
+    fn places(&self, period: &Range<u64>) -> Result<Vec<Place>, Failure> {
         let heights = self.heights(period)?;
         let store = self.service.indexed_store()?;
         let (mut places, mut from) = (Vec::new(), heights.start);
@@ -125,19 +136,18 @@ impl<'a> LedgerLines<'a> {
                 return Err(too_many("transactions"));
             }
         }
-        self.at(&places)
+        Ok(places)
     }
 
-    pub(super) fn at(&mut self, places: &[Place]) -> Result<Vec<ShopLine>, Failure> {
+    pub(super) fn at(&self, places: &[Place]) -> Result<Vec<ShopLine>, Failure> {
         let mut reader = BookingReader::new(self.service);
         let mut lines = Vec::new();
         for place in places {
             match reader.any_at(*place, Content::of)?.flatten() {
                 Some(content) => lines.extend(self.lines_of(&content, RETURNS_MAX)?),
-                None => self.is_incomplete = true,
+                None => self.is_incomplete.set(true),
             }
         }
-        self.limit_forgotten_discounts(&mut lines)?;
         Ok(lines)
     }
 
@@ -170,56 +180,35 @@ impl<'a> LedgerLines<'a> {
         Ok(Some(self.lines_of(&content, depth)?.into_iter().find(|line| line.id.starts_with(&prefix))))
     }
 
-    /// Where the payment of a request was asked for.
-    fn origin_of_request(&self, request: PaymentId, reference: Option<String>) -> Result<Origin, Failure> {
-        let snapshot = self.service.shared.store.snapshot()?;
-        let mut sale = reference;
-        let mut till = None;
-        if let Some(StateValue::Request(state)) = snapshot.get(&StateKey::Request(request))? {
-            let leads_back = checkout_of(&snapshot, request)?.is_some_and(|own| !own.return_url.as_str().is_empty());
-            if state.request.until.since(state.created) <= TILL_REQUEST_MAX && !leads_back {
-                till = self.tills.signer_of(self.service, request.transaction)?;
-            }
-            sale = given(state.request.reference.as_str());
-            // A till asks the holder of a payment code to confirm an amount above the code's limit.
-            let number = given(state.request.note.as_str()).filter(|note| till.is_some() || tag_in(note).is_some());
-            if state.request.from.is_some() && sale.as_deref().is_some_and(is_code_reference) {
-                sale = number.or(sale);
-            }
-        }
-        let till = sale.as_deref().and_then(tag_in).or(till);
-        Ok(Origin { channel: if till.is_some() { SaleChannel::Till } else { SaleChannel::Online }, sale, till })
-    }
-
-    /// A payment by code has the code's reference as its end-to-end id, and the sale number as its text.
-    fn sale_number(&self, payment: &Payment) -> Result<Option<String>, Failure> {
-        let id = &payment.references.end_to_end_id;
-        let text = payment.references.remittance.as_ref().filter(|_| id.as_deref().is_some_and(is_code_reference));
-        let is_by_code = match (text, payment.originator) {
-            (Some(text), _) if tag_in(text).is_some() => true,
-            (Some(_), Some(payer)) if payment.kind == PaymentKind::Transfer => {
-                is_signed_by_code(self.service, payer, payment.id.instruction.transaction)?
-            }
-            _ => false,
+    /// Where a request was made. `sale` stands in for its reference if this node has neither its state nor its transaction.
+    fn origin_of_request(&self, id: PaymentId, sale: Option<String>) -> Result<Origin, Failure> {
+        let read = |request: &PaymentRequest| {
+            SaleTexts::read(given(request.reference.as_str()).as_deref(), Some(request.note.as_str()))
         };
-        Ok(if is_by_code { text.cloned() } else { id.clone() })
+        let texts = match self.service.shared.store.state(&StateKey::Request(id))? {
+            Some(StateValue::Request(state)) => read(&state.request),
+            _ => match Content::read(self.service, id.transaction)?.as_ref().and_then(|own| own.instruction(id)) {
+                Some(Instruction::RequestCreate(request)) => read(request),
+                _ => SaleTexts::read(sale.as_deref(), None),
+            },
+        };
+        let channel = if texts.till.is_some() { SaleChannel::Till } else { SaleChannel::Online };
+        Ok(Origin { channel, sale: texts.number, till: texts.till })
     }
 
-    fn origin_of_sale(&self, content: &Content, payment: &Payment, sale: Option<String>) -> Result<Origin, Failure> {
-        let references = &payment.references;
+    fn origin_of_sale(&self, content: &Content, payment: &Payment, texts: SaleTexts) -> Result<Origin, Failure> {
         if let Some(Instruction::RequestPay { request, .. }) = content.instruction(payment.id.instruction) {
-            return self.origin_of_request(*request, sale);
+            return self.origin_of_request(*request, texts.number);
         }
-        let till = sale.as_deref().and_then(tag_in);
         let channel = match payment.kind {
             PaymentKind::Offer | PaymentKind::Auction => SaleChannel::Market,
             PaymentKind::DirectDebit => SaleChannel::DirectDebit,
             PaymentKind::Hold => SaleChannel::Online,
-            _ if till.is_some() || sale != references.end_to_end_id => SaleChannel::Till,
+            _ if texts.till.is_some() => SaleChannel::Till,
             PaymentKind::Request => SaleChannel::Online,
             _ => SaleChannel::Transfer,
         };
-        Ok(Origin { channel, sale, till })
+        Ok(Origin { channel, sale: texts.number, till: texts.till })
     }
 
     fn payment(&self, content: &Content, payment: &Payment, depth: u8) -> Result<Option<ShopLine>, Failure> {
@@ -240,9 +229,10 @@ impl<'a> LedgerLines<'a> {
         let mut line = ShopLine::new(payment.id.to_string(), time, kind, AssetText(asset), Whole(amount.get()));
         let references = &payment.references;
         line.customer = other.map(AccountText);
-        line.sale = self.sale_number(payment)?;
+        let texts = SaleTexts::read(references.end_to_end_id.as_deref(), references.remittance.as_deref());
+        line.sale.clone_from(&texts.number);
         line.end_to_end_id.clone_from(&references.end_to_end_id);
-        line.text.clone_from(&references.remittance);
+        line.text.clone_from(&texts.text);
         let order = references.order.as_ref();
         let award = order.filter(|order| asset_kind == AssetKind::Points && order.run.as_str() == AWARD_RUN);
         if other.is_some_and(|other| self.fee_accounts.contains(&other)) {
@@ -256,13 +246,15 @@ impl<'a> LedgerLines<'a> {
         } else if let Some(order) = award.filter(|_| !is_credit) {
             line.kind = ShopLineKind::PointsAwarded;
             line.order = Some(order.id.as_str().to_owned());
+            // The text of an award is the number of its sale.
+            line.sale = line.text.take().or(line.sale);
         } else if is_credit && other.is_none_or(is_internal) {
             line.kind = ShopLineKind::Deposit;
             line.customer = None;
         } else if is_credit && other != Some(self.shop) && is_sale(payment) {
             line.kind = ShopLineKind::Sale;
             line.tender = Some(SaleTender::Wallet);
-            self.origin_of_sale(content, payment, line.sale.take())?.write_to(&mut line);
+            self.origin_of_sale(content, payment, texts)?.write_to(&mut line);
             // A refund cannot take back what the market has delivered.
             if line.channel != Some(SaleChannel::Market) {
                 line.refundable = self.refundable(content, payment)?;
@@ -328,9 +320,4 @@ fn is_sale(payment: &Payment) -> bool {
         Transfer,
     ];
     kinds.contains(&payment.kind) && !payment.is_to_customer
-}
-
-/// Whether an end-to-end id has the form of a payment code's reference. Other ids can have it too.
-fn is_code_reference(id: &str) -> bool {
-    id.len() == 32 && id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'))
 }

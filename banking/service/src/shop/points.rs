@@ -89,7 +89,7 @@ async fn of_customer(
         if !can_earn(service, shop, customer, clock::now())? {
             return Ok(Vec::new());
         }
-        let mut ledger = LedgerLines::new(service, shop)?;
+        let ledger = LedgerLines::new(service, shop)?;
         let heights = ledger.heights(&period)?;
         let places = service.indexed(&heights)?.find(pair_term(shop, customer), heights, false, REPORT_READS_MAX)?;
         if places.len() >= REPORT_READS_MAX {

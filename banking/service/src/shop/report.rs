@@ -49,9 +49,9 @@ pub async fn get_report(
         if records_kept.is_none_or(|kept| first < now.saturating_sub(kept)) {
             tills.gaps.insert(ReportGap::TillRecords);
         }
-        let mut ledger = LedgerLines::new(service, shop)?;
+        let ledger = LedgerLines::new(service, shop)?;
         let mut lines = merged(ledger.of_period(&period)?, tills.take_lines().collect(), &period);
-        tills.gaps.extend(ledger.is_incomplete.then_some(ReportGap::History));
+        tills.gaps.extend(ledger.is_incomplete.get().then_some(ReportGap::History));
         tills.names.extend(ledger.tills.names.into_iter().map(|(key, name)| (tag_of(&key.to_string()), name)));
 
         let mut report = ShopReport::default();

@@ -1,4 +1,4 @@
-//! Which of a shop's tills did something. A till's tag is the end of its key, and is part of its sale numbers.
+//! Which of a shop's tills did something. A till's tag is the end of its key, and marks each of its sales.
 
 use crate::Service;
 use crate::failure::Failure;
@@ -6,7 +6,7 @@ use crate::history::content::BatchReader;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_storage::StatePrefix;
 use syndic_types::account::AccountId;
-use syndic_types::families::restricted_key::{Key, Permission};
+use syndic_types::families::restricted_key::Permission;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
@@ -14,6 +14,8 @@ use syndic_types::transaction::TransactionId;
 
 /// The most restricted keys of a shop that are read.
 const KEYS_MAX: usize = 10_000;
+/// The length of the end-to-end id of a payment by code.
+const CODE_REFERENCE_LENGTH: usize = 32;
 
 pub(super) fn tag_of(key: &str) -> String {
     key.get(key.len().saturating_sub(4)..).unwrap_or_default().to_uppercase()
@@ -22,10 +24,39 @@ pub(super) fn tag_of(key: &str) -> String {
 /// The tag in a sale number that a till has made, such as `1227-9F3A-K7M2QX`.
 pub(super) fn tag_in(number: &str) -> Option<String> {
     let [day, tag, random] = number.split('-').collect::<Vec<_>>()[..] else { return None };
-    let has = |text: &str, length: usize, radix: u32| {
-        text.len() == length && text.chars().all(|each| each.is_digit(radix) && !each.is_lowercase())
-    };
-    (has(day, 4, 10) && has(tag, 4, 16) && has(random, 6, 36)).then(|| tag.to_owned())
+    (has_digits(day, 4, 10) && has_digits(tag, 4, 16) && has_digits(random, 6, 36)).then(|| tag.to_owned())
+}
+
+fn has_digits(text: &str, length: usize, radix: u32) -> bool {
+    text.len() == length && text.chars().all(|each| each.is_digit(radix) && !each.is_lowercase())
+}
+
+/// The texts of a payment or a payment request, divided into what they say.
+pub(super) struct SaleTexts {
+    pub(super) number: Option<String>,
+    /// The tag of the till that made the sale.
+    pub(super) till: Option<String>,
+    /// The remittance text, unless a till wrote it.
+    pub(super) text: Option<String>,
+}
+
+impl SaleTexts {
+    /// The id is the sale number, except with a payment code: there it is the code's reference, and the number is in the text.
+    /// A number that the cashier typed has no tag, so the text then ends with one: `till 9F3A`, or `A17 · till 9F3A`.
+    pub(super) fn read(id: Option<&str>, text: Option<&str>) -> Self {
+        let by_till =
+            |number: Option<&str>, tag: String| Self { number: number.map(str::to_owned), till: Some(tag), text: None };
+        if let Some(text) = text {
+            let (number, mark) = text.rsplit_once(" · ").map_or((id, text), |(number, mark)| (Some(number), mark));
+            if let Some(tag) = mark.strip_prefix("till ").filter(|tag| has_digits(tag, 4, 16)) {
+                return by_till(number, tag.to_owned());
+            }
+            if let Some(tag) = tag_in(text).filter(|_| id.is_some_and(|id| id.len() == CODE_REFERENCE_LENGTH)) {
+                return by_till(Some(text), tag);
+            }
+        }
+        Self { number: id.map(str::to_owned), till: id.and_then(tag_in), text: text.map(str::to_owned) }
+    }
 }
 
 /// The sale number with which a till begins the note of a card or a link.
@@ -72,23 +103,4 @@ fn signing_of(service: &Service, id: TransactionId) -> Result<Option<(Vec<Public
     let Some(signed) = service.locate(&id)?.and_then(|at| batches.transaction(&id, &at)) else { return Ok(None) };
     let has_claim = signed.content.instructions.iter().any(|each| matches!(each, Instruction::Idempotency(_)));
     Ok(Some((signed.content.signers.to_vec(), has_claim)))
-}
-
-/// Whether a payment code signed for a payer. The state soon forgets a code, so this rules out the payer's other keys.
-pub(super) fn is_signed_by_code(service: &Service, payer: AccountId, id: TransactionId) -> Result<bool, Failure> {
-    let (Some((signers, false)), Some(account)) = (signing_of(service, id)?, service.find_account(payer)?) else {
-        return Ok(false);
-    };
-    for key in signers {
-        let granted =
-            service.shared.store.state(&StateKey::RestrictedKey(Key { owner: Actor::Account(payer), key }))?;
-        let is_staffs = matches!(
-            granted,
-            Some(StateValue::RestrictedKey(state)) if !state.terms.permissions.contains(&Permission::PayOnce)
-        );
-        if is_staffs || account.keys.keys.iter().any(|own| own.key == key) {
-            return Ok(false);
-        }
-    }
-    Ok(true)
 }

@@ -89,10 +89,10 @@ impl Refund {
         let left = book.text(plan.refundable.0, &plan.asset);
         let ended: u64 = plan.parts.iter().filter(|part| !part.is_refundable).map(|part| part.left.0).sum();
         match plan.status {
-            RefundPlanStatus::Ready if self.amount.is_none() && ended > 0 => {
+            RefundPlanStatus::TooMuch if ended > 0 && plan.refundable.0 > 0 => {
                 let ended = book.text(ended, &plan.asset);
                 return Err(Failure::usage(format!("the time for refunds has ended for {ended} of this payment"))
-                    .hint(format!("to refund the other {left}, give that amount")));
+                    .hint(format!("to refund the other {left} or less, give that amount")));
             }
             RefundPlanStatus::Ready => {}
             RefundPlanStatus::Done => {

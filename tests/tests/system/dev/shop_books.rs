@@ -235,6 +235,9 @@ fn the_books_do_not_judge_by_the_form_of_an_id_and_do_not_change_with_age() {
     office.run(&format!("{transfer} --remittance Catering $ALICE")).done();
     assert_eq!(newest(["channel", "sale", "text"]), format!("transfer {id} Catering"));
 
+    office.run(&format!("{transfer} --remittance 'A17 · till 9F3A' --allow-similar $ALICE")).done();
+    assert_eq!(newest(["channel", "sale", "till"]), "till A17 9F3A");
+
     campaign(&office, "TEA", SHOP, "--worth '5 EUR'", "2");
     campaign(&office, "CARD", SHOP, "--balance EUR", "30");
     let create = format!("syndic request create EUR 8 --to {SHOP} --invoice {id} --note Sencha --accept-vouchers");
@@ -265,4 +268,58 @@ fn a_sale_on_the_market_offers_no_refund() {
     let lines = report(&office, "lines=9")["lines"].clone();
     let sale = lines.as_array().unwrap().iter().find(|line| line["kind"] == "sale").unwrap();
     assert_eq!(figures(sale, ["channel", "amount", "refundable"]), "market 2700 -");
+}
+
+#[test]
+fn a_sale_keeps_its_channel_after_the_ledger_has_deleted_its_request() {
+    let office = Office::open();
+    for (invoice, note) in [("A17", "till 9F3A"), ("WEB-1", "Open till late")] {
+        let create = format!("syndic request create EUR 3 --to {SHOP} --invoice {invoice} --note '{note}' --for 5m");
+        let request = text(&office.json(&format!("{create} $BOB --json")), "request");
+        office.run(&format!("syndic request pay {request} --by $EMPLOYER $ALICE")).done();
+    }
+    let today = report(&office, "");
+    let sales = || {
+        let period = format!("lines=9&from={}&to={}", text(&today, "from"), text(&today, "until"));
+        let lines = report(&office, &period)["lines"].clone();
+        Vec::from_iter(lines.as_array().unwrap().iter().map(|line| figures(line, ["channel", "sale", "till", "text"])))
+    };
+    let expected = ["online WEB-1 - Open till late", "till A17 9F3A -"];
+    assert_eq!(sales(), expected);
+    for _ in 0..3 {
+        office.advance_days(150);
+    }
+    assert_eq!(sales(), expected);
+}
+
+#[test]
+fn an_old_discount_keeps_its_amount_in_a_period_that_has_only_a_part_of_its_sale() {
+    let office = Office::open();
+    campaign(&office, "TEA", SHOP, "--worth '5 EUR'", "2");
+    let redeem = format!("syndic voucher redeem TEA --from $EMPLOYER --by {SHOP} --spend 8 --sale A17 $ALICE $BOB");
+    office.run(&redeem).done();
+    let between = now(&office) + 1;
+    office.run(&redeem).done();
+    let discounts =
+        || text(&report(&office, &format!("from={between}&to={}", between + 3_600_000))["totals"][0], "discounts");
+    assert_eq!(discounts(), "300");
+    for _ in 0..3 {
+        office.advance_days(150);
+    }
+    assert_eq!(discounts(), "300");
+}
+
+#[test]
+fn a_full_refund_stops_if_a_part_can_no_longer_be_refunded() {
+    let office = Office::open();
+    campaign(&office, "CARD", SHOP, "--balance EUR", "30");
+    let create = format!("syndic request create EUR 48 --to {SHOP} --accept-vouchers $BOB --json");
+    let request = text(&office.json(&create), "request");
+    office.run(&format!("syndic request pay {request} --by $EMPLOYER --voucher CARD $ALICE")).done();
+    office.advance_days(15);
+    let refund = |amount: &str| format!("syndic request refund {request} {amount} --name note-1 $BOB");
+    office.refused(&refund(""), "has ended for 30.00 EUR");
+    assert_eq!(balance(&office, "EUR"), "98200");
+    office.run(&refund("18")).done();
+    assert_eq!(balance(&office, "EUR"), "100000");
 }

@@ -100,6 +100,28 @@ impl LedgerLines<'_> {
         Ok(Some(line))
     }
 
+    /// Whether the state has forgotten the redemption of a line.
+    fn is_forgotten(&self, line: &ShopLine) -> Result<bool, Failure> {
+        let Some(code) = line.code.as_ref().and_then(|code| code.parse().ok()) else { return Ok(false) };
+        let is_later = |own: Redemption| own.at.get() > line.time.0;
+        Ok(self.stored_redemption(code)?.is_none_or(is_later))
+    }
+
+    /// The earliest time at which the sale of a forgotten discount, or of its return, can have begun.
+    pub(super) fn start_of_forgotten_sales(&self, lines: &[ShopLine]) -> Result<Option<u64>, Failure> {
+        let mut times = Vec::new();
+        for line in lines {
+            if matches!(line.kind, ShopLineKind::Discount | ShopLineKind::DiscountReturned)
+                && self.is_forgotten(line)?
+            {
+                let original = line.returns.as_ref().and_then(|id| id.split_once(':')?.0.parse().ok());
+                let original = original.map(|id| Content::read(self.service, id)).transpose()?.flatten();
+                times.push(original.map_or(line.time.0, |content| content.time.get()));
+            }
+        }
+        Ok(times.into_iter().min().map(|time| time.saturating_sub(SALE_MILLISECONDS)))
+    }
+
     /// The state forgets what a discount paid. That then follows from what its sale's earlier vouchers left of the bill.
     pub(super) fn limit_forgotten_discounts(&self, lines: &mut [ShopLine]) -> Result<(), Failure> {
         // When each sale began, and what its vouchers have paid.
@@ -124,11 +146,7 @@ impl LedgerLines<'_> {
             if line.time.0 >= began.saturating_add(SALE_MILLISECONDS) {
                 (*began, *covered) = (line.time.0, 0);
             }
-            if *covered > 0
-                && line.kind == ShopLineKind::Discount
-                && let Some(code) = line.code.as_ref().and_then(|code| code.parse().ok())
-                && self.stored_redemption(code)?.is_none_or(|own| own.at.get() != line.time.0)
-            {
+            if *covered > 0 && line.kind == ShopLineKind::Discount && self.is_forgotten(line)? {
                 let left = Amount::new(bill.0.saturating_sub(*covered));
                 line.amount = Whole(kind_of(self.service, voucher.0)?.terms.worth_of(Amount::new(1), left).get());
             }
@@ -236,6 +254,10 @@ impl LedgerLines<'_> {
                 _ => continue,
             };
             let paper = if stated.is_some() { paper_of(self.service, key)? } else { self.link_as_card(key)? };
+            // The state deletes a card some time after it has expired.
+            if paper.is_none() {
+                self.is_incomplete.set(true);
+            }
             let Some(paper) = paper.filter(|paper| paper.from == self.shop) else { continue };
             let amount = stated.unwrap_or(paper.left);
             let terms = kind_of(self.service, paper.asset)?.terms;
