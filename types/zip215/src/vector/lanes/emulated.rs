@@ -1,11 +1,20 @@
 //! Lanes in portable code, so that tests run every backend on any processor. Like the instructions, it wraps and truncates silently.
 
 use super::LANES;
-use std::array::from_fn;
 
 pub(super) type Vector = [u64; LANES];
 
 const LOW_52: u64 = (1 << 52) - 1;
+
+/// The dev profile does not inline `std::array::from_fn`, which then takes most of the tests' time.
+#[inline(always)]
+fn from_fn<T: Copy + Default>(value: impl Fn(usize) -> T) -> [T; LANES] {
+    let mut all = [T::default(); LANES];
+    for lane in 0..LANES {
+        all[lane] = value(lane);
+    }
+    all
+}
 
 #[inline]
 fn product_52(a: u64, b: u64) -> u128 {
@@ -61,7 +70,7 @@ pub(super) fn mul_32(a: Vector, b: Vector) -> Vector {
 /// All ones in the lanes that are zero, and zero in the others.
 #[inline]
 pub(super) fn zero_mask(a: Vector) -> Vector {
-    a.map(|value| if value == 0 { u64::MAX } else { 0 })
+    from_fn(|lane| if a[lane] == 0 { u64::MAX } else { 0 })
 }
 
 #[inline]
