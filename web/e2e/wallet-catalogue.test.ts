@@ -234,7 +234,7 @@ browserTest('a bidder is told of being outbid and of winning, and the seller of 
   const placeBid = async (amount: string) => {
     await fill(page, 'Your bid', amount);
     await press(page, 'Bid');
-    await confirm(page, 'Place the bid', 'Your bid is the highest');
+    await confirm(page, 'Place the bid', 'Your bid was placed');
   };
   await placeBid('2');
   await page.goto('about:blank');

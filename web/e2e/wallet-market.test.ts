@@ -138,7 +138,7 @@ browserTest('swaps are offered and taken, and bids placed, after a confirmation'
   await fill(page, 'Your bid', '4');
   await check(page, 'auction');
   await press(page, 'Bid');
-  await confirm(page, 'Place the bid', 'Your bid is the highest');
+  await confirm(page, 'Place the bid', 'Your bid was placed');
   assert.equal(await balanceOf(buyer.account), 3900n);
 
   // Of 10 tickets for 30.00 EUR, 7.00 EUR buys two, and they cost 6.00 EUR.

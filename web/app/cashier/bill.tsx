@@ -16,7 +16,7 @@ import { BalanceSheet } from './card-balance.tsx';
 import { CustomerSheet, Earning } from './earning.tsx';
 import { splitScan, useKeyboardScanner } from './keyboard-scanner.ts';
 import { Lines, type Removal, RemoveSheet } from './lines.tsx';
-import { chargeOf, dueOf, isStarted, isTotalFixed, newSale, type Sale, type SoldCard, type Step } from './sale.ts';
+import { chargeOf, dueOf, isStarted, isTotalFixed, newSale, type Sale, type SoldCard, type Step, withOwnNumber } from './sale.ts';
 import { SellCardSheet } from './sell-card.tsx';
 import type { SaleUnit, Till } from './session.ts';
 import { currentSale } from './standing.ts';
@@ -40,8 +40,8 @@ const t = defineMessages(
     reduced: (name: string) =>
       `${name} was reduced by a line that has left the bill. Remove it and scan it again for its full value.`,
     change: 'Edit',
-    number: 'Sale number',
-    numberHint: 'Returns are found by this number. You can use the number on your own receipt.',
+    number: 'Your own number',
+    numberHint: 'Optional. The number on your own receipt begins the sale number, and also finds the sale under Returns.',
     unit: 'Currency or points',
   },
   {
@@ -58,8 +58,8 @@ const t = defineMessages(
     changed: '本单有项目已退券或退款，账单已更新，请核对应付金额。',
     reduced: (name) => `${name} 的优惠曾因已退回的项目而减少。请移除后重新扫描，以享受全额优惠。`,
     change: '修改',
-    number: '销售单号',
-    numberHint: '退货时凭此单号查找，也可以填写小票上的单号。',
+    number: '自有单号',
+    numberHint: '选填。小票上的单号会作为销售单号的开头，退货时也可凭它查找。',
     unit: '币种或积分',
   },
 );
@@ -152,7 +152,7 @@ export function Bill(props: BillProps) {
             onRemove={() => edit({ ...sale, customer: undefined })}
           />
         )}
-        <SaleDetails sale={sale} units={units} edit={edit} />
+        <SaleDetails till={till} sale={sale} units={units} edit={edit} />
       </section>
       <div class="stack">
         {isDue && (
@@ -296,7 +296,7 @@ function BillSheet({ till, sale, advance, edit, sheet, setSheet, onScan, begin }
 }
 
 /** The sale number and currency, which can change until the sale has a line on the ledger. */
-function SaleDetails({ sale, units, edit }: Pick<BillProps, 'sale' | 'units' | 'edit'>) {
+function SaleDetails({ till, sale, units, edit }: Pick<BillProps, 'till' | 'sale' | 'units' | 'edit'>) {
   const [isOpen, setOpen] = useState(false);
   const canChange = !isStarted(sale);
   if (!isOpen || !canChange) {
@@ -321,8 +321,8 @@ function SaleDetails({ sale, units, edit }: Pick<BillProps, 'sale' | 'units' | '
       <Field
         label={t.number}
         hint={t.numberHint}
-        value={sale.number}
-        onValue={(number) => edit({ ...sale, number, isNumberTyped: true })}
+        value={sale.ownNumber ?? ''}
+        onValue={(typed) => edit(withOwnNumber(till, sale, typed))}
       />
       {units.length > 1 && (
         <Select

@@ -14,7 +14,7 @@ import { Button, ErrorNotice, Icon, Notice, ResultScreen, Text } from '../shared
 import { QrCode } from '../shared/ui/qr.tsx';
 import { partsOf } from './code-vouchers.ts';
 import { followPull } from './pull.ts';
-import { atBill, atStep, chargeOf, type CodeHolder, type Sale, saleText } from './sale.ts';
+import { atBill, atStep, chargeOf, type CodeHolder, type Sale } from './sale.ts';
 import type { Till } from './session.ts';
 import { ifUnchanged, withWalletPayment } from './standing.ts';
 import { requestingStep, type SaleProps } from './tenders.tsx';
@@ -73,10 +73,9 @@ const loadOutcome = ({ client }: Till, request: string): Promise<Api['Checkout']
 function requestFor(till: Till, sale: Sale, holder: CodeHolder | undefined): Instruction[] {
   const { asset } = sale.unit;
   const terms = { type: 'RequestCreate', to: till.account, asset, amount: chargeOf(sale), times: 1 } as const;
-  const note = saleText(till, sale, holder !== undefined);
-  if (!holder) return [{ ...terms, reference: sale.number, note, until: BigInt(ledgerNow() + VALID_FOR) }];
+  if (!holder) return [{ ...terms, reference: sale.number, note: '', until: BigInt(ledgerNow() + VALID_FOR) }];
   const until = BigInt(ledgerNow() + CONFIRM_WITHIN);
-  const request = { ...terms, from: holder.account, reference: holder.reference, note, until };
+  const request = { ...terms, from: holder.account, reference: holder.reference, note: sale.number, until };
   const offer = { type: 'Offer', payee: till.account, kind: { type: 'WithVouchers' }, returnUrl: '' } as const;
   return holder.acceptsVouchers ? [request, { type: 'Checkout', value: offer }] : [request];
 }

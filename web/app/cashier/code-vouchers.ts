@@ -16,7 +16,6 @@ import {
   dueOf,
   type Refusal,
   type Sale,
-  saleText,
   totalOf,
 } from './sale.ts';
 import type { Till } from './session.ts';
@@ -86,8 +85,8 @@ export async function draftOf(till: Till, sale: Sale, code: PaymentCode, { vouch
   const keys = vouchers.map(({ voucher }) => voucher.code);
   const seeds = voucherSeedsOf(code).filter((seed) => keys.includes(publicKeyOf(seed)));
   if (money !== '0') {
-    const payment = { to: till.account, asset: sale.unit.asset, amount: BigInt(money) };
-    instructions.push(payWithCode(code, { ...payment, remittance: saleText(till, sale, true) }));
+    const payment = { to: till.account, asset: sale.unit.asset, amount: BigInt(money), remittance: sale.number };
+    instructions.push(payWithCode(code, payment));
     seeds.push(code.seed);
   }
   const signers: Signer[] = await Promise.all(seeds.map((seed) => signerOf(seed)));

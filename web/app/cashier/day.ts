@@ -168,8 +168,9 @@ async function entriesOf(till: Till, records: SaleRecord[], lines: Line[]): Prom
     const kind = kindOf(line);
     if (!kind) continue;
     const { till: named = '', sale: number, returns, amount } = line;
-    // Only the journal knows who typed a sale number, and which sales this device made before it was paired again.
-    const isOwn = numbers.has(number ?? '') && !others.includes(named) && !isReturn(kind.kind);
+    // Only the journal knows which sales this device made before it was paired again.
+    const isInJournal = line.channel === 'till' && numbers.has(number ?? '');
+    const isOwn = isInJournal && !others.includes(named) && !isReturn(kind.kind);
     const [unit, id] = [await unitOf(line.asset), line.code ?? (returns ?? line.id).split('.')[0]];
     const name = kind.kind === 'deskRefund' ? undefined : line.name;
     entries.push({ ...kind, tag: isOwn ? till.tag : named, unit, amount, at: Number(line.time), number, name, id });

@@ -3,7 +3,7 @@ import { ledger, ledgerNow } from '../shared/ledger.ts';
 import { findOrphans, restore } from './bank-copy.ts';
 import { loadRecords, type SaleRecord } from './journal.ts';
 import { loadLines } from './report.ts';
-import { byteLength, SALE_NUMBER_BYTES_MAX, tagIn } from './sale.ts';
+import { byteLength, ownNumberIn, SALE_NUMBER_BYTES_MAX, shortOwnNumber, tagIn } from './sale.ts';
 import type { Till } from './session.ts';
 import { type Refundable, refundableOf } from './standing.ts';
 import {
@@ -16,7 +16,7 @@ import {
   saleNumberOf,
 } from './takings.ts';
 
-/** How far back another till's payments by code are found under a number that has no date. */
+/** How far back another till's sales are found under a number that has no date. */
 const SEARCH_DAYS = 31;
 
 export interface FoundSale {
@@ -42,7 +42,7 @@ const withRefunds = (till: Till, payments: Payment[]): Promise<Refundable[]> =>
 /** A day before the date in a generated number, which allows for a till in another time zone. */
 function searchStart(number: string): number {
   const now = ledgerNow();
-  if (!tagIn(number)) return now - SEARCH_DAYS * DAY;
+  if (!tagIn(number) || ownNumberIn(number)) return now - SEARCH_DAYS * DAY;
   const inYear = (year: number): number =>
     new Date(year, Number(number.slice(0, 2)) - 1, Number(number.slice(2, 4)) - 1).getTime();
   const year = new Date(now).getFullYear();
@@ -79,6 +79,21 @@ async function findNumber(till: Till, number: string, journal: SaleRecord[]): Pr
   const payments = await withRefunds(till, [...new Map(received.map((each) => [each.payment, each])).values()]);
   const redemptions = [...redeemed, ...(await findCombined(till, number, records, redeemed))];
   return { number, redemptions: redemptions.filter(({ merchant }) => merchant === till.account), payments, records };
+}
+
+/** The sales for which a cashier typed a number, newest first. */
+export async function findOwnNumber(till: Till, typed: string): Promise<{ number: string; at: number }[]> {
+  if (!isSaleNumber(typed) || tagIn(typed.toUpperCase())) return [];
+  const fold = (text: string): string => text.normalize('NFKC').toUpperCase();
+  const { lines } = await loadLines(till, searchStart(typed), ledgerNow() + DAY);
+  const times = new Map([
+    ...lines.map(({ sale = '', time }): [string, number] => [sale, Number(time)]),
+    ...(await loadRecords(till)).map(({ sale, at }): [string, number] => [sale.number, at]),
+  ]);
+  return [...times]
+    .filter(([number]) => ownNumberIn(number) && fold(ownNumberIn(number) ?? '') === fold(shortOwnNumber(typed)))
+    .map(([number, at]) => ({ number, at }))
+    .sort((left, right) => right.at - left.at);
 }
 
 export async function findSale(till: Till, typed: string): Promise<FoundSale> {

@@ -12,7 +12,7 @@ import { payWithCode, readPaymentCode } from '../shared/payment-code.ts';
 import { openNotes } from '../shared/payment-details.ts';
 import { routeTo } from '../shared/routing.ts';
 import { signerOf } from '../shared/secrets.ts';
-import { chargeOf, type Decline, type Sale, saleText } from './sale.ts';
+import { chargeOf, type Decline, type Sale } from './sale.ts';
 import type { Till } from './session.ts';
 
 const t = defineMessages(
@@ -47,7 +47,7 @@ async function pullOf(till: Till, sale: Sale, request: string, text: string): Pr
   const [route, on] = await Promise.all([routeOf(sale, customer), ledgerAt(bankOf(customer))]);
   const code = readPaymentCode(text, await on.chain());
   const sum = { asset: sale.unit.asset, amount: chargeOf(sale) };
-  const payment = payWithCode(code, { ...sum, to: shop, remittance: saleText(till, sale, true) });
+  const payment = payWithCode(code, { ...sum, to: shop, remittance: sale.number });
   const notes = openNotes(customer, shop, { payee_name: till.shop || undefined, request });
   const signed = await on.client.sign([payment, ...notes], [await signerOf(code.seed)]);
   const pull = { type: 'PullCode', from: shop, to: customer, ...sum, request, transfer: fromHex(signed.hex) } as const;

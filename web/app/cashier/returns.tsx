@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { date, dateTime, money, shortAccount, type Unit } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledgerNow } from '../shared/ledger.ts';
+import { ledger, ledgerNow } from '../shared/ledger.ts';
 import {
   Badge,
   Button,
@@ -19,14 +19,14 @@ import {
 } from '../shared/ui/index.ts';
 import { type CardStanding, hasPrintedCards, loadCard } from './card-standing.ts';
 import { cardAssetsOf } from './catalogue.ts';
-import { type FoundSale, findSale, isSaleNumber } from './find-sale.ts';
+import { findOwnNumber, type FoundSale, findSale, isSaleNumber } from './find-sale.ts';
 import { COUNTER_TENDERS, counterPaid, counterRest, type SaleRecord } from './journal.ts';
 import { ReceiptSheet } from './receipt.tsx';
 import { RefundSheet, type RefundTarget } from './refund.tsx';
-import type { Sale } from './sale.ts';
+import { type Sale, tagIn } from './sale.ts';
 import type { Till } from './session.ts';
 import type { Refundable } from './standing.ts';
-import type { Redemption } from './takings.ts';
+import { type Redemption, returnsEnd } from './takings.ts';
 import { reverse } from './undo.ts';
 import { VoidSale } from './void.tsx';
 import { tenderNames, words } from './words.ts';
@@ -39,6 +39,7 @@ const t = defineMessages(
     none: 'No sale has this number',
     noneHint:
       'A sale that was paid only in cash or by card terminal is found only at its own till, until that is revoked.',
+    choose: 'These sales have this number of your own. Choose one.',
     returned: 'Returned',
     tooLate: (day: string) => `Returns ended on ${day}`,
     returnOne: 'Return',
@@ -67,6 +68,7 @@ const t = defineMessages(
     find: '查找订单',
     none: '没有找到该单号',
     noneHint: '仅用现金或刷卡支付的订单，在原收银台停用前只能在该台查到。',
+    choose: '以下订单使用了该自有单号，请选择。',
     returned: '已退券',
     tooLate: (day) => `退货期已于 ${day} 截止`,
     returnOne: '退券',
@@ -97,7 +99,13 @@ const voucherFacts = (redemptions: Redemption[]) =>
 const isReturnable = ({ status, reversible_until }: Redemption): boolean =>
   status === 'redeemed' && Number(reversible_until) > ledgerNow();
 
-export function Returns({ till, number, onFind }: { till: Till; number: string; onFind: (number: string) => void }) {
+interface ReturnsProps {
+  till: Till;
+  number: string;
+  onFind: (number: string) => void;
+}
+
+export function Returns({ till, number, onFind }: ReturnsProps) {
   const [typed, setTyped] = useState(isSaleNumber(number) ? number : '');
   const [searches, setSearches] = useState(0);
   const find = (): void => {
@@ -114,7 +122,7 @@ export function Returns({ till, number, onFind }: { till: Till; number: string; 
           </Button>
         </Form>
       </section>
-      {number && <SaleToReturn key={`${number}:${searches}`} till={till} number={number} />}
+      {number && <SaleToReturn key={`${number}:${searches}`} till={till} number={number} onFind={onFind} />}
     </div>
   );
 }
@@ -132,30 +140,61 @@ interface PartProps {
 /** `cardAssets` are the vouchers that take partial refunds. */
 type SaleInParts = FoundSale & { cardAssets: string[]; cards: (CardStanding & { unit: Unit })[] };
 
-async function loadParts(till: Till, number: string): Promise<SaleInParts> {
-  const sale = await findSale(till, number);
+const isEmpty = ({ redemptions, payments, records }: FoundSale): boolean =>
+  redemptions.length + payments.length + records.length === 0;
+
+/** The sale with a number, and the sales among which the cashier must choose if it is the shop's own number. */
+async function search(till: Till, number: string) {
+  const [sale, choices] = await Promise.all([findSale(till, number), findOwnNumber(till, number)]);
+  const only = isEmpty(sale) && choices.length === 1 ? choices[0] : undefined;
+  if (only) return { sale: await loadParts(till, await findSale(till, only.number)), choices: [] };
+  return { sale: await loadParts(till, sale), choices };
+}
+
+async function loadParts(till: Till, sale: FoundSale): Promise<SaleInParts> {
   const cards = sale.records.flatMap(({ sale: { cards, unit } }) =>
     cards.map(async (card) => ({ ...(await loadCard(till, card)), unit })),
   );
+  const withEnd = async (each: Redemption): Promise<Redemption> => {
+    const { terms } = await ledger.get('/v1/vouchers/{asset}', { path: { asset: each.asset } });
+    return { ...each, reversible_until: String(returnsEnd(Number(each.at), terms)) };
+  };
   return {
     ...sale,
+    redemptions: await Promise.all(sale.redemptions.map(withEnd)),
     cards: await Promise.all(cards),
     cardAssets: sale.redemptions.length > 0 && (await hasPrintedCards()) ? await cardAssetsOf(sale.redemptions) : [],
   };
 }
 
-function SaleToReturn({ till, number }: { till: Till; number: string }) {
+function SaleToReturn({ till, number, onFind }: ReturnsProps) {
   const [task, setTask] = useState<Task>();
   const [round, setRound] = useState(0);
   // Each task begins from a fresh reading, so nothing is offered on the amounts from before the last one.
-  const found = useLoad(() => loadParts(till, number), [number, round]);
+  const found = useLoad(() => search(till, number), [number, round]);
   const close = (): void => {
     setTask(undefined);
     setRound(round + 1);
   };
   return (
     <>
-      <Loaded of={found}>{(sale) => <SaleParts till={till} sale={sale} onTask={setTask} />}</Loaded>
+      <Loaded of={found}>
+        {({ sale, choices }) => (
+          <>
+            {choices.length > 0 && (
+              <section class="card stack">
+                <p>{t.choose}</p>
+                <ul class="list">
+                  {choices.map(({ number: full, at }) => (
+                    <Row key={full} title={<Text>{full}</Text>} detail={dateTime(at)} onClick={() => onFind(full)} />
+                  ))}
+                </ul>
+              </section>
+            )}
+            {!(choices.length > 0 && isEmpty(sale)) && <SaleParts till={till} sale={sale} onTask={setTask} />}
+          </>
+        )}
+      </Loaded>
       {task?.kind === 'return' && <ReturnVouchers till={till} redemptions={task.redemptions} onClose={close} />}
       {task?.kind === 'refund' && <RefundSheet till={till} target={task.target} onClose={close} />}
       {task?.kind === 'receipt' && <ReceiptSheet till={till} sale={task.sale} onClose={() => setTask(undefined)} />}
@@ -166,7 +205,7 @@ function SaleToReturn({ till, number }: { till: Till; number: string }) {
 
 function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
   const { number, redemptions, payments, records, cardAssets, cards } = sale;
-  if (redemptions.length + payments.length + records.length === 0) {
+  if (isEmpty(sale)) {
     return (
       <Empty icon="search" title={t.none}>
         {t.noneHint}
@@ -174,6 +213,8 @@ function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
     );
   }
   const returnable = redemptions.filter(isReturnable);
+  // A number without a tag can have been used again, for another customer.
+  const isOneSale = tagIn(number ?? '') !== undefined || new Set(returnable.map(({ holder }) => holder)).size === 1;
   const forDesk = payments.find(({ left, payment }) => left > 0n && !till.refundAssets.includes(payment.asset));
   return (
     <section class="card stack">
@@ -205,7 +246,7 @@ function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
       {cards.some(({ status }) => status === 'unused') && <Notice tone="warning">{t.soldCards}</Notice>}
       {forDesk && <Notice>{forDesk.payment.unit.kind === 'points' ? t.pointsHint : t.refundHint}</Notice>}
       {!till.canReverse && returnable.length > 0 && <Notice tone="warning">{t.notAllowed}</Notice>}
-      {till.canReverse && returnable.length > 1 && (
+      {till.canReverse && returnable.length > 1 && isOneSale && (
         <Button kind="primary" icon="undo" block onClick={() => onTask({ kind: 'return', redemptions: returnable })}>
           {t.returnAll}
         </Button>

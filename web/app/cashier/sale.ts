@@ -123,13 +123,13 @@ export type Step =
   | { name: 'paid' };
 
 export interface Sale {
-  /** Unique, which a typed number need not be. */
+  /** Unique, which a number from before release 0.5.0 need not be. */
   id: string;
   /** Counts the steps taken on this device, so that a tab with an outdated sale cannot overwrite a newer one. */
   revision: number;
   number: string;
-  /** Whether the cashier typed the number, in which case it may already be in use. */
-  isNumberTyped: boolean;
+  /** The shop's own number, as the cashier typed it. */
+  ownNumber?: string;
   /** What the bill is in: the currency, or the shop's points. */
   unit: Unit;
   /** The currency with which the next sale starts. */
@@ -157,14 +157,27 @@ function newSaleNumber(tag: string): string {
   return `${day}-${tag}-${Array.from(randomBytes(6), (byte) => ALPHABET.charAt(byte % ALPHABET.length)).join('')}`;
 }
 
-export const tagIn = (number: string): string | undefined => /^\d{4}-([0-9A-F]{4})-[0-9A-Z]{6}$/.exec(number)?.[1];
+/** The end of every number that a till makes: a separator, the till's tag and the random part. */
+const NUMBER_END_LENGTH = 12;
 
-/**
- * The text of a sale's payment or request, by which the node knows its till. A typed number lacks the till's tag, so the
- * text ends with it. With a payment code, the end-to-end id is the code's reference, so the text also has the number.
- */
-export function saleText({ tag }: { tag: string }, { number }: Sale, isByCode: boolean): string {
-  return [...(isByCode ? [number] : []), ...(tagIn(number) ? [] : [`till ${tag}`])].join(' · ');
+/** Only a number with a tag is known to be unique. Programs, and tills before release 0.5.0, can use any number. */
+export const tagIn = (number: string): string | undefined =>
+  /^(?:\d{4}-|.+\/)([0-9A-F]{4})-[0-9A-Z]{6}$/s.exec(number)?.[1];
+
+/** What fits into a sale number of the shop's own number: all of it, or its end. */
+export function shortOwnNumber(typed: string): string {
+  const characters = [...typed.replaceAll('·', '').trim()].slice(-SALE_NUMBER_BYTES_MAX);
+  while (byteLength(characters.join('')) > SALE_NUMBER_BYTES_MAX - NUMBER_END_LENGTH) characters.shift();
+  return characters.join('');
+}
+
+export const ownNumberIn = (number: string): string | undefined =>
+  tagIn(number) && number.slice(-NUMBER_END_LENGTH).startsWith('/') ? number.slice(0, -NUMBER_END_LENGTH) : undefined;
+
+/** The shop's own numbers can repeat, so one only takes the place of the date: 1001/9F3A-K7M2QX. */
+export function withOwnNumber({ tag }: { tag: string }, sale: Sale, ownNumber: string): Sale {
+  const [own, generated] = [shortOwnNumber(ownNumber), newSaleNumber(tag)];
+  return { ...sale, ownNumber, number: own ? `${own}/${generated.slice(1 - NUMBER_END_LENGTH)}` : generated };
 }
 
 export const byteLength = (text: string): number => new TextEncoder().encode(text).length;
@@ -176,7 +189,6 @@ export function newSale({ tag }: { tag: string }, currency: Unit): Sale {
     id: newNonce(),
     revision: 0,
     number: newSaleNumber(tag),
-    isNumberTyped: false,
     unit: currency,
     currency,
     total: '',

@@ -50,7 +50,7 @@ async function findCards(shop: Reader, number: string, payment: Payment): Promis
   );
   if (vouchers.length === 0) return [];
   const paidAt = Number(payment.time);
-  // A typed sale number can be used again after a day.
+  // A number without a tag can be used again after a day.
   const from = tagIn(number) ? 0 : paidAt - DAY;
   const isOfSale = (created: number): boolean => created >= from && created < paidAt + CLOCK_MARGIN;
   const listed = (await cardsOfSale(shop, number, from)).filter(

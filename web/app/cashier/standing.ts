@@ -5,7 +5,7 @@ import { ledger, ledgerNow } from '../shared/ledger.ts';
 import { unfinished } from '../shared/once.ts';
 import { type CardStanding, isEnded, loadCard } from './card-standing.ts';
 import { type AppliedVoucher, atBill, type Sale, type SalePayment, withPayment } from './sale.ts';
-import { isRefund, loadBookings, type Payment, type Reader, sum } from './takings.ts';
+import { isRefund, loadBookings, type Payment, type Reader, returnsEnd, sum } from './takings.ts';
 
 const t = defineMessages(
   { missing: 'This service no longer has the sale’s payment, so the till cannot tell whether it was refunded.' },
@@ -57,7 +57,7 @@ async function loadVoucher(voucher: AppliedVoucher): Promise<VoucherStanding> {
   const shown = await ledger.find('/v1/shown/{code}', { path: { code: voucher.code } });
   if (!shown) return { ...voucher, status: 'final', left: voucher.paid };
   if (shown.status !== 'redeemed') return { ...voucher, status: 'returned', left: '0' };
-  const until = Number(shown.redeemed_at) + Number(shown.terms.reversible);
+  const until = returnsEnd(Number(shown.redeemed_at), shown.terms);
   return { ...voucher, status: until > ledgerNow() ? 'returnable' : 'final', left: shown.paid ?? voucher.paid };
 }
 

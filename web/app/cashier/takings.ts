@@ -34,6 +34,10 @@ export function startOfDay(daysAgo = 0): number {
   return new Date(now.getFullYear(), now.getMonth(), now.getDate() - daysAgo).getTime();
 }
 
+/** The ledger would also give back an expired voucher, but that gives the customer nothing. */
+export const returnsEnd = (redeemedAt: number, { reversible, until }: Api['VoucherTerms']): number =>
+  Math.min(redeemedAt + Number(reversible), Number(until));
+
 /** Redemptions at the shop or of its campaigns, newest first. */
 export async function loadRedemptions(
   { account, client }: Reader,
@@ -64,9 +68,9 @@ const PAYMENT_KINDS: string[] = ['transfer', 'payout', 'standing-order', 'direct
 export const isReceived = ({ direction, kind, counterparty }: Api['Booking']): boolean =>
   direction === 'credit' && counterparty !== undefined && PAYMENT_KINDS.includes(kind);
 
-/** A payment by code has the code's reference as its end-to-end id, and the sale number in its text: see `saleText`. */
+/** A payment by code has the code's reference as its end-to-end id, and the sale number as its remittance text. */
 export const saleNumberOf = ({ end_to_end_id: id, remittance }: Api['Booking']): string | undefined =>
-  (id !== undefined && /^[0-9a-f]{32}$/.test(id) && remittance?.replace(/(^| · )till [0-9A-F]{4}$/, '')) || id;
+  id !== undefined && /^[0-9a-f]{32}$/.test(id) && remittance ? remittance : id;
 
 export const isRefund = (booking: Api['Booking']): boolean =>
   booking.direction === 'debit' && booking.kind === 'return';

@@ -1,5 +1,5 @@
 // Reads the shop's gift cards, and refunds or replaces one.
-import { idempotencyKey, type Instruction } from '@syndic/sdk';
+import { type Api, idempotencyKey, type Instruction } from '@syndic/sdk';
 import { cashKeyOf, loadCardHistory } from '../cashier/card-history.ts';
 import { refundInstruction } from '../cashier/refund-instruction.ts';
 import { byteLength, SALE_NUMBER_BYTES_MAX, tagIn } from '../cashier/sale.ts';
@@ -49,6 +49,16 @@ export async function wasCancelledForCash(shop: Shop, { card, status, ended, cre
   return cancellations.some((each) => each.card === card && each.isForCash);
 }
 
+/** Whether the till's record of a card's sale has a payment. A number without a tag may be another sale's too. */
+async function isRecordedPayment(shop: Shop, sold: Card, { time, counterparty }: Api['Booking']): Promise<boolean> {
+  const { records } = await loadTillRecords(shop, Number(sold.created) - DAY);
+  return salesIn(records).some(
+    ({ record: { sale } }) =>
+      sale.cards.some(({ gift }) => gift === sold.card) &&
+      sale.payments.some(({ at, payer }) => at === Number(time) && payer === counterparty),
+  );
+}
+
 /** The one wallet payment that bought a card, if it can take the card's balance back for certain. */
 export async function findPurchase(shop: Shop, card: Card): Promise<Refundable | undefined> {
   const sold = card.replaces ? await findCard(card.replaces) : card;
@@ -60,6 +70,7 @@ export async function findPurchase(shop: Shop, card: Card): Promise<Refundable |
   const [paid, ...others] = ofDay.filter((each) => isSalePayment(each) && saleNumberOf(each) === sold.sale);
   const counterparty = paid?.counterparty;
   if (!paid || !counterparty || others.length > 0) return undefined;
+  if (sold.till && !tagIn(sold.sale) && !(await isRecordedPayment(shop, sold, paid))) return undefined;
   // A bank on another ledger could refuse the refund after the card is cancelled.
   if (await isProxyAccount(client, counterparty)) return undefined;
   const payment = { ...paid, unit: { asset, decimals: card.decimals } };

@@ -2,8 +2,8 @@
 
 mod vouchers;
 
-use super::tills::{SaleTexts, Tills};
-use super::{given, too_many};
+use super::tills::{Tills, sale_number, tag_in};
+use super::too_many;
 use crate::Service;
 use crate::billing::fees::offers::offers_of;
 use crate::failure::Failure;
@@ -182,33 +182,33 @@ impl<'a> LedgerLines<'a> {
 
     /// Where a request was made. `sale` stands in for its reference if this node has neither its state nor its transaction.
     fn origin_of_request(&self, id: PaymentId, sale: Option<String>) -> Result<Origin, Failure> {
-        let read = |request: &PaymentRequest| {
-            SaleTexts::read(given(request.reference.as_str()).as_deref(), Some(request.note.as_str()))
-        };
-        let texts = match self.service.shared.store.state(&StateKey::Request(id))? {
+        let read =
+            |request: &PaymentRequest| sale_number(Some(request.reference.as_str()), Some(request.note.as_str()));
+        let sale = match self.service.shared.store.state(&StateKey::Request(id))? {
             Some(StateValue::Request(state)) => read(&state.request),
             _ => match Content::read(self.service, id.transaction)?.as_ref().and_then(|own| own.instruction(id)) {
                 Some(Instruction::RequestCreate(request)) => read(request),
-                _ => SaleTexts::read(sale.as_deref(), None),
+                _ => sale,
             },
         };
-        let channel = if texts.till.is_some() { SaleChannel::Till } else { SaleChannel::Online };
-        Ok(Origin { channel, sale: texts.number, till: texts.till })
+        let till = sale.as_deref().and_then(tag_in);
+        Ok(Origin { channel: if till.is_some() { SaleChannel::Till } else { SaleChannel::Online }, sale, till })
     }
 
-    fn origin_of_sale(&self, content: &Content, payment: &Payment, texts: SaleTexts) -> Result<Origin, Failure> {
+    fn origin_of_sale(&self, content: &Content, payment: &Payment, sale: Option<String>) -> Result<Origin, Failure> {
         if let Some(Instruction::RequestPay { request, .. }) = content.instruction(payment.id.instruction) {
-            return self.origin_of_request(*request, texts.number);
+            return self.origin_of_request(*request, sale);
         }
+        let till = sale.as_deref().and_then(tag_in);
         let channel = match payment.kind {
             PaymentKind::Offer | PaymentKind::Auction => SaleChannel::Market,
             PaymentKind::DirectDebit => SaleChannel::DirectDebit,
             PaymentKind::Hold => SaleChannel::Online,
-            _ if texts.till.is_some() => SaleChannel::Till,
+            _ if till.is_some() => SaleChannel::Till,
             PaymentKind::Request => SaleChannel::Online,
             _ => SaleChannel::Transfer,
         };
-        Ok(Origin { channel, sale: texts.number, till: texts.till })
+        Ok(Origin { channel, sale, till })
     }
 
     fn payment(&self, content: &Content, payment: &Payment, depth: u8) -> Result<Option<ShopLine>, Failure> {
@@ -229,10 +229,9 @@ impl<'a> LedgerLines<'a> {
         let mut line = ShopLine::new(payment.id.to_string(), time, kind, AssetText(asset), Whole(amount.get()));
         let references = &payment.references;
         line.customer = other.map(AccountText);
-        let texts = SaleTexts::read(references.end_to_end_id.as_deref(), references.remittance.as_deref());
-        line.sale.clone_from(&texts.number);
+        line.sale = sale_number(references.end_to_end_id.as_deref(), references.remittance.as_deref());
         line.end_to_end_id.clone_from(&references.end_to_end_id);
-        line.text.clone_from(&texts.text);
+        line.text.clone_from(&references.remittance);
         let order = references.order.as_ref();
         let award = order.filter(|order| asset_kind == AssetKind::Points && order.run.as_str() == AWARD_RUN);
         if other.is_some_and(|other| self.fee_accounts.contains(&other)) {
@@ -254,7 +253,7 @@ impl<'a> LedgerLines<'a> {
         } else if is_credit && other != Some(self.shop) && is_sale(payment) {
             line.kind = ShopLineKind::Sale;
             line.tender = Some(SaleTender::Wallet);
-            self.origin_of_sale(content, payment, texts)?.write_to(&mut line);
+            self.origin_of_sale(content, payment, line.sale.take())?.write_to(&mut line);
             // A refund cannot take back what the market has delivered.
             if line.channel != Some(SaleChannel::Market) {
                 line.refundable = self.refundable(content, payment)?;

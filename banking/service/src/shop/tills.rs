@@ -1,4 +1,4 @@
-//! Which of a shop's tills did something. A till's tag is the end of its key, and marks each of its sales.
+//! Which of a shop's tills did something. A till's tag is the end of its key, and is part of its sale numbers.
 
 use crate::Service;
 use crate::failure::Failure;
@@ -21,42 +21,26 @@ pub(super) fn tag_of(key: &str) -> String {
     key.get(key.len().saturating_sub(4)..).unwrap_or_default().to_uppercase()
 }
 
-/// The tag in a sale number that a till has made, such as `1227-9F3A-K7M2QX`.
+/// The tag in a sale number that a till has made: `1227-9F3A-K7M2QX`, or `1001/9F3A-K7M2QX` with the shop's own number. Only such
+/// a number is known to be unique.
 pub(super) fn tag_in(number: &str) -> Option<String> {
-    let [day, tag, random] = number.split('-').collect::<Vec<_>>()[..] else { return None };
-    (has_digits(day, 4, 10) && has_digits(tag, 4, 16) && has_digits(random, 6, 36)).then(|| tag.to_owned())
+    let has = |text: &str, length: usize, radix: u32| {
+        text.len() == length && text.chars().all(|each| each.is_digit(radix) && !each.is_lowercase())
+    };
+    let own = number.rsplit_once('/').filter(|(own, _)| !own.is_empty());
+    let (_, end) = own.or_else(|| number.split_once('-').filter(|(day, _)| has(day, 4, 10)))?;
+    let (tag, random) = end.split_once('-')?;
+    (has(tag, 4, 16) && has(random, 6, 36)).then(|| tag.to_owned())
 }
 
-fn has_digits(text: &str, length: usize, radix: u32) -> bool {
-    text.len() == length && text.chars().all(|each| each.is_digit(radix) && !each.is_lowercase())
-}
-
-/// The texts of a payment or a payment request, divided into what they say.
-pub(super) struct SaleTexts {
-    pub(super) number: Option<String>,
-    /// The tag of the till that made the sale.
-    pub(super) till: Option<String>,
-    /// The remittance text, unless a till wrote it.
-    pub(super) text: Option<String>,
-}
-
-impl SaleTexts {
-    /// The id is the sale number, except with a payment code: there it is the code's reference, and the number is in the text.
-    /// A number that the cashier typed has no tag, so the text then ends with one: `till 9F3A`, or `A17 · till 9F3A`.
-    pub(super) fn read(id: Option<&str>, text: Option<&str>) -> Self {
-        let by_till =
-            |number: Option<&str>, tag: String| Self { number: number.map(str::to_owned), till: Some(tag), text: None };
-        if let Some(text) = text {
-            let (number, mark) = text.rsplit_once(" · ").map_or((id, text), |(number, mark)| (Some(number), mark));
-            if let Some(tag) = mark.strip_prefix("till ").filter(|tag| has_digits(tag, 4, 16)) {
-                return by_till(number, tag.to_owned());
-            }
-            if let Some(tag) = tag_in(text).filter(|_| id.is_some_and(|id| id.len() == CODE_REFERENCE_LENGTH)) {
-                return by_till(Some(text), tag);
-            }
-        }
-        Self { number: id.map(str::to_owned), till: id.and_then(tag_in), text: text.map(str::to_owned) }
-    }
+/// The sale number of a payment or a payment request. It is the end-to-end id, except with a payment code: there the id is the
+/// code's reference, and the number is the text.
+pub(super) fn sale_number(id: Option<&str>, text: Option<&str>) -> Option<String> {
+    let is_by_code = id.is_some_and(|id| id.len() == CODE_REFERENCE_LENGTH && tag_in(id).is_none());
+    text.filter(|text| is_by_code && tag_in(text).is_some())
+        .or(id)
+        .filter(|number| !number.is_empty())
+        .map(str::to_owned)
 }
 
 /// The sale number with which a till begins the note of a card or a link.

@@ -235,8 +235,8 @@ fn the_books_do_not_judge_by_the_form_of_an_id_and_do_not_change_with_age() {
     office.run(&format!("{transfer} --remittance Catering $ALICE")).done();
     assert_eq!(newest(["channel", "sale", "text"]), format!("transfer {id} Catering"));
 
-    office.run(&format!("{transfer} --remittance 'A17 · till 9F3A' --allow-similar $ALICE")).done();
-    assert_eq!(newest(["channel", "sale", "till"]), "till A17 9F3A");
+    office.run(&format!("{transfer} --remittance A17/9F3A-K7M2QX --allow-similar $ALICE")).done();
+    assert_eq!(newest(["channel", "sale", "till"]), "till A17/9F3A-K7M2QX 9F3A");
 
     campaign(&office, "TEA", SHOP, "--worth '5 EUR'", "2");
     campaign(&office, "CARD", SHOP, "--balance EUR", "30");
@@ -273,7 +273,7 @@ fn a_sale_on_the_market_offers_no_refund() {
 #[test]
 fn a_sale_keeps_its_channel_after_the_ledger_has_deleted_its_request() {
     let office = Office::open();
-    for (invoice, note) in [("A17", "till 9F3A"), ("WEB-1", "Open till late")] {
+    for (invoice, note) in [("9f2b8c1d9e4a4b7c8d6e5f4a3b2c1d0f", "A-17/9F3A-K7M2QX"), ("A-17", "Books")] {
         let create = format!("syndic request create EUR 3 --to {SHOP} --invoice {invoice} --note '{note}' --for 5m");
         let request = text(&office.json(&format!("{create} $BOB --json")), "request");
         office.run(&format!("syndic request pay {request} --by $EMPLOYER $ALICE")).done();
@@ -284,7 +284,7 @@ fn a_sale_keeps_its_channel_after_the_ledger_has_deleted_its_request() {
         let lines = report(&office, &period)["lines"].clone();
         Vec::from_iter(lines.as_array().unwrap().iter().map(|line| figures(line, ["channel", "sale", "till", "text"])))
     };
-    let expected = ["online WEB-1 - Open till late", "till A17 9F3A -"];
+    let expected = ["online A-17 - Books", "till A-17/9F3A-K7M2QX 9F3A -"];
     assert_eq!(sales(), expected);
     for _ in 0..3 {
         office.advance_days(150);

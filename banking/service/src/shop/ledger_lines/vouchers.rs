@@ -288,10 +288,12 @@ impl LedgerLines<'_> {
     pub(in crate::shop) fn cards_paid_out(&self, lines: &[ShopLine]) -> Result<Vec<ShopLine>, Failure> {
         let sales = lines.iter().filter(|line| line.kind == ShopLineKind::Sale && line.voucher.is_none());
         let mut sales = Vec::from_iter(sales);
-        // The largest payment of a sale comes last, and so stays in the map.
+        // The largest payment of a sale comes last, and so stays in the map. A number without a tag may be another sale's too.
         sales.sort_by_key(|line| line.amount);
-        let sales: BTreeMap<&str, &ShopLine> =
-            sales.into_iter().filter_map(|line| Some((line.sale.as_deref()?, line))).collect();
+        let sales: BTreeMap<&str, &ShopLine> = sales
+            .into_iter()
+            .filter_map(|line| Some((line.sale.as_deref().filter(|sale| tag_in(sale).is_some())?, line)))
+            .collect();
         // Only a till's record names a card that was sold as a link.
         let sold = lines.iter().filter(|line| line.kind == ShopLineKind::CardSold);
         let mut cards: BTreeSet<String> = sold.filter_map(|line| line.code.clone()).collect();
