@@ -53,7 +53,7 @@ startTest(
     await fill(desk, 'Name on the card', 'Weekend');
     await press(desk, 'Create campaign');
     const wallet = await newTab(link(desk, 'Open as the customer'));
-    await press(wallet, /^(Claim|Add to my)/);
+    await button(wallet, /^(Claim|Add to my)/).first().click();
     await shows(wallet, 'It is in your wallet');
     await wallet.goto(`${node.url}/start/${chain.slice(0, 8)}-customer/start`);
     await wallet.waitForURL(({ pathname }) => pathname.endsWith('/wallet'));
