@@ -24,7 +24,7 @@ browserTest('two sales with the same own number stay apart at the tills and in t
   await enterCode(back, code.text, '30');
   await shows(back, 'Paid €30.00');
   const [forCard, forBook] = await Promise.all([saleNumber(front), saleNumber(back)]);
-  assert.match(forBook, /^1001\/[0-9A-F]{4}-\w{6}$/);
+  assert.match(forBook, /^1001~[0-9A-F]{4}-\w{6}$/);
 
   await press(front, 'Next sale');
   await findSale(front, '1001');

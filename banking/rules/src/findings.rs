@@ -109,7 +109,9 @@ pub const fn obstacle_text(obstacle: VoucherObstacle) -> &'static str {
         VoucherObstacle::HolderRestricted => "the holder is frozen or closed",
         VoucherObstacle::Expired => "it has expired",
         VoucherObstacle::BudgetSpent => "the rest of its budget is too small",
-        VoucherObstacle::HolderLimit => "the holder has redeemed as many as one account may",
+        VoucherObstacle::HolderLimit => {
+            "one account may redeem only a limited number, which the holder's vouchers exceed"
+        }
         VoucherObstacle::ShopClosed => "the shop's account is closed",
         VoucherObstacle::FundClosed => "its funding account is closed",
         _ => "a redemption would be refused",

@@ -154,7 +154,9 @@ export interface Sale {
 function newSaleNumber(tag: string): string {
   const now = new Date(ledgerNow());
   const day = [now.getMonth() + 1, now.getDate()].map((part) => String(part).padStart(2, '0')).join('');
-  return `${day}-${tag}-${Array.from(randomBytes(6), (byte) => ALPHABET.charAt(byte % ALPHABET.length)).join('')}`;
+  const random = Array.from(randomBytes(6), (byte) => ALPHABET.charAt(byte % ALPHABET.length)).join('');
+  // A number with only digits could be an invoice's.
+  return /[A-Z]/.test(random) ? `${day}-${tag}-${random}` : newSaleNumber(tag);
 }
 
 /** The end of every number that a till makes: a separator, the till's tag and the random part. */
@@ -162,7 +164,7 @@ const NUMBER_END_LENGTH = 12;
 
 /** Only a number with a tag is known to be unique. Programs, and tills before release 0.5.0, can use any number. */
 export const tagIn = (number: string): string | undefined =>
-  /^(?:\d{4}-|.+\/)([0-9A-F]{4})-[0-9A-Z]{6}$/s.exec(number)?.[1];
+  /^(?:(?:0[1-9]|1[0-2])\d\d-|.+~)(?=[\d-]*[A-Z])([0-9A-F]{4})-[0-9A-Z]{6}$/s.exec(number)?.[1];
 
 /** What fits into a sale number of the shop's own number: all of it, or its end. */
 export function shortOwnNumber(typed: string): string {
@@ -172,12 +174,12 @@ export function shortOwnNumber(typed: string): string {
 }
 
 export const ownNumberIn = (number: string): string | undefined =>
-  tagIn(number) && number.slice(-NUMBER_END_LENGTH).startsWith('/') ? number.slice(0, -NUMBER_END_LENGTH) : undefined;
+  tagIn(number) && number.slice(-NUMBER_END_LENGTH).startsWith('~') ? number.slice(0, -NUMBER_END_LENGTH) : undefined;
 
-/** The shop's own numbers can repeat, so one only takes the place of the date: 1001/9F3A-K7M2QX. */
+/** The shop's own numbers can repeat, so one only takes the place of the date: 1001~9F3A-K7M2QX. */
 export function withOwnNumber({ tag }: { tag: string }, sale: Sale, ownNumber: string): Sale {
   const [own, generated] = [shortOwnNumber(ownNumber), newSaleNumber(tag)];
-  return { ...sale, ownNumber, number: own ? `${own}/${generated.slice(1 - NUMBER_END_LENGTH)}` : generated };
+  return { ...sale, ownNumber, number: own ? `${own}~${generated.slice(1 - NUMBER_END_LENGTH)}` : generated };
 }
 
 export const byteLength = (text: string): number => new TextEncoder().encode(text).length;

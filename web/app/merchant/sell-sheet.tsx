@@ -37,6 +37,7 @@ const t = defineMessages(
     tooLong: 'The auction must end at least an hour before the voucher expires.',
     total: 'You receive if all are sold',
     ends: 'Ends',
+    limited: (most: number) => `Each customer can use only ${most}, and is warned before buying more.`,
     parts: 'Customers can buy any number of them. You can withdraw the rest at any time.',
     cardParts: 'Customers can buy any part of the value at this rate. You can withdraw the rest at any time.',
     binding: 'The highest bidder wins. You can withdraw the auction only until the first bid.',
@@ -63,6 +64,7 @@ const t = defineMessages(
     tooLong: '拍卖须在卡券过期前至少 1 小时结束。',
     total: '全部售出可得',
     ends: '截止时间',
+    limited: (most) => `每位顾客限用 ${most} 张，多买时会收到提示。`,
     parts: '顾客可购买任意张数，未售出的部分可随时下架。',
     cardParts: '顾客可按此比例购买任意金额，未售出的部分可随时下架。',
     binding: '价高者得。有人出价后不能再下架。',
@@ -157,6 +159,7 @@ export function SellSheet(props: Props) {
           ]}
         />
         <p class="muted small">{isAuction ? t.binding : isCard ? t.cardParts : t.parts}</p>
+        {!isAuction && !isCard && terms.per_holder && <p class="muted small">{t.limited(terms.per_holder)}</p>}
         {terms.budget !== undefined && <Notice tone="warning">{t.budget}</Notice>}
         <ErrorNotice error={start.error} />
         <Button type="submit" kind="primary" block busy={start.busy}>

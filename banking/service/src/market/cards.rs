@@ -21,6 +21,7 @@ use syndic_types::asset::AssetCode;
 use syndic_types::instruction::{Actor, PaymentId};
 use syndic_types::numbers::Amount;
 use syndic_types::state::{StateKey, StateValue};
+use syndic_types::voucher::Worth;
 
 const fn named(obstacle: Obstacle) -> VoucherObstacle {
     match obstacle {
@@ -98,6 +99,27 @@ impl Cards<'_> {
         }
         Ok(card)
     }
+
+    /// The card of some units that are on sale. With them, the buyer may have more than one account can redeem.
+    fn on_sale(&self, asset: AssetCode, buyer: Option<AccountId>, units: Amount) -> Result<VoucherCard, Failure> {
+        let mut card = self.card(asset, buyer, units)?;
+        let terms = kind_of(self.service, asset)?.terms;
+        let Some(most) = terms.per_holder.filter(|_| terms.worth != Worth::Balance && buyer != Some(terms.fund)) else {
+            return Ok(card);
+        };
+        let mut total = units;
+        for key in
+            buyer.into_iter().flat_map(|own| [StateKey::Holding(own, asset), StateKey::VoucherHolder(own, asset)])
+        {
+            total = total.saturating_add(match self.view.snapshot.get(&key)? {
+                Some(StateValue::Holding(own)) => own.available.saturating_add(own.held.get()).get(),
+                Some(StateValue::VoucherHolder(own)) => own.redeemed.into(),
+                _ => 0,
+            });
+        }
+        card.obstacle = card.obstacle.or((total.get() > most.into()).then_some(VoucherObstacle::HolderLimit));
+        Ok(card)
+    }
 }
 
 /// What an offer or an auction gives. Nobody reserves a wanted amount, which could therefore be chosen to
@@ -135,7 +157,7 @@ pub(crate) async fn cards_on_sale(
         for (asset, units) in on_sale(&view.snapshot, sale)? {
             if view.snapshot.get(&StateKey::VoucherTerms(asset))?.is_some() {
                 let reader = Cards { service, view: &view, caller: &caller };
-                cards.push(reader.card(asset, is_known.then_some(buyer), units)?);
+                cards.push(reader.on_sale(asset, is_known.then_some(buyer), units)?);
             }
         }
         Ok(cards)
@@ -160,12 +182,14 @@ pub async fn get_availability(
         {
             return Err(Failure::not_found(format!("holder: there is no account {holder}")).with_field("holder"));
         }
-        let units = match (query.sale, holding) {
-            (Some(sale), _) => units_of_sale(&view.snapshot, sale.0, asset)?,
-            (None, Some(StateValue::Holding(own))) => own.available.saturating_add(own.held.get()),
-            _ => Amount::ZERO,
-        };
-        Cards { service, view: &view, caller: &caller }.card(asset, holder, units)
+        let cards = Cards { service, view: &view, caller: &caller };
+        match (query.sale, holding) {
+            (Some(sale), _) => cards.on_sale(asset, holder, units_of_sale(&view.snapshot, sale.0, asset)?),
+            (None, Some(StateValue::Holding(own))) => {
+                cards.card(asset, holder, own.available.saturating_add(own.held.get()))
+            }
+            _ => cards.card(asset, holder, Amount::ZERO),
+        }
     };
     service.long_read(read).await
 }

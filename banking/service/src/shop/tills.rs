@@ -21,16 +21,19 @@ pub(super) fn tag_of(key: &str) -> String {
     key.get(key.len().saturating_sub(4)..).unwrap_or_default().to_uppercase()
 }
 
-/// The tag in a sale number that a till has made: `1227-9F3A-K7M2QX`, or `1001/9F3A-K7M2QX` with the shop's own number. Only such
+/// The tag in a sale number that a till has made: `1227-9F3A-K7M2QX`, or `1001~9F3A-K7M2QX` with the shop's own number. Only such
 /// a number is known to be unique.
 pub(super) fn tag_in(number: &str) -> Option<String> {
     let has = |text: &str, length: usize, radix: u32| {
         text.len() == length && text.chars().all(|each| each.is_digit(radix) && !each.is_lowercase())
     };
-    let own = number.rsplit_once('/').filter(|(own, _)| !own.is_empty());
-    let (_, end) = own.or_else(|| number.split_once('-').filter(|(day, _)| has(day, 4, 10)))?;
+    let is_date = |day: &str| has(day, 4, 10) && ("0101"..="1231").contains(&day);
+    let own = number.rsplit_once('~').filter(|(own, _)| !own.is_empty());
+    let (_, end) = own.or_else(|| number.split_once('-').filter(|(day, _)| is_date(day)))?;
     let (tag, random) = end.split_once('-')?;
-    (has(tag, 4, 16) && has(random, 6, 36)).then(|| tag.to_owned())
+    // Invoice numbers of this shape have only digits.
+    let has_letter = end.contains(|each: char| each.is_ascii_uppercase());
+    (has(tag, 4, 16) && has(random, 6, 36) && has_letter).then(|| tag.to_owned())
 }
 
 /// The sale number of a payment or a payment request. It is the end-to-end id, except with a payment code: there the id is the

@@ -185,6 +185,25 @@ fn a_buyer_is_warned_of_a_voucher_whose_fund_is_empty() {
 }
 
 #[test]
+fn a_buyer_is_warned_of_more_vouchers_than_one_holder_may_use() {
+    let office = Office::open();
+    campaign(&office, "BUN", SHOP, "--worth '5 EUR' --per-holder 3", "2");
+    let script = format!(
+        "syndic voucher redeem BUN --from $EMPLOYER --by {SHOP} --spend 5 $ALICE $BOB
+        syndic asset mint BUN 2 --to {SHOP} $CD"
+    );
+    office.run(&script).done();
+    for (price, is_warned) in [(3, false), (4, true)] {
+        office.run(&format!("syndic offer create --from {SHOP} --give '1 BUN' --want '{price} EUR' $BOB")).done();
+        let offer = text(&get(&office, "/v1/catalogue?section=offers")["items"][0]["offer"], "offer");
+        let card = get(&office, &format!("/v1/vouchers/BUN/availability?holder={EMPLOYER}&sale={offer}"));
+        assert_eq!(figures(&card, ["status", "obstacle"]), if is_warned { "now holder-limit" } else { "now -" });
+        let said = office.run(&format!("syndic offer take {offer} --by $EMPLOYER $ALICE")).done();
+        assert_eq!(said.err.contains("BUN can be used only in part"), is_warned, "{said:?}");
+    }
+}
+
+#[test]
 fn a_set_off_is_final_and_a_card_that_is_paid_out_loses_its_points() {
     let office = Office::open();
     let points = || get(&office, &format!("/v1/shop-points?account={EMPLOYER}&from=0"));
@@ -235,8 +254,15 @@ fn the_books_do_not_judge_by_the_form_of_an_id_and_do_not_change_with_age() {
     office.run(&format!("{transfer} --remittance Catering $ALICE")).done();
     assert_eq!(newest(["channel", "sale", "text"]), format!("transfer {id} Catering"));
 
-    office.run(&format!("{transfer} --remittance A17/9F3A-K7M2QX --allow-similar $ALICE")).done();
-    assert_eq!(newest(["channel", "sale", "till"]), "till A17/9F3A-K7M2QX 9F3A");
+    office.run(&format!("{transfer} --remittance A17~9F3A-K7M2QX --allow-similar $ALICE")).done();
+    assert_eq!(newest(["channel", "sale", "till"]), "till A17~9F3A-K7M2QX 9F3A");
+
+    for invoice in ["INV/2027-000123", "INV~2027-000123", "2027-0001-00012A", "0101-2027-000123"] {
+        let pay =
+            format!("syndic transfer 3 EUR --from $EMPLOYER --to {SHOP} --end-to-end-id {invoice} --allow-similar");
+        office.run(&format!("{pay} $ALICE")).done();
+        assert_eq!(newest(["channel", "sale", "till"]), format!("transfer {invoice} -"));
+    }
 
     campaign(&office, "TEA", SHOP, "--worth '5 EUR'", "2");
     campaign(&office, "CARD", SHOP, "--balance EUR", "30");
@@ -273,7 +299,7 @@ fn a_sale_on_the_market_offers_no_refund() {
 #[test]
 fn a_sale_keeps_its_channel_after_the_ledger_has_deleted_its_request() {
     let office = Office::open();
-    for (invoice, note) in [("9f2b8c1d9e4a4b7c8d6e5f4a3b2c1d0f", "A-17/9F3A-K7M2QX"), ("A-17", "Books")] {
+    for (invoice, note) in [("9f2b8c1d9e4a4b7c8d6e5f4a3b2c1d0f", "A-17~9F3A-K7M2QX"), ("A-17", "Books")] {
         let create = format!("syndic request create EUR 3 --to {SHOP} --invoice {invoice} --note '{note}' --for 5m");
         let request = text(&office.json(&format!("{create} $BOB --json")), "request");
         office.run(&format!("syndic request pay {request} --by $EMPLOYER $ALICE")).done();
@@ -284,7 +310,7 @@ fn a_sale_keeps_its_channel_after_the_ledger_has_deleted_its_request() {
         let lines = report(&office, &period)["lines"].clone();
         Vec::from_iter(lines.as_array().unwrap().iter().map(|line| figures(line, ["channel", "sale", "till", "text"])))
     };
-    let expected = ["online A-17 - Books", "till A-17/9F3A-K7M2QX 9F3A -"];
+    let expected = ["online A-17 - Books", "till A-17~9F3A-K7M2QX 9F3A -"];
     assert_eq!(sales(), expected);
     for _ in 0..3 {
         office.advance_days(150);

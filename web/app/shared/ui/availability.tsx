@@ -12,6 +12,7 @@ const t = defineMessages(
   {
     now: 'Can be used now.',
     partly: 'Only part of its value can be used.',
+    limited: (most: number) => `You can use at most ${most}, including any that you have used or already hold.`,
     later: 'Cannot be used at present.',
     never: 'Can no longer be used.',
     notYet: (time: string) => `You can use it from ${time}.`,
@@ -21,6 +22,7 @@ const t = defineMessages(
   {
     now: '现在可用。',
     partly: '只能使用部分面值。',
+    limited: (most) => `每人限用 ${most} 张，已使用和已持有的也计算在内。`,
     later: '暂时无法使用。',
     never: '已无法使用。',
     notYet: (time) => `${time} 起可用。`,
@@ -59,6 +61,7 @@ const needsWarning = (answer: Availability): boolean => hasObstacle(answer) || a
 export function availabilityText(answer: Availability): string {
   const { status, obstacle, terms } = answer;
   if (!hasObstacle(answer)) return needsWarning(answer) ? t.unagreed : t.now;
+  if (status === 'now' && obstacle === 'holder-limit') return t.limited(terms.per_holder ?? 0);
   const reason = obstacle === 'not-yet-valid' ? t.notYet(dateTime(terms.from)) : obstacles[obstacle ?? ''];
   return [status === 'now' ? t.partly : status === 'never' ? t.never : t.later, reason].filter(Boolean).join(t.space);
 }
