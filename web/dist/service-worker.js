@@ -1,5 +1,5 @@
 const PAGES = {"cashier":["cashier","pages/cashier-BFBJ6GSY.js","pages/cashier-FRIPLGUD.js","pages/cashier-GJGFJUQ3.js","pages/cashier-PJUYBLQZ.js","pages/cashier-YKOR5XWC.js","pages/cashier.css","pages/cashier.js","pages/icon.svg"],"wallet":["wallet","pages/icon.svg","pages/wallet-3PWVZCGG.js","pages/wallet-EJ3GXGP6.js","pages/wallet-HEL4DM7V.js","pages/wallet-LQVI2CFW.js","pages/wallet-N3CCLELZ.js","pages/wallet-OSTMSAJQ.js","pages/wallet-QSY5NLZD.js","pages/wallet-SZE2IKPV.js","pages/wallet-TEZP6MHO.js","pages/wallet-TTBCHTJQ.js","pages/wallet-WEQX4WUM.js","pages/wallet.css","pages/wallet.js"]};
-const VERSION = '5d676cb7a7ef926e66de9757f6e6c788d8e65bc862b25eecbdab7e4ae71a1b31';
+const VERSION = '00076854ccd015a3b1e76b0ffb34d792c27d691bc6fa4f82cd278c694d7af89f';
 // Lets the wallet and the till open without a connection. The build puts `PAGES` and `VERSION` in front of this text.
 // The network always comes first, and answers of the API are never cached.
 /* global PAGES, VERSION, self, caches, fetch, setTimeout */

@@ -161,6 +161,33 @@ browserTest('totals and exports last month, last year and any dates in the shop�
   }
 });
 
+browserTest('a refund says what goes back to the partner whose card has paid', async ({ open }) => {
+  const [mall, shop, customer, code] = await Promise.all([
+    newMerchant({ label: 'Central Mall', funds: 5000n }),
+    newMerchant(),
+    newAccount({ funds: 2500n }),
+    sdk.generateSigner(),
+  ]);
+  const asset = await newVoucher(mall, { storedBalance: true, shops: [shop] });
+  await transfer(mall, customer.account, asset, 3000n);
+  const [from, until] = [customer.account, BigInt(Date.now() + 60_000)];
+  await send(
+    [
+      { type: 'VoucherShow', from, asset, amount: 3000n, code: code.publicKey, until },
+      { type: 'VoucherAccept', code: code.publicKey, by: shop.account, spend: 5500n, sale: 'A-8' },
+      sdk.transfer({ from, to: shop.account, asset: network.currency, amount: 2500n, endToEndId: 'A-8' }),
+    ],
+    [customer.signer, shop.signer, code],
+  );
+  const { page } = await open('merchant#/sales', { identity: shop });
+  await press(page, 'Refund');
+  await fill(page, 'Amount to refund', '40');
+  await shows(page, '€40.00 leaves your account now', '€30.00 of it goes back to the partner');
+  await press(page, 'Confirm the refund');
+  await shows(page, 'Refunded €40.00');
+  assert.equal(await balanceOf(shop.account), 1500n);
+});
+
 browserTest('a payment link accepts vouchers, and its refund goes back to each part', async ({ open }) => {
   const [shop, customer] = await Promise.all([newMerchant(), newAccount({ funds: 1300n })]);
   const card = await newVoucher(shop, { name: 'Birthday card', storedBalance: true });

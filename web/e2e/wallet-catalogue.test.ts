@@ -160,7 +160,7 @@ browserTest('rows name their shop, and are searched, sorted, filtered and paged'
   const { page } = await open('wallet#/market', { identity: buyer });
   await fill(page, SEARCH, word);
   await page.getByLabel('Sort by').selectOption('price');
-  const row = new RegExp(`5 EUR voucher.+€5 off.+Use at Kiosk ${word}.+for €4\\.00 · ends in`, 's');
+  const row = new RegExp(`5 EUR voucher.+€5 off.+Use at Kiosk ${word}.+Valid until.+for €4\\.00 · ends in`, 's');
   await eventually(async () => assert.match(await rows(page).first().innerText(), row));
   await eventually(async () => assert.equal(await rows(page).filter({ hasText: '<b>Novel</b>' }).count(), 19));
   await check(page, 'market-search');

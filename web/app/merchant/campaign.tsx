@@ -232,6 +232,7 @@ export function CampaignScreen(props: CampaignProps) {
   const stats = [
     // A gift card's stock is only a reserve, so what was issued says nothing.
     ...(campaign.kind === 'card' ? (['redeemed'] as const) : FUNNEL),
+    ...(campaign.kind === 'points' ? ['held' as const] : []),
     'stock',
     'offered',
     ...(campaign.onSale > 0n ? ['onSale' as const] : []),

@@ -30,6 +30,8 @@ export interface Campaign extends Unit {
   onSale: bigint;
   claimed: bigint;
   redeemed: bigint;
+  /** What others hold now. Conversions change it for points, so it does not follow from the other figures. */
+  held: bigint;
   /** Issued and not yet redeemed. */
   outstanding: bigint;
   /** The discounts given so far, in the voucher's currency. */
@@ -69,6 +71,8 @@ export const voucherOf = (card: Api['VoucherCard']): VoucherInfo => ({
 interface Moved {
   debit: bigint;
   credit: bigint;
+  /** Minted into the account, less what was burned from it. */
+  issued: bigint;
 }
 
 /** The sums of an account's bookings of points before a time. Each award is one, so a refresh reads only the rest. */
@@ -76,13 +80,18 @@ const movedBefore = new Map<string, Moved & { time?: number }>();
 
 async function loadMoved(shop: Shop, asset: string): Promise<Moved> {
   const key = `${shop.account}:${asset}`;
-  const before = movedBefore.get(key) ?? { debit: 0n, credit: 0n };
+  const before = movedBefore.get(key) ?? { debit: 0n, credit: 0n, issued: 0n };
   const bookings = await loadBookings(shop, { asset, from: before.time });
   const sumsUntil = (end: number): Moved => {
-    const counted = bookings.filter(({ kind, time }) => kind !== 'issuance' && Number(time) < end);
-    const total = (side: keyof Moved): bigint =>
-      before[side] + sum(counted.filter(({ direction }) => direction === side).map(({ amount }) => amount));
-    return { debit: total('debit'), credit: total('credit') };
+    const total = (side: 'debit' | 'credit', isIssuance: boolean): bigint => {
+      const own = bookings.filter(({ direction, time }) => direction === side && Number(time) < end);
+      return sum(own.filter(({ kind }) => (kind === 'issuance') === isIssuance).map(({ amount }) => amount));
+    };
+    return {
+      debit: before.debit + total('debit', false),
+      credit: before.credit + total('credit', false),
+      issued: before.issued + total('credit', true) - total('debit', true),
+    };
   };
   const time = bookings[0] && Number(bookings[0].time);
   if (time !== undefined) movedBefore.set(key, { ...sumsUntil(time), time });
@@ -120,6 +129,7 @@ export async function loadPortfolio(shop: Shop): Promise<Portfolio> {
       issued: BigInt(supply) + used,
       claimed: owed + used - holding.offered,
       redeemed: used,
+      held: owed - holding.offered,
       outstanding: BigInt(supply),
       discounts: BigInt(paid),
     };
@@ -135,9 +145,10 @@ export async function loadPortfolio(shop: Shop): Promise<Portfolio> {
       ...holding,
       kind: 'points',
       isPaused: paused.includes(asset),
-      issued: BigInt(supply),
+      issued: moved.issued,
       claimed: moved.debit,
       redeemed: moved.credit,
+      held: BigInt(supply) - holding.stock - holding.offered - holding.onSale,
       outstanding: BigInt(supply),
       discounts: 0n,
     };

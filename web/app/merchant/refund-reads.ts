@@ -5,6 +5,7 @@ import { loadBookings } from '../cashier/takings.ts';
 import { UserError } from '../shared/errors.ts';
 import type { Unit } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { ledger } from '../shared/ledger.ts';
 import type { Line } from './report-words.ts';
 import type { Shop } from './session.ts';
 
@@ -28,6 +29,8 @@ export interface RefundSubject {
   inMoney?: Refundable;
   /** For a payment with vouchers: the plan that refunds all that is left. */
   whole?: RefundPlan;
+  /** The codes of the parts that another shop has paid for, and gets its money back for. */
+  partnerCodes: string[];
 }
 
 export const canRefund = ({ refundable = '0', combined_payment }: Line): boolean =>
@@ -67,5 +70,8 @@ export async function loadRefundSubject(shop: Shop, line: Line, unit: Unit, zone
   const left = whole ? BigInt(whole.refundable) : inMoney?.left;
   if (left === undefined) throw new UserError(t.missing);
   if (left === 0n) throw new UserError(t.nothing);
-  return { line, unit, zone, left, inMoney, whole };
+  const codes = whole?.parts.flatMap(({ code }) => code ?? []) ?? [];
+  const shown = await Promise.all(codes.map((code) => ledger.get('/v1/shown/{code}', { path: { code } })));
+  const partnerCodes = shown.filter(({ terms }) => terms.fund !== shop.account).map(({ code }) => code);
+  return { line, unit, zone, left, inMoney, whole, partnerCodes };
 }

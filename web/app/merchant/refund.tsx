@@ -14,6 +14,7 @@ import {
   planCards,
   refundKeys,
 } from '../cashier/sold-cards.ts';
+import { sum } from '../cashier/takings.ts';
 import { UserError } from '../shared/errors.ts';
 import { decimalText, money, type Unit } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
@@ -43,6 +44,7 @@ const t = defineMessages(
     earlier: 'Already refunded',
     now: (amount: string) => `${amount} leaves your account now. This cannot be undone.`,
     later: (amount: string) => `${amount} leaves your account once enough signers have signed.`,
+    toPartners: (amount: string) => `${amount} of it goes back to the partner that paid for its voucher or gift card.`,
     done: (amount: string) => `Refunded ${amount}`,
     pending: (amount: string) => `Sent ${amount} to the customer’s bank. If it refuses, the amount comes back.`,
     left: 'Left to refund',
@@ -65,6 +67,7 @@ const t = defineMessages(
     earlier: '此前已退',
     now: (amount) => `${amount} 将立即从店铺账户转出，无法撤销。`,
     later: (amount) => `签齐后，${amount} 将从店铺账户转出。`,
+    toPartners: (amount) => `其中 ${amount} 退还给为卡券付款的合作方。`,
     done: (amount) => `已退款 ${amount}`,
     pending: (amount) => `${amount} 已发往顾客的银行；如被拒收，款项将退回。`,
     left: '可退金额',
@@ -124,7 +127,7 @@ interface Props {
 }
 
 export function RefundSheet({ shop, subject, onClose }: Props) {
-  const { line, unit, zone, left, inMoney, whole } = subject;
+  const { line, unit, zone, left, inMoney, whole, partnerCodes } = subject;
   const [since] = useState(Date.now);
   const [text, setText] = useState(decimalText(left, unit.decimals));
   const [returned, setReturned] = useState<CardStanding[]>([]);
@@ -136,6 +139,8 @@ export function RefundSheet({ shop, subject, onClose }: Props) {
     return wanted;
   });
   const { loaded, share, obstacle, all } = useDivision(shop, subject, amount);
+  const partnerParts = loaded.data?.parts.filter(({ code = '' }) => partnerCodes.includes(code)) ?? [];
+  const toPartners = sum(partnerParts.map((part) => part.amount));
   // Only money buys gift cards, so only its share of a refund can leave one unpaid.
   const loadCover = async () => (inMoney ? loadCardCover(shop, inMoney.payment) : NO_CARDS);
   const cover = useLoad(loadCover, []);
@@ -207,9 +212,10 @@ export function RefundSheet({ shop, subject, onClose }: Props) {
       <ErrorNotice error={loaded.error} onRetry={loaded.reload} />
       <Findings review={review} />
       {cards?.notice && <Notice tone="warning">{cards.notice}</Notice>}
-      {share && share.money > 0n && !cards?.obstacle && (
-        <p>{(shop.isOwner ? t.now : t.later)(money(share.money, unit))}</p>
+      {share && share.money + toPartners > 0n && !cards?.obstacle && (
+        <p>{(shop.isOwner ? t.now : t.later)(money(share.money + toPartners, unit))}</p>
       )}
+      {share && toPartners > 0n && <p class="muted small">{t.toPartners(money(toPartners, unit))}</p>}
       {stop && <SimilarQuestion stop={stop} accepted={accepted} onAccept={setAccepted} />}
     </ConfirmSheet>
   );

@@ -64,6 +64,7 @@ function About({ listed, amount }: { listed: Listed; amount?: bigint }): JSX.Ele
           <Text>{nameOfShop(shop)}</Text>
         </Line>
       )}
+      {voucher && <Line>{voucherValidity(voucher)}</Line>}
       {card && hasObstacle(card) && <Warning>{availabilityText(card)}</Warning>}
     </>
   );
@@ -74,7 +75,7 @@ export function AssetRow({ listed, onClick }: { listed: Listed; onClick?: () => 
   const detail = (
     <>
       <About listed={listed} />
-      <Line>{voucher ? voucherValidity(voucher) : listed.asset}</Line>
+      {!voucher && <Line>{listed.asset}</Line>}
     </>
   );
   const action = onClick ? { onClick } : { href: hrefOf(`voucher/${listed.asset}`) };
