@@ -19,8 +19,8 @@ import { button, fill, press, review, shows, SUBMISSIONS } from './shop-steps.ts
 
 const DAY = 86_400_000;
 
-/** A shop whose till has sold a card of 50.00 in sale S-1. */
-async function soldCard() {
+/** A shop whose till has sold a card of 50.00. */
+async function soldCard(number = 'S-1') {
   const [shop, till, card] = await Promise.all([
     newMerchant({ label: 'Lotus Books' }),
     sdk.generateSigner(),
@@ -30,7 +30,7 @@ async function soldCard() {
   const terms = { owner: shop.account, key: till.publicKey, label: 'Front counter', until: BigInt(Date.now() + DAY) };
   const dailyLimits = [{ asset, amount: 5000n }];
   await send([sdk.grantRestrictedKey({ ...terms, permissions: ['Gift'], dailyLimits })], [shop.signer]);
-  const sale = { card: card.publicKey, from: shop.account, asset, amount: 5000n, sale: 'S-1', till: till.publicKey };
+  const sale = { card: card.publicKey, from: shop.account, asset, amount: 5000n, sale: number, till: till.publicKey };
   await send([{ type: 'Card', value: { type: 'Issue', ...sale } }], [till]);
   return { shop, asset, card };
 }
@@ -96,9 +96,20 @@ browserTest('a lost card is replaced once, moves into a wallet, and gets its ref
   assert.ok(!sent.some((text) => text.includes(code) || text.includes(link.slice(-64))));
 });
 
+browserTest('a payment that only shares a number without a tag gets no refund of the card', async ({ open }) => {
+  const [{ shop }, stranger] = await Promise.all([soldCard(), newAccount({ funds: 5000n })]);
+  const price = { from: stranger.account, to: shop.account, asset: 'EUR', amount: 5000n, endToEndId: 'S-1' };
+  await send([sdk.transfer(price)], [stranger.signer]);
+  const { page } = await open('merchant#/cards', { identity: shop });
+  await page.getByRole('link', { name: /Sale S-1/ }).click();
+  await press(page, 'Cancel and refund');
+  await shows(page, 'No payment was found', 'Cancel without a refund', /^(?!.*Refund to the wallet)/);
+});
+
 browserTest('a card is refunded only for the balance that it still has', async ({ open }) => {
-  const [{ shop, asset, card }, buyer] = await Promise.all([soldCard(), newAccount({ funds: 5000n })]);
-  const price = { from: buyer.account, to: shop.account, asset: 'EUR', amount: 5000n, endToEndId: 'S-1' };
+  const number = 'S-1~9F3A-K7M2QX';
+  const [{ shop, asset, card }, buyer] = await Promise.all([soldCard(number), newAccount({ funds: 5000n })]);
+  const price = { from: buyer.account, to: shop.account, asset: 'EUR', amount: 5000n, endToEndId: number };
   await send([sdk.transfer(price)], [buyer.signer]);
   await newGift(shop, { asset, amount: 700n, note: 'OLD-7 · 2026-12-01 10:00 UTC' });
   const { page } = await open('merchant#/cards', { identity: shop });

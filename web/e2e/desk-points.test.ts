@@ -72,6 +72,7 @@ browserTest('a campaign lets the tills award points, and the desk makes the awar
   });
   await button(page, /^Award 45/).dblclick();
   await shows(page, 'The points were awarded', 'Issued 100,030 Claimed 57', /^(?!.*Awards that are due)/);
+  await shows(page, 'Held by customers 57');
   assert.equal(await balanceOf(customer.account, points), 57n);
 
   await press(page, 'Change the rule');

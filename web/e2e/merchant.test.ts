@@ -340,7 +340,7 @@ browserTest(
     await press(page, 'Campaigns');
     await page.reload();
     await shows(page, 'Sold in the last 30 days €0.00 Still owed €30.00');
-    await shows(page, 'Issued 100,000 Claimed 100 Redeemed 0 Held by customers 100');
+    await shows(page, 'Issued 100,000 Claimed 100 Redeemed 0');
     await review(page, 'desk-dashboard-full');
     assert.ok((await storedKeys(page)).includes(shop.signer.publicKey));
     await press(page, 'Sign out');

@@ -222,7 +222,7 @@ browserTest('explains each refusal in Chinese, and keeps marked-up names as text
     await press(page, '返回本单');
   }
   await press(page, '修改');
-  await fill(page, '销售单号', '小票/17');
+  await fill(page, '自有单号', '小票/17');
   await review(page, 'till-sale-number');
   await enterCode(page, own.shortCode, '30');
   await shows(page, '核销成功', name, '还需支付 €25.00');
@@ -234,15 +234,17 @@ browserTest('explains each refusal in Chinese, and keeps marked-up names as text
   await press(page, '关闭');
   await press(page, '下一单');
   await press(page, '修改');
-  await fill(page, '销售单号', '小票/17');
+  await fill(page, '自有单号', '小票/17');
   await enterCode(page, unfunded.shortCode, '30');
-  await shows(page, '已有订单使用该单号');
+  // The number can be used again, so only the voucher is refused.
+  await shows(page, '核销失败', '发券商家余额不足');
+  await press(page, '返回本单');
   await press(page, '收银台信息');
   await review(page, 'till-about');
   await press(page, '关闭');
   await press(page, '今日');
   await press(page, /小票\/17/);
-  await shows(page, '单号 小票/17', name);
+  await shows(page, /单号 小票\/17~[0-9A-F]{4}-/, name);
 });
 
 browserTest("takes a payment in the shop's points, and starts the next sale in its currency", async ({ open }) => {
