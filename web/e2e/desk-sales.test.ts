@@ -97,7 +97,7 @@ browserTest('totals and exports last month, last year and any dates in the shopâ
   const keyOf = async (key: string) => sdk.readKeyFile(await readFile(join(directory, `keys/${key}.key`), 'utf8'));
   const now = async (): Promise<number> => Number((await node.api.status()).block_time);
   const advanceTo = async (time: number) =>
-    node.control('clock/advance', { by: `${Math.round((time - (await now())) / 1000)}s` });
+    node.control('clock/advance', { by: `${Math.ceil((time - (await now())) / 1000)}s` });
   try {
     const [from, to, alice] = [sdk.accountId('AB', 1001n), sdk.accountId('AB', 3003n), await keyOf('alice')];
     const pay = async (...amounts: bigint[]): Promise<void> => {
