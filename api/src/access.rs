@@ -27,6 +27,8 @@ mod tls;
 
 pub use certificates::{CertificateFacts, inspect_certificate};
 pub use syndic_service::access::caller::{Role, Scope};
+#[doc(hidden)]
+pub use syndic_service::history::unsealing::Unsealer;
 
 use axum_server::tls_rustls::RustlsConfig;
 use credentials::CredentialStore;
@@ -77,6 +79,8 @@ pub struct Access {
     pub(crate) gateways: Option<Arc<Gateways>>,
     /// On the shared ledger, the gateways of the bank's core system.
     pub(crate) core_gateways: Option<Gateways>,
+    /// Set if the node has its bank's sealing keys.
+    pub(crate) unsealer: Option<Unsealer>,
     pub(crate) public_transactions: rate_limit::Accepted,
     pub(crate) allowances: allowances::Allowances,
     /// The other members' public URLs.
@@ -103,6 +107,7 @@ impl Default for Access {
             names: names::CustomerNames::default(),
             gateways: None,
             core_gateways: None,
+            unsealer: None,
             public_transactions: rate_limit::Accepted::default(),
             allowances: allowances::Allowances::default(),
             member_urls: Vec::new(),
@@ -196,6 +201,13 @@ impl Access {
     pub fn open_for(config: &Config) -> Result<Self, RunError> {
         let revocations = revocations::Revocations::for_node(config).map_err(said)?;
         Self { revocations, ..Self::load_for(config)? }.with_log()
+    }
+
+    /// The same for a node that opens sealed lines for its bank's customers. Internal to Syndic's crates.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_unsealer(self, unsealer: Option<Unsealer>) -> Self {
+        Self { unsealer, ..self }
     }
 
     fn with_log(self) -> Result<Self, RunError> {

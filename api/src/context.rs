@@ -29,7 +29,8 @@ impl Deref for Api {
 impl Api {
     pub(crate) fn new(shared: Arc<NodeContext>, access: Arc<Access>) -> Self {
         let bank_store = access.bank_store.store(&shared.data, shared.institution, shared.chain);
-        let service = Service::new(shared, Arc::new(bank_store), access.gateways.clone());
+        let mut service = Service::new(shared, Arc::new(bank_store), access.gateways.clone());
+        service.unsealer.clone_from(&access.unsealer);
         Self { service: Arc::new(service), access }
     }
 

@@ -309,7 +309,7 @@ routed! {
     get DEPOSIT_ADDRESS => deposits::get_deposit_address (Read, Open, Public) State;
     get DEPOSITS => deposits::list_deposits (Read, Scoped, Private) State;
     get DEPOSIT => deposits::get_deposit (Read, Open, Public) Current;
-    get DIRECT => deposits::get_direct_instructions (Read, Scoped, Private) History;
+    get DIRECT => deposits::get_direct_instructions (Read, Scoped, Signed) History;
     get CHANNELS => interbank::list_interbank_channels (Read, Scoped, Private) State;
     get BUNDLES => interbank::list_interbank_bundles (Read, Scoped, Private) State;
     get fx::QUOTES => quotes::list_quotes (Read, Scoped, Private) State;

@@ -5,7 +5,8 @@
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use syndic_client::api::event::Event;
+use syndic_client::api::booking::UnsealedBooking;
+use syndic_client::api::event::EventWithActions;
 use syndic_client::api::refusal::Direction;
 use syndic_types::account::AccountId;
 use syndic_types::institution::InstitutionCode;
@@ -48,7 +49,7 @@ impl Filter {
     }
 
     /// The wanted CloudEvents of a node's events, in ledger order.
-    pub(crate) fn select(&self, chain: &str, events: &[Event]) -> Vec<CloudEvent> {
+    pub(crate) fn select(&self, chain: &str, events: &[EventWithActions]) -> Vec<CloudEvent> {
         let mut selected = Vec::new();
         for event in events {
             let Some(transaction) = &event.transaction else { continue };
@@ -71,7 +72,8 @@ impl Filter {
             for booking in event.bookings.iter().filter(|booking| self.has(booking.account.0)) {
                 let (account, count) = (booking.account.0, counts.entry(booking.account.0).or_default());
                 let kind = if booking.direction == Direction::Debit { EventType::Debit } else { EventType::Credit };
-                add(format!("{transaction}:{account}:{count}"), account, kind, json!(booking));
+                let data = json!(UnsealedBooking::among(booking.clone(), &event.unsealed));
+                add(format!("{transaction}:{account}:{count}"), account, kind, data);
                 *count += 1;
             }
             // Bookings do not say that a hold was captured, for example.
@@ -86,6 +88,10 @@ impl Filter {
                     json!({"transaction": transaction, "height": event.height, "kinds": event.kinds, "events": own});
                 if let (Some(code), Some(fields)) = (&event.refusal, data.as_object_mut()) {
                     fields.insert("refusal".to_owned(), code.as_str().into());
+                }
+                let lines: Vec<_> = event.unsealed.iter().filter(|line| line.account.0 == account).collect();
+                if let Some(fields) = data.as_object_mut().filter(|_| !lines.is_empty()) {
+                    fields.insert("unsealed".to_owned(), json!(lines));
                 }
                 if !counts.contains_key(&account) || !own.is_empty() {
                     add(format!("{transaction}:{account}"), account, kind, data);
@@ -114,7 +120,7 @@ mod tests {
     }
 
     /// AB pays CD twice, and names EF.
-    fn event(refusal: Option<&str>) -> Event {
+    fn event(refusal: Option<&str>) -> EventWithActions {
         let booking = |code, direction| {
             json!({"payment": format!("{}:0", "0".repeat(64)), "height": "7", "time": "1500", "account": account(code).to_string(),
                 "direction": direction, "asset": "CZK", "amount": "5", "balance": "9", "kind": "payout"})
@@ -123,11 +129,12 @@ mod tests {
             [booking("AB", "debit"), booking("CD", "credit"), booking("AB", "debit"), booking("CD", "credit")];
         let accounts = ["AB", "CD", "EF"].map(|code| account(code).to_string());
         let bookings = if refusal.is_some() { &[][..] } else { &bookings };
-        serde_json::from_value(
-            json!({"cursor": "7:0", "kind": "transaction", "height": "7", "time": "1500", "transaction": "t",
-            "kinds": ["payout-chunk"], "accounts": accounts, "bookings": bookings, "refusal": refusal}),
-        )
-        .unwrap()
+        let line = json!({"payment": format!("{}:0", "0".repeat(64)), "account": accounts[1], "kind": "payment",
+            "counterparty": accounts[2], "name": "Ann", "details": {}});
+        let event = json!({"cursor": "7:0", "kind": "transaction", "height": "7", "time": "1500", "transaction": "t",
+            "kinds": ["payout-chunk"], "accounts": accounts, "bookings": bookings, "refusal": refusal,
+            "unsealed": [line]});
+        event.to_string().parse().unwrap()
     }
 
     fn ids(filter: &Filter) -> Vec<String> {
@@ -153,6 +160,15 @@ mod tests {
     fn a_booking_names_the_instructions_of_its_transaction() {
         let first: Value = serde_json::from_str(&Filter::default().select("c", &[event(None)])[0].json).unwrap();
         assert_eq!([&first["kinds"], &first["data"]["kind"]], ["payout-chunk", "payout"]);
+    }
+
+    #[test]
+    fn an_unsealed_line_reaches_only_its_account() {
+        for event in Filter::default().select("c", &[event(None)]) {
+            let json: Value = serde_json::from_str(&event.json).unwrap();
+            assert_eq!(json["data"]["unsealed"]["name"] == "Ann", event.account == account("CD"), "{json}");
+            assert_eq!(event.json.contains("Ann"), event.account == account("CD"), "{json}");
+        }
     }
 
     #[test]

@@ -8,7 +8,7 @@ use crate::nodes::Nodes;
 use crate::scope;
 use crate::sinks::{Backoff, Sink};
 use std::time::Duration;
-use syndic_client::api::event::{Event, EventsQuery};
+use syndic_client::api::event::{EventWithActions, EventsQuery};
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::client::{Client, ClientError};
 use syndic_client::events::Events;
@@ -145,9 +145,9 @@ async fn open<'a>(client: &'a Client, position: &Position) -> Result<Events<'a>,
 }
 
 /// At least one event, and those that follow at once, up to about `size_max` events and bookings.
-async fn next_batch(client: &Client, events: &mut Events<'_>, size_max: usize) -> Result<Vec<Event>, Error> {
+async fn next_batch(client: &Client, events: &mut Events<'_>, size_max: usize) -> Result<Vec<EventWithActions>, Error> {
     let first = loop {
-        if let Ok(event) = timeout(SILENCE, events.next()).await {
+        if let Ok(event) = timeout(SILENCE, events.next_with_actions()).await {
             break event?;
         }
         // Up to release 0.3.0, a node that is cut off keeps the stream open.
@@ -157,7 +157,7 @@ async fn next_batch(client: &Client, events: &mut Events<'_>, size_max: usize) -
     };
     let (deadline, mut size, mut batch) = (Instant::now() + LINGER, 1 + first.bookings.len(), vec![first]);
     while size < size_max
-        && let Ok(event) = timeout_at(deadline, events.next()).await
+        && let Ok(event) = timeout_at(deadline, events.next_with_actions()).await
     {
         let event = event?;
         size += 1 + event.bookings.len();

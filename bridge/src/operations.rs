@@ -210,8 +210,9 @@ async fn events_of(client: &Client, transaction: TransactionId, filter: &Filter)
         account: None,
     };
     let mut events = client.events(&query);
-    let event = tokio::time::timeout(PATIENCE, events.next()).await.context("the node sent no event")??;
-    if event.transaction != Some(status.id) {
+    let event =
+        tokio::time::timeout(PATIENCE, events.next_with_actions()).await.context("the node sent no event")??;
+    if event.transaction.as_ref() != Some(&status.id) {
         return Err(Error::new("the transaction is outside the scope of the bridge's credential"));
     }
     Ok(filter.select(&chain, &[event]))

@@ -9,7 +9,7 @@ use crate::cursor::{CursorFile, Position};
 use crate::error::Error;
 use crate::metrics::Progress;
 use std::time::Duration;
-use syndic_client::api::event::Event;
+use syndic_client::api::event::EventWithActions;
 use syndic_client::client::Client;
 
 /// A destination of events. After any error the next calls are [`Sink::disconnect`] and [`Sink::resume`].
@@ -34,7 +34,7 @@ pub(crate) trait Sink: Send {
     /// Delivers events, and stores their last position only once all have arrived.
     fn deliver(
         &mut self,
-        events: &[Event],
+        events: &[EventWithActions],
         last: &Position,
         node: &Client,
         progress: &Progress,

@@ -11,9 +11,10 @@ use std::any::TypeId;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
 use syndic_back_office::failure::{Exit, Failure};
-use syndic_back_office::naming::{check_spelling, is_like_iban};
+use syndic_back_office::naming::{UNKNOWN_IBAN_HINT, check_spelling, is_like_iban};
 use syndic_client::api::account::{AccountsAnswer, AccountsRequest};
-use syndic_client::api::families::alias::{ALIASES_QUERY, AliasOwners, Aliases};
+use syndic_client::api::addressing;
+use syndic_client::api::families::alias::{AliasOwners, Aliases};
 use syndic_client::api::instruction::parse_actor;
 use syndic_client::api::routes::ACCOUNTS_QUERY;
 use syndic_client::api::text::AccountText;
@@ -131,6 +132,13 @@ fn aliases_in(command: &Command, matches: &ArgMatches) -> BTreeSet<String> {
     aliases
 }
 
+/// The IBANs among the values as they were typed, without spaces.
+pub(crate) fn ibans_in(matches: &ArgMatches) -> Vec<String> {
+    let values = matches.ids().filter_map(|id| matches.try_get_raw(id.as_str()).ok().flatten()).flatten();
+    let own = values.filter_map(|value| addressing::iban(value.to_str()?)).map(|iban| iban.to_string());
+    own.chain(matches.subcommand().into_iter().flat_map(|(_, inner)| ibans_in(inner))).collect()
+}
+
 /// The argument with a parser of the same type that knows the aliases.
 fn resolving(argument: Arg, resolved: Resolved) -> Arg {
     let replaced = move |value: &str| {
@@ -154,7 +162,7 @@ async fn resolve(client: &Client, aliases: &BTreeSet<String>) -> Result<Resolved
     let ibans: Vec<&String> = aliases.iter().filter(|text| is_like_iban(text)).collect();
     ibans.iter().try_for_each(|iban| check_spelling(iban)).map_err(Failure::usage)?;
     let request = Aliases { aliases: aliases.iter().cloned().collect() };
-    let answer: AliasOwners = match (client.query(ALIASES_QUERY, &request).await, ibans.first()) {
+    let answer: AliasOwners = match (client.alias_owners(&request).await, ibans.first()) {
         (Ok(answer), _) => answer,
         (Err(_), None) => return Ok(Resolved::new()),
         (Err(error), Some(iban)) => {
@@ -170,7 +178,14 @@ async fn resolve(client: &Client, aliases: &BTreeSet<String>) -> Result<Resolved
     for (text, owners) in aliases.iter().zip(&answer.owners) {
         if let Some(account) = only_account(text, owners)? {
             check_no_namesake(client, text, account).await?;
-            output::note(format_args!("note:  {text} is {account}"));
+            if addressing::is_iban_id_of(account, text) {
+                let bank = account.institution;
+                output::note(format_args!(
+                    "note:  {text} is at {bank}, which finds its account; its id here is {account}"
+                ));
+            } else {
+                output::note(format_args!("note:  {text} is {account}"));
+            }
             resolved.insert(text.clone(), account);
         }
     }
@@ -182,7 +197,7 @@ fn only_account(text: &str, owners: &[String]) -> Result<Option<AccountId>, Fail
     match accounts.as_slice() {
         [] if is_like_iban(text) => {
             Err(Failure::usage(format!("no account has registered the IBAN {text}; nothing was sent"))
-                .hint("check the IBAN with its holder; its bank makes it known with `syndic directory publish --iban` or `syndic alias add`"))
+                .hint(UNKNOWN_IBAN_HINT))
         }
         [] => Ok(None),
         [account] => Ok(Some(*account)),

@@ -148,6 +148,7 @@ pub(crate) enum Command {
     /// Return any payment to its payer, in full or in part; the payee signs
     Return(payment_return::Return),
     /// Ask the payee to return a payment; the payer signs
+    #[command(mut_arg("code", |code| code.help(payment_return::RECALL_CODES)))]
     Recall(payment_return::Reasoned),
     /// Direct debits: grant a mandate, collect under it, and take a collection back
     #[command(subcommand)]

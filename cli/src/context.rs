@@ -42,6 +42,10 @@ pub(crate) struct GlobalArguments {
     #[command(flatten)]
     pub(crate) connection: Connection,
 
+    /// The IBANs on the command line. The command itself gets their accounts.
+    #[arg(skip)]
+    pub(crate) ibans: Vec<String>,
+
     /// Why an answer could not be written.
     #[arg(skip)]
     lost: Arc<OnceLock<String>>,

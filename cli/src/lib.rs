@@ -34,6 +34,7 @@ pub fn run() -> ExitCode {
     let parsed = account_aliases::parse(CommandLine::command, &typed).and_then(|matches| {
         let mut line = CommandLine::from_arg_matches(&matches).map_err(Unusable::Syntax)?;
         line.global.connection.note_typed(&matches);
+        line.global.ibans = account_aliases::ibans_in(&matches);
         Ok(line)
     });
     let line = match parsed {

@@ -68,7 +68,12 @@ impl Events<'_> {
         Ok(self.next_with_actions().await?.event)
     }
 
-    pub(crate) async fn next_with_actions(&mut self) -> Result<EventWithActions, ClientError> {
+    /// The same with the fields that [`Event`] cannot hold. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// As for [`Self::next`].
+    #[doc(hidden)]
+    pub async fn next_with_actions(&mut self) -> Result<EventWithActions, ClientError> {
         loop {
             if let Some(message) = self.parser.messages.pop_front() {
                 let event = message.data.parse::<EventWithActions>().map_err(|error| self.unreadable(error))?;

@@ -6,6 +6,7 @@
 
 pub mod direct;
 pub mod private_ledger;
+pub mod words;
 
 mod answer;
 mod bundle;
@@ -18,6 +19,7 @@ mod proof;
 #[cfg(test)]
 mod samples;
 mod uetr;
+mod unsealing;
 
 pub use answer::{Answer, AnswerError, Verdict};
 pub use bundle::{BundleId, LinesError, OpenError, Opened, SealError, Sealed, fitting, seal};
@@ -28,3 +30,4 @@ pub use line::{Address, EndToEndId, Line, LineFault, LineKind, Party, Text35, Te
 pub use proof::{LineOutcome, PAYMENT_PROOF_FORMAT, PaymentProof, PaymentProofError};
 pub use syndic_api_schema::reason::{NotAReason, Reason};
 pub use uetr::{NotAUetr, Uetr};
+pub use unsealing::unseal;

@@ -1,7 +1,8 @@
 //! How a payment reaches its payee, wherever that account is kept. Internal: shared with the command line.
 //!
 //! The shared ledger sees a deposit as a transfer to a bank's settlement account. So that order keys and the duplicate check
-//! can still tell payees apart, the transfer's text is a keyed hash of the sealed payee and text.
+//! can still tell payees apart, the transfer's text is a keyed hash of the sealed payee and text. Its ids are public,
+//! unless the payer *blinds* them with the secret of its account.
 
 use crate::client::{Client, ClientError};
 use crate::interbank::direct::{Source, seal_deposit};
@@ -23,7 +24,7 @@ use syndic_types::families::payout;
 use syndic_types::families::sealed::SealingKey;
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::{self, Context, Digest};
-use syndic_types::instruction::{Instruction, REMITTANCE_BYTES_MAX, Transfer, TransferAmount};
+use syndic_types::instruction::{Instruction, ORDER_ID_BYTES_MAX, REMITTANCE_BYTES_MAX, Transfer, TransferAmount};
 use syndic_types::numbers::Amount;
 use syndic_types::protocol::ProtocolConfig;
 use syndic_types::signature::Signature;
@@ -34,6 +35,16 @@ const DEPOSIT_LASTS: u64 = 6 * DAY;
 const REQUEST_LASTS: u64 = 2 * 60 * 1000;
 /// How many payees are looked up at once.
 const LOOKUPS_AT_ONCE: usize = 32;
+/// How a blinded id begins.
+const BLINDED_ID: &str = "sealed-";
+/// How many hexadecimal digits follow that.
+const BLINDED_DIGITS: usize = 24;
+
+/// Whether an order id or an end-to-end id is blinded, or was derived from such an id because that was taken.
+pub fn is_blinded(id: &str) -> bool {
+    let is_hash = |rest: &str| rest.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'+');
+    id.strip_prefix(BLINDED_ID).is_some_and(|rest| rest.len() >= BLINDED_DIGITS && is_hash(rest))
+}
 
 /// Why a payment cannot be made as it was asked for.
 #[derive(Debug, thiserror::Error)]
@@ -49,7 +60,8 @@ pub enum RouteError {
     Unsupported(String),
 }
 
-/// What a payer seals its deposits with. It follows from a key, so a repeat with that key gives the same instructions.
+/// What a payer seals its deposits with. It follows from a key or from the account's secret, so a repeat with the
+/// same one gives the same instructions.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct PayerSecret(pub [u8; 32]);
 
@@ -68,6 +80,29 @@ impl PayerSecret {
     /// The secret of the key that made this signature of the challenge.
     pub fn of(signature: &Signature) -> Self {
         Self(blake3::derive_key("syndic 2026 payer secret v1", signature.as_bytes()))
+    }
+
+    /// The secret that all clerks of an account share: the `secret` of its declared sources.
+    pub fn of_account(secret: &str) -> Self {
+        Self(blake3::derive_key("syndic 2026 account secret v1", secret.as_bytes()))
+    }
+
+    /// The public form of an order id or an end-to-end id. With the run in it, a staff number links no paydays.
+    pub fn blind(&self, payer: AccountId, run: &str, id: &str) -> Text<ORDER_ID_BYTES_MAX> {
+        let digits = self.hash(&("id", payer, run, id)).to_hex();
+        format!("{BLINDED_ID}{:.BLINDED_DIGITS$}", digits.as_str()).parse().unwrap_or_default()
+    }
+
+    /// Blinds a deposit's ids, and moves the one that its payee gets into the details.
+    pub fn blind_ids(&self, transfer: &mut Transfer, details: &mut PaymentDetails) {
+        let payer = transfer.from;
+        let run = transfer.order.as_ref().map(|order| order.run.to_string()).unwrap_or_default();
+        for id in transfer.end_to_end_id.iter_mut().chain(transfer.order.as_mut().map(|order| &mut order.id)) {
+            if details.end_to_end_id.is_empty() {
+                details.end_to_end_id = id.to_string();
+            }
+            *id = self.blind(payer, &run, id.as_str());
+        }
     }
 
     pub(crate) fn hash(&self, value: &impl codec::Encode) -> blake3::Hash {
@@ -308,5 +343,38 @@ impl Client {
             }
             Err(error) => Err(error.into()),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_types::instruction::Order;
+
+    #[test]
+    fn blinded_ids_depend_on_the_secret_and_the_run_and_the_line_has_the_payer_s_own() {
+        let account = |number: u64| AccountId { institution: "CD".parse().unwrap(), number: number.into() };
+        let blinded = |secret: &str, run: &str, end_to_end_id: Option<&str>| {
+            let mut transfer = transfer_of(payout::Line {
+                payer: account(1),
+                payee: account(2),
+                asset: "DEM".parse().unwrap(),
+                amount: Amount::new(5),
+                order: Order { run: run.parse().unwrap(), id: "Erika".parse().unwrap() },
+                end_to_end_id: end_to_end_id.map(|id| id.parse().unwrap()),
+                remittance: None,
+            });
+            let mut details = PaymentDetails::default();
+            PayerSecret::of_account(secret).blind_ids(&mut transfer, &mut details);
+            assert_eq!(transfer.end_to_end_id.as_ref().map(|id| is_blinded(id.as_str())), end_to_end_id.map(|_| true));
+            let line = line_of(&transfer, Amount::new(5), &details).unwrap();
+            (transfer.order.unwrap().id.to_string(), line.end_to_end_id.to_string())
+        };
+        let (id, sealed) = blinded("one", "jan", None);
+        assert!(is_blinded(&id) && !is_blinded("sealed-bid-2027-0001-of-the-north-office"), "{id}");
+        assert_eq!(sealed, "Erika");
+        assert_eq!(blinded("one", "jan", Some("Salary Erika")), (id.clone(), "Salary Erika".to_owned()));
+        assert_ne!(blinded("two", "jan", None).0, id);
+        assert_ne!(blinded("one", "feb", None).0, id);
     }
 }

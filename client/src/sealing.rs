@@ -13,7 +13,7 @@ use syndic_api_schema::mirror::Read;
 use syndic_types::codec;
 use syndic_types::families::sealed::SealingKey;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::signature::SecretKey;
+use syndic_types::signature::{PublicKey, SecretKey};
 
 const INFO: &[u8] = b"syndic sealed 1";
 /// What a key file signs to give its sealing key. It is not 32 bytes long, so no transaction signature is the same.
@@ -32,6 +32,15 @@ impl Opener {
     /// The sealing key of an Ed25519 key file.
     pub fn of(key: &SecretKey) -> Self {
         Self::derive(key.sign(DERIVATION).as_bytes())
+    }
+
+    /// The key that opens what is sealed to the [`account_reader`] of an account's key.
+    pub fn of_account_key(key: &SecretKey) -> Self {
+        let derived = Self::of(key);
+        let scalar = ed25519_dalek::SigningKey::from_bytes(&key.seed()).to_scalar_bytes();
+        // Any 32 bytes are a private key of X25519.
+        let secret: <X25519 as Kem>::PrivateKey = Deserializable::from_bytes(&scalar).unwrap_or(derived.secret);
+        Self { public: X25519::sk_to_pk(&secret).to_bytes().into(), secret, own: derived.own }
     }
 
     /// The sealing key that follows from secret material.
@@ -71,6 +80,12 @@ impl fmt::Debug for Opener {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(formatter, "Opener({})", hex::encode(self.public))
     }
+}
+
+/// The X25519 form of an account's Ed25519 key; none for a key of another scheme, and for a weak one.
+pub fn account_reader(key: &PublicKey) -> Option<SealingKey> {
+    key.check_registrable().ok()?;
+    Some(ed25519_dalek::VerifyingKey::from_bytes(key.as_bytes()).ok()?.to_montgomery().to_bytes())
 }
 
 /// A public key to which nothing can be sealed, such as a point of low order.
@@ -145,3 +160,27 @@ impl TryRng for Derived {
 }
 
 impl TryCryptoRng for Derived {}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_types::scheme::{AnySecretKey, Scheme};
+
+    #[test]
+    fn only_its_holder_opens_what_is_sealed_to_an_account_key() {
+        let [own, other] = [1, 2].map(|seed| SecretKey::from_seed(&[seed; 32]));
+        let reader = account_reader(&own.public()).unwrap();
+        assert_eq!(Opener::of_account_key(&own).public(), reader);
+        let sealed = seal(&reader, b"rent", b"context", &[3; 32]).unwrap();
+        let keys = [Opener::of_account_key(&own), Opener::of_account_key(&other), Opener::of(&own)];
+        assert_eq!(keys.map(|key| key.open(&sealed, b"context")), [Some(b"rent".to_vec()), None, None]);
+    }
+
+    #[test]
+    fn nothing_is_sealed_to_a_weak_key_or_to_one_of_another_scheme() {
+        let mut identity = [0; 32];
+        identity[0] = 1;
+        let fingerprint = AnySecretKey::from_bytes(Scheme::P256, &[7; 32]).unwrap().full_key().public();
+        assert_eq!([PublicKey::Ed25519(identity), fingerprint].map(|key| account_reader(&key)), [None, None]);
+    }
+}

@@ -1,13 +1,14 @@
-//! The ISO 20022 transaction that travels with a core system's payment, and how the fields of its line follow from it.
+//! The ISO 20022 transaction that travels with a core system's line, and how the fields of its line follow from it.
 //!
 //! The ledger settles the line, but the receiving core system books the attachment. So the receiver derives the line again,
 //! and rejects a payment whose two forms differ.
 
+use syndic_client::api::addressing::{digest_start, is_iban_id_of};
 use syndic_client::api::booked::ReturnText;
 use syndic_client::interbank::{
     Address, Details, Line, LineDocument, LineKind, Party, Reason, Text140, Uetr, clean_text,
 };
-use syndic_iso20022::interbank::{self as iso, Attachment, FurtherElements};
+use syndic_iso20022::interbank::{self as iso, Attachment, FurtherElements, Kind};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::numbers::Amount;
@@ -49,14 +50,56 @@ fn abridged(text: &str) -> Text140 {
     }
 }
 
-fn attached(line: &Line) -> Option<iso::Transaction> {
-    Some(line.details.attachment.as_str()).filter(|xml| !xml.is_empty()).and_then(iso::read_attachment)
+/// The credit transfer that a payment carries. It has not been compared with the line.
+pub(crate) fn attached(line: &Line) -> Option<iso::Transaction> {
+    let is_attached = line.kind == LineKind::Payment && !line.details.attachment.is_empty();
+    is_attached.then(|| iso::read_attachment(&line.details.attachment)).flatten()
+}
+
+/// The same for a return, a recall or its answer.
+pub(crate) fn r_transaction(line: &Line) -> Option<iso::Transaction> {
+    let kind = match line.kind {
+        _ if line.details.attachment.is_empty() => return None,
+        LineKind::Return { .. } => Kind::Return,
+        LineKind::Recall { .. } => Kind::Recall,
+        LineKind::Refusal { .. } => Kind::Resolution,
+        LineKind::Payment | LineKind::Enquiry | LineKind::Pull => return None,
+    };
+    iso::read_r_transaction(kind, &line.details.attachment)
+}
+
+/// Whether a payment has the local instrument `INST`.
+pub(crate) fn is_instant(line: &Line) -> bool {
+    line.details.attachment.contains(">INST<") && attached(line).is_some_and(|transfer| transfer.is_instant)
+}
+
+/// Whether a payment has instructions that only a core system can follow.
+pub(crate) fn instructs_creditor_agent(line: &Line) -> bool {
+    line.details.attachment.contains("<InstrForCdtrAgt>")
+        && attached(line).and_then(|transfer| transfer.attachment).is_some_and(|own| own.instructs_creditor_agent())
+}
+
+/// The IBANs that a payment gives for its payer and its payee. One that it does not give is empty.
+pub(crate) fn ibans(line: &Line) -> [String; 2] {
+    let without_attachment = || [String::new(), line.details.payee_iban.to_string()];
+    attached(line).map_or_else(without_attachment, |transfer| [transfer.debtor, transfer.creditor].map(iban_of))
+}
+
+/// Some core systems write an IBAN as `Othr/Id`.
+fn iban_of(party: iso::Party) -> String {
+    let is_iban = syndic_client::api::addressing::iban(&party.account).is_some();
+    if is_iban { party.account } else { party.iban }
+}
+
+/// Whether a gateway of line version 2 finds that a party can have this account.
+fn has_number(party: &iso::Party, account: AccountId) -> bool {
+    let text = if party.iban.is_empty() { &party.account } else { &party.iban };
+    text.parse::<AccountId>().map_or_else(|_| text.ends_with(&account.number.to_string()), |named| named == account)
 }
 
 /// Whether a party can have this account. Which bank an IBAN belongs to is left to the books that show it.
 fn can_name(party: &iso::Party, account: AccountId) -> bool {
-    let text = if party.iban.is_empty() { &party.account } else { &party.iban };
-    text.parse::<AccountId>().map_or_else(|_| text.ends_with(&account.number.to_string()), |named| named == account)
+    has_number(party, account) || is_iban_id_of(account, &format!("{}{}", party.iban, party.account))
 }
 
 /// The transaction that an incoming line carries, if it has one.
@@ -70,6 +113,13 @@ pub(crate) fn verified(line: &Line, currency: AssetCode, decimals: u8) -> Result
         }
         return iso::structured_remittance(&line.details.structured_remittance).map(|_| None).map_err(|_| Reason::FF01);
     }
+    if let Some((original, _)) = line.kind.subject() {
+        let own = r_transaction(line).ok_or(Reason::FF01)?;
+        let has_amount =
+            own.currency == currency.as_str() && own.amount.to_units(decimals) == Some(i128::from(line.amount.get()));
+        let agrees = (own.uetr.is_empty() || own.uetr == original.to_string()) && has_amount == line.kind.moves_money();
+        return if agrees { Ok(Some(own)) } else { Err(Reason::FF01) };
+    }
     let (transfer, payer, payee) = (attached(line).ok_or(Reason::FF01)?, line.payer.account, line.payee.account);
     let agrees = (transfer.uetr.is_empty() || transfer.uetr == line.uetr.to_string())
         && transfer.currency == currency.as_str()
@@ -78,6 +128,26 @@ pub(crate) fn verified(line: &Line, currency: AssetCode, decimals: u8) -> Result
         && can_name(&transfer.creditor, payee)
         && line_of(&transfer, line.uetr, line.amount, [payer, payee]) == *line;
     if agrees { Ok(Some(transfer)) } else { Err(Reason::FF01) }
+}
+
+/// Checks a line for a bank that does not read version 3.
+///
+/// # Errors
+/// That bank would miss a part of it, or could not read it.
+pub(crate) fn check_version_2(line: &Line) -> Result<(), Reason> {
+    let has_iban_id = |line: &Line| {
+        let payer = line.payer.account;
+        digest_start(payer).is_some() && attached(line).is_some_and(|transfer| !has_number(&transfer.debtor, payer))
+    };
+    if instructs_creditor_agent(line) || (line.kind != LineKind::Payment && !line.details.attachment.is_empty()) {
+        Err(Reason::CH17)
+    } else if !line.details.payee_iban.as_str().is_empty() {
+        Err(Reason::AC03)
+    } else if has_iban_id(line) {
+        Err(Reason::AC02)
+    } else {
+        Ok(())
+    }
 }
 
 /// The line for a bank that reads only version 1.

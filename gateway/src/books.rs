@@ -9,13 +9,13 @@ use async_trait::async_trait;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::str::FromStr;
+use syndic_client::api::addressing::Banks;
 use syndic_client::api::gateway::OutboundId;
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::{Line, Reason, Uetr};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec;
-use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::Channel;
 use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
@@ -25,8 +25,10 @@ use syndic_types::transaction::TransactionId;
 
 /// The longest entry of the books' log. It fits into one transaction of a private ledger.
 pub const LOG_ENTRY_BYTES_MAX: usize = 3200;
-/// The reason of a line that is held for review, and that its sender repeats. It is never a payment's outcome.
+/// The reason of a line that is held for review or lets others pass, and that its sender repeats. It is never an outcome.
 pub const PENDING: Reason = Reason::PDNG;
+/// The reason of a payment that a recall stopped before it left, and of a recall whose payment was never paid.
+pub const CANCELLED: Reason = Reason::CUST;
 /// The lane under which the books see what an account of the shared ledger sends. No bundle has it. The sequence number is
 /// that of the ledger's delivery, and the sender may be the bank itself.
 pub const DEPOSIT_LANE: u8 = u8::MAX;
@@ -138,7 +140,7 @@ pub trait Books: Send + Sync {
     }
 
     /// Learns the banks' profiles: at the start, after each change, and again after an error.
-    async fn note_directory(&self, _directory: &Directory) -> Result<(), Fault> {
+    async fn note_directory(&self, _banks: &Banks) -> Result<(), Fault> {
         Ok(())
     }
 
@@ -179,10 +181,15 @@ pub trait Books: Send + Sync {
         Ok(BTreeSet::new())
     }
 
-    /// The positions of the recalls whose payment has no outcome yet, if the books accept such recalls. They wait for it,
-    /// because the other bank would not know the payment.
-    async fn early_recalls(&self, _lines: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
+    /// Those of some payments that their payer has recalled. Each is given with its position in the books' own queue. The engine
+    /// withholds them with [`CANCELLED`], unless a bundle takes them first.
+    async fn cancelled(&self, _payments: &[(Position, &Line)]) -> Result<BTreeSet<Uetr>, Fault> {
         Ok(BTreeSet::new())
+    }
+
+    /// The recalls whose payment is not settled, by their positions.
+    async fn unsettled_recalls(&self, _lines: &[Outgoing]) -> Result<BTreeMap<Position, Unsettled>, Fault> {
+        Ok(BTreeMap::new())
     }
 
     /// Tries again the bookings that the books had to put off. The engine calls it every minute.
@@ -283,6 +290,15 @@ pub struct Outgoing {
     pub line: Line,
     /// Its id on a private ledger.
     pub id: Option<OutboundId>,
+}
+
+/// The state of a recalled payment that the other bank does not have.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Unsettled {
+    /// It has no outcome yet, and this position in the books' own queue. The recall waits for the outcome.
+    Waiting(Position),
+    /// It went back to its payer, so the recall is not sent.
+    Returned,
 }
 
 /// How a line travels.

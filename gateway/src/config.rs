@@ -98,6 +98,7 @@ struct Sending {
     lanes: u8,
     expires_seconds: u64,
     max_wait_seconds: u64,
+    instant_seconds: u64,
     file_wait_seconds: u64,
     linger_milliseconds: u64,
     min_lines: u8,
@@ -117,6 +118,7 @@ impl Default for Sending {
             lanes: 1,
             expires_seconds: LIFETIME_DEFAULT / 1000,
             max_wait_seconds: 60,
+            instant_seconds: 20,
             file_wait_seconds: 6 * 60 * 60,
             linger_milliseconds: 0,
             min_lines: 1,
@@ -188,6 +190,7 @@ impl File {
         // A minute short of the ledger's limit, which leaves room for a clock that is ahead.
         within("sending.expires_seconds", sending.expires_seconds, 1..=3540)?;
         within("sending.max_wait_seconds", sending.max_wait_seconds, 0..=86_400)?;
+        within("sending.instant_seconds", sending.instant_seconds, 1..=86_400)?;
         within("sending.file_wait_seconds", sending.file_wait_seconds, 0..=FILE_WAIT_MILLISECONDS_MAX / 1000)?;
         within("sending.linger_milliseconds", sending.linger_milliseconds, 0..=60_000)?;
         within("sending.min_lines", sending.min_lines.into(), 1..=LINES_MAX as u64)?;
@@ -200,6 +203,7 @@ impl File {
             lanes: sending.lanes,
             lifetime_milliseconds: sending.expires_seconds * 1000,
             max_wait_milliseconds: sending.max_wait_seconds * 1000,
+            instant_milliseconds: sending.instant_seconds * 1000,
             file_wait_milliseconds: sending.file_wait_seconds * 1000,
             linger_milliseconds: sending.linger_milliseconds,
             min_lines: sending.min_lines.into(),

@@ -7,6 +7,7 @@
 //!   the engine has compared the database and the configuration with the shared ledger.
 
 mod batch;
+mod cancellations;
 mod config;
 mod connections;
 mod credits;
@@ -20,6 +21,7 @@ mod messages;
 mod naming;
 mod outbox;
 mod outcomes;
+mod payment_ids;
 mod queue;
 mod recalls;
 mod rejections;
@@ -29,7 +31,9 @@ mod routes;
 #[cfg(test)]
 mod tests;
 
-use crate::books::{Books, Closing, Mark, Membership, Outcome, Outgoing, Page, Position, Progress, Queue, Route};
+use crate::books::{
+    Books, Closing, Mark, Membership, Outcome, Outgoing, Page, Position, Progress, Queue, Route, Unsettled,
+};
 use crate::engine::Engine;
 use crate::fault::Fault;
 use async_trait::async_trait;
@@ -38,15 +42,15 @@ use journal::Write;
 use listener::Listener;
 use messages::Translator;
 use prometheus::IntCounter;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
+use syndic_client::api::addressing::Banks;
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::{Line, Reason, Uetr};
 use syndic_types::account::AccountId;
-use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::Channel;
 use tokio::net::TcpListener;
 use tokio::sync::watch;
@@ -133,10 +137,13 @@ impl CoreBanking {
 }
 
 impl Backend {
-    /// Switches to line version 2, and locks out gateways of 0.3.0.
-    async fn upgrade(&self) -> Result<(), Fault> {
+    /// Switches to line version 2 or 3, and locks out the gateways that do not read it.
+    async fn upgrade(&self, version: u8) -> Result<(), Fault> {
         self.for_engine.query(database::UPGRADE, &[]).await?;
-        self.translator.note_upgrade();
+        if version >= 3 {
+            self.for_engine.query(database::UPGRADE_TO_3, &[]).await?;
+        }
+        self.translator.note_version(version);
         Ok(())
     }
 
@@ -159,9 +166,7 @@ impl Backend {
 
     async fn begin_on<'a>(&self, pool: &'a Pool) -> Result<Write<'a>, Fault> {
         let (witness, mut write) = (self.witness(), Write::begin(pool).await?);
-        if write.is_upgraded {
-            self.translator.note_upgrade();
-        }
+        self.translator.note_version(write.version);
         let difference = write.difference(witness).await?;
         difference.map_or(Ok(write), |difference| Err(self.report_loss(&difference)))
     }
@@ -256,9 +261,25 @@ impl Books for CoreBanking {
         self.0.require_rejections().await
     }
 
-    async fn note_directory(&self, directory: &Directory) -> Result<(), Fault> {
-        self.0.translator.naming.note(directory);
-        if directory.reads_v2(self.0.translator.membership.bank) { self.0.upgrade().await } else { Ok(()) }
+    async fn note_directory(&self, banks: &Banks) -> Result<(), Fault> {
+        self.0.translator.naming.note(banks);
+        match self.0.translator.membership.bank {
+            bank if banks.reads_v3(bank) => self.0.upgrade(3).await,
+            bank if banks.reads_v2(bank) => self.0.upgrade(2).await,
+            _ => Ok(()),
+        }
+    }
+
+    async fn cancelled(&self, payments: &[(Position, &Line)]) -> Result<BTreeSet<Uetr>, Fault> {
+        self.0.cancelled(payments).await
+    }
+
+    async fn unsettled_recalls(&self, lines: &[Outgoing]) -> Result<BTreeMap<Position, Unsettled>, Fault> {
+        self.0.unsettled_recalls(lines).await
+    }
+
+    async fn sweep(&self) -> Result<(), Fault> {
+        self.0.index_ids(&self.0.for_engine, None).await
     }
 
     fn note_start(&self) {

@@ -11,10 +11,12 @@
 
 mod answer;
 mod book;
+mod cancelling;
 mod deposits;
 mod direct;
 mod enquiries;
 mod follow;
+mod passing;
 mod plan;
 mod resume;
 mod review;
@@ -223,7 +225,12 @@ impl Engine {
             let hooks = state.failing_hooks.iter().map(|direction| {
                 format!("{direction} payments are rejected: the last request to their screening hook failed\n")
             });
-            state.lanes.iter().filter_map(|(channel, lane)| lane.delay(*channel)).chain(hooks).collect()
+            state
+                .lanes
+                .iter()
+                .filter_map(|(channel, lane)| lane.delay(*channel, &state.waits.log))
+                .chain(hooks)
+                .collect()
         })
     }
 
@@ -246,6 +253,14 @@ impl Engine {
     pub fn channel_of(&self, currency: AssetCode, line: &Line) -> Channel {
         let lane = lane_of(line.payer.account, self.settings.lanes);
         Channel { currency, from: self.bank(), to: line.payee.account.institution, lane }
+    }
+
+    /// For each IBAN, the account that the shared ledger's directory and aliases give it.
+    pub(crate) async fn resolve(&self, ibans: &[String]) -> Result<Vec<Option<AccountId>>, Fault> {
+        if !self.parts.shared.directory().await?.reads_v3(self.bank()) {
+            return Ok(vec![None; ibans.len()]);
+        }
+        self.parts.shared.resolve(ibans).await
     }
 
     /// Whether a bundle covers the latest attempt of the payment at this position of a channel's queue.

@@ -1,6 +1,7 @@
-//! IBANs that a bank's pattern gives to one account, and an older alias to another.
+//! Asking a ledger whom IBANs name.
 //!
-//! A line does not say whether its payer named an IBAN, so the pattern's account gets no payment while that alias exists.
+//! A bank's pattern may give an IBAN to one account, and an older alias to another. A line to the pattern's account does not say
+//! whether its payer named that IBAN, so the account gets no payment while the alias exists.
 
 use crate::fault::Fault;
 use std::collections::BTreeSet;
@@ -54,7 +55,21 @@ pub(crate) async fn contested(client: &Client, ibans: &[Iban]) -> Result<BTreeSe
     Ok(found)
 }
 
-/// The same for a ledger in memory.
+/// For each alias, the account that it names on a client's ledger, if there is exactly one.
+pub(crate) async fn owners(client: &Client, aliases: &[String]) -> Result<Vec<Option<AccountId>>, Fault> {
+    let mut found = Vec::new();
+    for some in aliases.chunks(ALIASES_QUERY_MAX) {
+        let answer = client.alias_owners(&Aliases { aliases: some.to_vec() }).await;
+        let answer = answer.map_err(|error| Fault::unavailable(format!("cannot look up IBANs: {error}")))?;
+        if answer.owners.len() != some.len() {
+            return Err(Fault::unavailable("the node did not answer for each IBAN"));
+        }
+        found.extend(answer.owners.iter().map(|owners| if let [one] = &owners[..] { one.parse().ok() } else { None }));
+    }
+    Ok(found)
+}
+
+/// [`contested`] for a ledger in memory.
 #[cfg(test)]
 pub(crate) fn contested_in(
     state: impl Fn(syndic_types::state::StateKey) -> Option<syndic_types::state::StateValue>,

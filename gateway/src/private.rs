@@ -9,6 +9,7 @@
 mod answers;
 mod banks;
 mod booking;
+mod cancellations;
 mod config;
 mod currencies;
 mod customer_returns;
@@ -24,6 +25,7 @@ mod lost;
 mod node;
 mod notices;
 mod outcomes;
+mod payees;
 mod progress;
 mod records;
 mod retail;
@@ -38,20 +40,21 @@ pub use setup::setup;
 
 use crate::books::{
     Books, Closing, Customers, Mark, Membership, Outcome, Outgoing, Page, Position, Progress, Queue, Route, Tracked,
+    Unsettled,
 };
 use crate::fault::Fault;
 use async_trait::async_trait;
 use ledger::Ledger;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use syndic_client::api::account::AccountStatus;
+use syndic_client::api::addressing::Banks;
 use syndic_client::api::gateway::OutboundId;
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::private_ledger::{Anchor, position_account, suspense_account};
 use syndic_client::interbank::{Line, Party, Reason, Uetr};
 use syndic_types::account::AccountId;
-use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::Channel;
 use syndic_types::instruction::Instruction;
 
@@ -67,6 +70,7 @@ pub struct PrivateBooks {
     deferred: deferred::Blocks,
     directory: directory::Known,
     recent: history::Recent,
+    older_recalls: cancellations::Older,
     outcomes: outcomes::Known,
 }
 
@@ -93,6 +97,7 @@ impl PrivateBooks {
             deferred: deferred::Blocks::default(),
             directory: directory::Known::default(),
             recent: history::Recent::default(),
+            older_recalls: cancellations::Older::default(),
             outcomes: outcomes::Known::default(),
         }
     }
@@ -178,15 +183,16 @@ impl Books for PrivateBooks {
 
     async fn check(&self, channel: Channel, lines: &[Line]) -> Result<Vec<Option<Reason>>, Fault> {
         self.check_setup().await?;
-        let parties: Vec<_> = lines.iter().flat_map(|line| [line.payer.account, line.payee.account]).collect();
-        self.learn_numbers(&parties).await?;
-        self.check_lines(channel.currency, lines).await
+        let mut lines = lines.to_vec();
+        self.localise(lines.iter_mut().collect()).await?;
+        self.check_lines(channel.currency, &lines).await
     }
 
     async fn confirm(&self, lines: &[Line]) -> Result<Vec<(NameMatch, Option<Reason>)>, Fault> {
+        let mut lines = lines.to_vec();
+        self.localise(lines.iter_mut().collect()).await?;
         let payees: Vec<AccountId> = lines.iter().map(|line| line.payee.account).collect();
         let accounts = self.ledger.accounts(&payees, None).await?;
-        self.learn_numbers(&payees).await?;
         let records = self.records.current().await;
         let answer = |payee: &Party| match accounts.get(&payee.account).filter(|_| self.is_customer(payee.account)) {
             None => (NameMatch::NotAvailable, Some(Reason::AC01)),
@@ -199,16 +205,16 @@ impl Books for PrivateBooks {
 
     async fn credit(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
         self.check_age(closing).await?;
-        let parties: Vec<_> = lines.iter().flat_map(|(_, line)| [line.payer.account, line.payee.account]).collect();
-        self.learn_numbers(&parties).await?;
-        self.credit_lines(closing, lines).await
+        let mut lines = lines.to_vec();
+        self.localise(lines.iter_mut().map(|(_, line)| line).collect()).await?;
+        self.credit_lines(closing, &lines).await
     }
 
     async fn credit_flagged(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
         self.check_age(closing).await?;
-        let parties: Vec<_> = lines.iter().flat_map(|(_, line)| [line.payer.account, line.payee.account]).collect();
-        self.learn_numbers(&parties).await?;
-        self.book_credits(closing, lines, true).await
+        let mut lines = lines.to_vec();
+        self.localise(lines.iter_mut().map(|(_, line)| line).collect()).await?;
+        self.book_credits(closing, &lines, true).await
     }
 
     async fn progress(&self) -> Result<Option<Progress>, Fault> {
@@ -227,8 +233,12 @@ impl Books for PrivateBooks {
         self.append_entry(number, content, places).await
     }
 
-    async fn early_recalls(&self, lines: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
-        self.find_early_recalls(lines).await
+    async fn cancelled(&self, payments: &[(Position, &Line)]) -> Result<BTreeSet<Uetr>, Fault> {
+        self.find_cancelled(payments).await
+    }
+
+    async fn unsettled_recalls(&self, lines: &[Outgoing]) -> Result<BTreeMap<Position, Unsettled>, Fault> {
+        self.find_unsettled_recalls(lines).await
     }
 
     async fn filed(&self, payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
@@ -270,8 +280,8 @@ impl Books for PrivateBooks {
         self.copy_directory().await
     }
 
-    async fn note_directory(&self, directory: &Directory) -> Result<(), Fault> {
-        self.follow_directory(directory).await
+    async fn note_directory(&self, banks: &Banks) -> Result<(), Fault> {
+        self.follow_directory(&banks.profiles).await
     }
 
     async fn anchor(&self, settlement_account: AccountId) -> Result<Option<Instruction>, Fault> {

@@ -25,6 +25,8 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_client::api::access::MIN_HEIGHT_HEADER;
+use syndic_client::api::addressing::is_iban_id_of;
+use syndic_client::api::families::alias::{ALIASES_QUERY, ALIASES_QUERY_MAX, AliasOwners};
 use syndic_client::api::gateway::{
     GATEWAY, GatewayInfo, OUTBOUND, OUTBOUND_PER_REQUEST_MAX, OUTBOUND_PROOF, OUTBOUND_QUERY, OutboundAnswer,
     OutboundId, OutboundPayment, OutboundProof, OutboundQuery, OutboundRequest, OutboundState, PAYEES, PayeeAnswer,
@@ -165,6 +167,7 @@ pub(crate) fn router(api: Api, token: &str) -> Router {
     let routes = Router::new()
         .route(GATEWAY, get(describe))
         .route(PAYEES, post(add_payee))
+        .route(ALIASES_QUERY, post(resolve_ibans))
         .route(OUTBOUND, get(get_outbound))
         .route(OUTBOUND_QUERY, post(query_outbound))
         .route(OUTBOUND_PROOF, get(prove_outbound))
@@ -204,6 +207,29 @@ async fn admit(State(gate): State<Arc<Gate>>, request: Request, next: Next) -> R
 async fn describe(State(api): State<Arc<Api>>) -> Json<GatewayInfo> {
     let membership = api.engine.membership();
     Json(GatewayInfo::new(membership.bank, membership.other_banks.iter().copied()))
+}
+
+/// The IBANs that a node's own ledger does not know.
+#[derive(serde::Deserialize)]
+struct UnknownIbans {
+    aliases: Vec<String>,
+}
+
+async fn resolve_ibans(
+    State(api): State<Arc<Api>>,
+    request: Result<Json<UnknownIbans>, JsonRejection>,
+) -> Result<Json<AliasOwners>, Failure> {
+    let Json(UnknownIbans { aliases }) = request.map_err(|rejection| Failure::malformed(rejection.body_text()))?;
+    if aliases.len() > ALIASES_QUERY_MAX {
+        return Err(Failure::malformed(format!("aliases: at most {ALIASES_QUERY_MAX} are allowed per request")));
+    }
+    let bank = api.engine.membership().bank;
+    let owners = api.engine.resolve(&aliases).await?.into_iter().zip(&aliases).map(|(account, iban)| {
+        // The bank's own IBAN id would lead back to the ledger that has just not found it.
+        let account = account.filter(|account| account.institution != bank || !is_iban_id_of(*account, iban));
+        account.iter().map(ToString::to_string).collect()
+    });
+    Ok(Json(AliasOwners { owners: owners.collect() }))
 }
 
 async fn add_payee(

@@ -21,6 +21,8 @@ pub struct Settings {
     pub lifetime_milliseconds: u64,
     /// How long a payment waits for liquidity.
     pub max_wait_milliseconds: u64,
+    /// How long an instant payment may stay unsent.
+    pub instant_milliseconds: u64,
     /// How long a payment of a file is repeated during an outage.
     pub file_wait_milliseconds: u64,
     /// How long a payment waits for `min_lines` payments.

@@ -5,15 +5,16 @@ pub mod node;
 use crate::books::{Closing, Cursor, DEPOSIT_LANE};
 use crate::fault::Fault;
 use async_trait::async_trait;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use syndic_client::api::addressing::{Banks, SharedAccount};
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::direct::{Delivery, OpenDeposit};
-use syndic_client::interbank::{Party, Reason, Uetr};
+use syndic_client::interbank::{Party, Reason, Text140, Uetr};
+use syndic_client::sealing::Opener;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::direct;
-use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::{self, Channel, Event};
 use syndic_types::families::sealed::SealingKey;
 use syndic_types::genesis::ChainId;
@@ -44,7 +45,7 @@ pub trait SharedLedger: Send + Sync {
     async fn instruction(&self, id: PaymentId) -> Result<interbank::Instruction, Fault>;
 
     /// The banks' profiles, which may be a second old.
-    async fn directory(&self) -> Result<Arc<Directory>, Fault>;
+    async fn directory(&self) -> Result<Arc<Banks>, Fault>;
 
     /// The direct credits and deposits of a transaction that was applied, each with its index.
     async fn direct_instructions(&self, id: TransactionId) -> Result<Vec<(u8, direct::Instruction)>, Fault>;
@@ -62,7 +63,13 @@ pub trait SharedLedger: Send + Sync {
     async fn contested(&self, ibans: &[(AccountId, String)]) -> Result<BTreeSet<AccountId>, Fault>;
 
     /// Those of at most 1,000 accounts that were ever opened.
-    async fn existing(&self, accounts: &BTreeSet<AccountId>) -> Result<BTreeSet<AccountId>, Fault>;
+    async fn existing(&self, accounts: &BTreeSet<AccountId>) -> Result<BTreeMap<AccountId, Existing>, Fault>;
+
+    /// For each IBAN, the one account on any ledger that it names.
+    async fn resolve(&self, ibans: &[String]) -> Result<Vec<Option<AccountId>>, Fault>;
+
+    /// The words that a shared account gave with the return, recall or refusal at an instruction.
+    async fn words(&self, at: PaymentId, keys: &[Opener]) -> Result<Option<Text140>, Fault>;
 
     /// How a name compares with the node's records of an existing account, and the reason for `NotAvailable`.
     async fn confirm(&self, payee: &Party) -> Result<(NameMatch, Option<Reason>), Fault>;
@@ -90,6 +97,17 @@ pub trait SharedLedger: Send + Sync {
 
     /// The same for several instructions in one transaction.
     async fn submit_all(&self, instructions: Vec<Instruction>, valid_until: Timestamp) -> Result<Submitted, Fault>;
+}
+
+/// An account of the shared ledger.
+#[derive(Debug, Clone)]
+pub struct Existing {
+    /// What decides whether it is paid there.
+    pub facts: SharedAccount,
+    /// Its label.
+    pub label: String,
+    /// The keys with which its holders can read what is sealed to them.
+    pub readers: Vec<SealingKey>,
 }
 
 /// The state of a bank's channels. Each part is at least as new as the cursor.

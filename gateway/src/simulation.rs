@@ -6,6 +6,7 @@
 mod api_tests;
 mod direct_tests;
 mod model;
+mod passing_tests;
 mod ports;
 mod restore_tests;
 mod shared_accounts;
@@ -64,6 +65,7 @@ pub(crate) fn settings(bank: usize) -> Settings {
         lanes: 1,
         lifetime_milliseconds: LIFETIME_MILLISECONDS,
         max_wait_milliseconds: MAX_WAIT_MILLISECONDS,
+        instant_milliseconds: 2000,
         file_wait_milliseconds: 60_000,
         linger_milliseconds: 0,
         min_lines: 1,

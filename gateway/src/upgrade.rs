@@ -6,6 +6,7 @@ use crate::fault::Fault;
 use crate::shared::node::SharedNodes;
 use crate::shared::{SharedLedger, Submitted};
 use std::time::Duration;
+use syndic_client::api::addressing::line_version_3_record;
 use syndic_client::api::families::interbank::views::InterbankQuery;
 use syndic_client::api::text::InstitutionText;
 use syndic_client::client::Client;
@@ -15,6 +16,7 @@ use syndic_types::families::Described;
 use syndic_types::families::alias::Alias;
 use syndic_types::families::directory::{BooksKind, IbanPattern, Instruction, LINE_VERSION_NEWEST, Profile};
 use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::{Actor, Instruction as Any};
 
 const VALIDITY: Duration = Duration::from_secs(60);
 /// How long a starting gateway tries to publish.
@@ -63,8 +65,14 @@ impl Upgrade {
             }
         }
         self.check_patterns().await?;
-        let mut report =
-            format!("{} has published that its gateways read line version {LINE_VERSION_NEWEST}", self.bank);
+        let mut report = match self.record_version_3().await? {
+            None => format!("{} has published that its gateways read line version 3", self.bank),
+            Some(refusal) => format!(
+                "{} has published that its gateways read line version {LINE_VERSION_NEWEST}; for version 3, give \
+                 `shared.key_file` the permission `record` and repeat this ({refusal})",
+                self.bank
+            ),
+        };
         let mut outcome = self.shared.submit(named.clone().into(), valid_for(VALIDITY)).await?;
         if let Submitted::Refused { message, .. } = &outcome
             && named != plain
@@ -76,6 +84,20 @@ impl Upgrade {
             return Err(Fault::stopped(format!("the shared ledger refused the line version: {message}")));
         }
         Ok(report)
+    }
+
+    /// Version 3 is a record, because a private ledger of protocol 5 could not copy a profile that had it. Returns the refusal.
+    async fn record_version_3(&self) -> Result<Option<String>, Fault> {
+        let record = Any::RecordPut {
+            by: Actor::Account(self.shared.settlement_account(self.currency).await?),
+            document: line_version_3_record(),
+            topic: "line version 3".parse().unwrap_or_default(),
+            supersedes: None,
+        };
+        Ok(match self.shared.submit(record, valid_for(VALIDITY)).await? {
+            Submitted::Refused { code, message } if code != "record_exists" => Some(message),
+            _ => None,
+        })
     }
 
     /// Until the upgrade, a private ledger accepts aliases that contradict the bank's published patterns.
@@ -104,13 +126,15 @@ impl Upgrade {
     }
 
     async fn publish_if_new(&self) -> Result<(), Fault> {
-        if self.client.directory().await.map_err(Fault::unavailable)?.reads_v2(self.bank) {
+        let banks = self.client.addressing().await.map_err(Fault::unavailable)?;
+        if banks.reads_v3(self.bank) {
             return Ok(());
         }
         // Every gateway sends empty bundles when it starts, also to banks that have none yet.
         let query = InterbankQuery { from: Some(InstitutionText(self.bank)), ..InterbankQuery::default() };
         if !self.client.interbank_channels(&query).await.map_err(Fault::unavailable)?.channels.is_empty() {
-            return Err(Fault::stopped("the bank may still have a gateway of release 0.3.0"));
+            let release = if banks.reads_v2(self.bank) { "0.4.0" } else { "0.3.0" };
+            return Err(Fault::stopped(format!("the bank may still have a gateway of release {release}")));
         }
         let report = self.publish().await?;
         tracing::info!("{report}");

@@ -200,6 +200,11 @@ impl Log {
         self.payments.get(&origin).map_or(Some(origin), |own| own.attempt)
     }
 
+    /// Whether a payment is between two attempts.
+    pub(crate) fn is_resting(&self, origin: Position) -> bool {
+        self.open.contains(&origin) && self.place_of(origin).is_none()
+    }
+
     /// For how long after it entered the books a payment is repeated, if its attempt at a position fails for a reason.
     pub(crate) fn patience(&self, position: Position, kind: LineKind, reason: Reason, is_filed: bool) -> Option<u64> {
         let policy = self.policy_at(self.origin_of(position))?;

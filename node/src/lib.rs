@@ -17,6 +17,7 @@ pub mod steps;
 
 mod logging;
 mod output;
+mod sealing_keys;
 mod systemd;
 
 // The paths of release 0.1.0.

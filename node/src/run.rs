@@ -89,7 +89,7 @@ async fn run_with(
 ) -> Result<Ended, RunError> {
     let watchdog = systemd::Watchdog::start();
     let identity = Identity::read(&config)?;
-    let access = Arc::new(Access::open_for(&config)?);
+    let access = Arc::new(Access::open_for(&config)?.with_unsealer(crate::sealing_keys::unsealer(&config)?));
     access.load_names(&config)?;
     let connections = machines_max(identity.genesis.institutions.len(), &config);
     fd_limit::prepare(Listeners::handles_max(&config.access), connections).map_err(said)?;

@@ -1,13 +1,16 @@
 //! Bookings: each debit and credit of an account with its counterparty, references and running balance. Statements, searches,
 //! journals and reconciliation are all made of them.
 
+use crate::extended::extended;
 use crate::families::sealed::SealedNote;
 use crate::lookup::Lookup;
 use crate::mirror::Written;
 use crate::number::Whole;
+use crate::payment_details::UnsealedLine;
 use crate::payment_record::{Conversion, payer_of};
 use crate::refusal::Direction;
 use crate::text::{AccountText, AssetText, DigestText, PaymentText};
+use serde::{Deserialize, Serialize, Serializer};
 use syndic_api_schema_derive::json;
 use syndic_types::account::AccountId;
 use syndic_types::block::Block;
@@ -61,45 +64,95 @@ pub enum BookingKind {
     Unknown,
 }
 
-/// One debit or credit of an account.
-#[json]
-pub struct Booking {
-    /// The instruction that made it.
-    pub payment: PaymentText,
-    /// The height of its block.
-    pub height: Whole,
-    /// The time of that block, in milliseconds since 1970.
-    pub time: Whole,
-    /// The account.
-    pub account: AccountText,
-    /// Whether the account was credited or debited.
-    pub direction: Direction,
-    /// The asset.
-    pub asset: AssetText,
-    /// The amount, in minor units.
-    pub amount: Whole,
-    /// The account's balance afterwards, including what is reserved, in minor units.
-    pub balance: Whole,
-    /// What made it.
-    pub kind: BookingKind,
-    /// The other account. The credit that ends a conversion for another account names the originator.
-    pub counterparty: Option<AccountText>,
-    /// The run of the order key.
-    pub run: Option<String>,
-    /// The order id.
-    pub order: Option<String>,
-    /// The end-to-end id, or the reference of a hold, payment request or standing order.
-    pub end_to_end_id: Option<String>,
-    /// The remittance information, or the reason for a return.
-    pub remittance: Option<String>,
-    /// The reference of the mandate.
-    pub mandate: Option<String>,
-    /// The payment that it gives back.
-    pub returns: Option<PaymentText>,
-    /// The ISO 20022 reason code of a return.
-    pub reason_code: Option<String>,
-    /// The names and remittance text, if they are sealed.
-    pub sealed: Option<SealedNote>,
+extended! {
+    /// One debit or credit of an account.
+    pub struct Booking {
+        /// The instruction that made it.
+        pub payment: PaymentText,
+        /// The height of its block.
+        pub height: Whole,
+        /// The time of that block, in milliseconds since 1970.
+        pub time: Whole,
+        /// The account.
+        pub account: AccountText,
+        /// Whether the account was credited or debited.
+        pub direction: Direction,
+        /// The asset.
+        pub asset: AssetText,
+        /// The amount, in minor units.
+        pub amount: Whole,
+        /// The account's balance afterwards, including what is reserved, in minor units.
+        pub balance: Whole,
+        /// What made it.
+        pub kind: BookingKind,
+        /// The other account. The credit that ends a conversion for another account names the originator.
+        pub counterparty: Option<AccountText>,
+        /// The run of the order key.
+        pub run: Option<String>,
+        /// The order id.
+        pub order: Option<String>,
+        /// The end-to-end id, or the reference of a hold, payment request or standing order.
+        pub end_to_end_id: Option<String>,
+        /// The remittance information, or the reason for a return.
+        pub remittance: Option<String>,
+        /// The reference of the mandate.
+        pub mandate: Option<String>,
+        /// The payment that it gives back.
+        pub returns: Option<PaymentText>,
+        /// The ISO 20022 reason code of a return.
+        pub reason_code: Option<String>,
+        /// The names and remittance text, if they are sealed.
+        pub sealed: Option<SealedNote>,
+    }
+    struct BookingJson = "BookingJson" {
+        /// In a page of bookings: the customer behind the settlement account in `counterparty`, if this node opens its
+        /// line.
+        unsealed: Option<UnsealedLine>,
+    }
+    struct BookingView;
+}
+
+impl From<BookingJson> for Booking {
+    fn from(json: BookingJson) -> Self {
+        json.released()
+    }
+}
+
+impl Serialize for Booking {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        BookingView::of(self).serialize(serializer)
+    }
+}
+
+/// A booking with the field of its JSON that [`Booking`] cannot hold. Internal to Syndic's crates.
+#[doc(hidden)]
+#[derive(Debug, Clone, Deserialize)]
+#[serde(from = "BookingJson")]
+pub struct UnsealedBooking {
+    /// The booking.
+    pub booking: Booking,
+    /// Its line, if the node has opened it.
+    pub unsealed: Option<UnsealedLine>,
+}
+
+impl UnsealedBooking {
+    /// A booking with its line, if that is among some.
+    pub fn among(booking: Booking, lines: &[UnsealedLine]) -> Self {
+        let unsealed = lines.iter().find(|line| line.describes(booking.payment.0, booking.account.0)).cloned();
+        Self { booking, unsealed }
+    }
+}
+
+impl From<BookingJson> for UnsealedBooking {
+    fn from(mut json: BookingJson) -> Self {
+        Self { unsealed: json.unsealed.take(), booking: json.released() }
+    }
+}
+
+impl Serialize for UnsealedBooking {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        BookingView { unsealed: self.unsealed.as_ref(), ..BookingView::of(&self.booking) }.serialize(serializer)
+    }
 }
 
 impl BookingKind {
@@ -276,6 +329,27 @@ pub struct BookingPage {
     pub next: Option<String>,
     /// Set if this node lacks history in the range: bookings in blocks up to this height are missing.
     pub missing_through: Option<Whole>,
+}
+
+/// A [`BookingPage`] with the lines that the node has opened. Internal to Syndic's crates.
+#[doc(hidden)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct UnsealedBookingPage {
+    /// The bookings.
+    pub bookings: Vec<UnsealedBooking>,
+    /// The cursor of the following page.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next: Option<String>,
+    /// The height up to which bookings are missing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub missing_through: Option<Whole>,
+}
+
+impl From<UnsealedBookingPage> for BookingPage {
+    fn from(page: UnsealedBookingPage) -> Self {
+        let bookings = page.bookings.into_iter().map(|each| each.booking).collect();
+        Self { bookings, next: page.next, missing_through: page.missing_through }
+    }
 }
 
 /// The transactions and blocks to prove.

@@ -9,6 +9,7 @@ use crate::extended::{extended, with_whole_list};
 use crate::families::ReceiptEvent;
 use crate::number::Whole;
 use crate::payment::Movement;
+use crate::payment_details::UnsealedLine;
 use crate::text::AccountText;
 use crate::transaction::TransactionState;
 use syndic_api_schema_derive::json;
@@ -99,6 +100,9 @@ extended! {
         events_v5: Option<Vec<ReceiptEvent>>,
         /// With `account` and `details`: what each instruction that concerns the account asked for.
         actions: Option<Vec<AccountAction>>,
+        /// The sealed lines that this node opens for the credential; only those of `account` if the stream has one. A
+        /// line belongs to the booking with its `payment` and `account`. A recall or refusal has no booking.
+        unsealed: Option<Vec<UnsealedLine>>,
     }
     struct EventView;
 }
@@ -124,7 +128,7 @@ pub struct AccountAction {
     pub request: Option<String>,
 }
 
-/// An event with the field of its JSON that [`Event`] cannot hold. Internal to Syndic's crates.
+/// An event with the fields of its JSON that [`Event`] cannot hold. Internal to Syndic's crates.
 #[doc(hidden)]
 #[derive(Debug, Clone, serde::Serialize)]
 pub struct EventWithActions {
@@ -134,6 +138,17 @@ pub struct EventWithActions {
     /// Absent unless the stream has an account and details.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub actions: Option<Vec<AccountAction>>,
+    /// The sealed lines that the node has opened.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub unsealed: Vec<UnsealedLine>,
+}
+
+impl std::ops::Deref for EventWithActions {
+    type Target = Event;
+
+    fn deref(&self) -> &Event {
+        &self.event
+    }
 }
 
 impl std::str::FromStr for EventWithActions {
@@ -141,6 +156,10 @@ impl std::str::FromStr for EventWithActions {
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let mut json: EventMessageJson = serde_json::from_str(text)?;
-        Ok(Self { actions: json.actions.take(), event: json.into() })
+        Ok(Self {
+            actions: json.actions.take(),
+            unsealed: json.unsealed.take().unwrap_or_default(),
+            event: json.into(),
+        })
     }
 }

@@ -12,6 +12,8 @@
 
 pub mod access;
 pub mod account;
+#[doc(hidden)]
+pub mod addressing;
 pub mod approval_request;
 pub mod asset;
 mod asset_kind;

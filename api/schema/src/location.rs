@@ -1,7 +1,7 @@
 //! Where an account is kept, and how to pay it.
 
 use crate::families::direct::views::DepositAddress;
-use crate::review::Finding;
+use crate::review::{Finding, FindingSeverity};
 use crate::text::{AccountText, AssetText};
 use syndic_api_schema_derive::json;
 
@@ -74,8 +74,22 @@ pub struct PayeeLocation {
     pub takes_details: bool,
     /// Whether a direct debit from it is collected by a pull, because its mandates are on its bank's private ledger.
     pub takes_pulls: bool,
-    /// With `unreachable`: why.
+    /// With `unreachable`: why. With `deposit`: the warning `ids_are_public`, to show to a user who gives an id.
     pub finding: Option<Finding>,
+}
+
+/// The warning about the ids of a deposit, or of a pull from the shared ledger. Internal to Syndic's crates.
+#[doc(hidden)]
+pub fn ids_are_public() -> Finding {
+    let message = "order ids, end-to-end ids, run labels and idempotency keys are public: every member of the shared \
+                   ledger can read them, although the other party's account is sealed";
+    Finding {
+        code: "ids_are_public".to_owned(),
+        severity: FindingSeverity::Warning,
+        message: message.to_owned(),
+        advice: Some("put names and other private details into the remittance text, which is sealed".to_owned()),
+        ..Finding::default()
+    }
 }
 
 /// The answer for each payee.

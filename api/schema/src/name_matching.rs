@@ -6,6 +6,28 @@ use icu_normalizer::DecomposingNormalizerBorrowed;
 const TITLES: [&str; 8] = ["mr", "mrs", "ms", "miss", "dr", "prof", "herr", "frau"];
 const LEGAL_FORMS: &str =
     "ag bv co company corp corporation gmbh inc incorporated kg limited llc llp ltd nv oy plc sa sarl sas spa sro srl";
+/// Legal forms in full, each with its abbreviation. Longer ones come first.
+const ABBREVIATIONS: [(&str, &str); 19] = [
+    ("gesellschaft mit beschrankter haftung", "gmbh"),
+    ("gesellschaft mit beschraenkter haftung", "gmbh"),
+    ("societe a responsabilite limitee", "sarl"),
+    ("societe par actions simplifiee", "sas"),
+    ("societa a responsabilita limitata", "srl"),
+    ("societa per azioni", "spa"),
+    ("limited liability company", "llc"),
+    ("limited liability partnership", "llp"),
+    ("public limited company", "plc"),
+    ("besloten vennootschap", "bv"),
+    ("naamloze vennootschap", "nv"),
+    ("societe anonyme", "sa"),
+    ("aktiengesellschaft", "ag"),
+    ("kommanditgesellschaft", "kg"),
+    ("osakeyhtio", "oy"),
+    ("company", "co"),
+    ("corporation", "corp"),
+    ("incorporated", "inc"),
+    ("limited", "ltd"),
+];
 /// Chinese legal forms follow the name without a space. Longer ones come first.
 const LEGAL_SUFFIXES: [&str; 3] = ["股份有限公司", "有限责任公司", "有限公司"];
 
@@ -14,10 +36,11 @@ pub fn best(given: &str, recorded: &[Box<str>]) -> NameMatch {
     let (given, mut best) = (spellings(given), NameMatch::NoMatch);
     for recorded in recorded.iter().flat_map(|name| spellings(name)) {
         for given in given.iter().filter(|words| !words.is_empty()) {
-            if is_same(given, &recorded) {
+            let short = (abbreviated(given), abbreviated(&recorded));
+            if is_same(given, &recorded) || is_same(&short.0, &short.1) {
                 return NameMatch::Match;
             }
-            if is_close(given, &recorded) {
+            if is_close(given, &recorded) || is_close(&short.0, &short.1) {
                 best = NameMatch::CloseMatch;
             }
         }
@@ -65,6 +88,21 @@ fn words(decomposed: &str, expands_umlauts: bool) -> Vec<String> {
         follows_letter = is_letter;
     }
     words
+}
+
+/// A name with the legal forms at its end abbreviated. Elsewhere, a word such as `company` is part of the name.
+fn abbreviated(words: &[String]) -> Vec<String> {
+    // Chinese company law has two spellings of the limited liability company.
+    let name = words.join(" ").replace("有限责任公司", "有限公司");
+    let (mut stem, mut forms) = (name.as_str(), Vec::new());
+    while let Some((rest, form)) = ABBREVIATIONS.into_iter().find_map(|(full, short)| {
+        let rest = [full, short].into_iter().find_map(|form| stem.strip_suffix(form)?.strip_suffix(' '))?;
+        Some((rest, short))
+    }) {
+        stem = rest;
+        forms.push(form);
+    }
+    stem.split_whitespace().chain(forms.into_iter().rev()).map(str::to_owned).collect()
 }
 
 fn sorted(words: &[String]) -> Vec<&str> {
@@ -141,6 +179,35 @@ mod tests {
                 ("张 伟", "张伟"),
                 ("华信（北京）有限公司", "华信(北京)有限公司"),
                 ("ＡＣＭＥ Ltd.", "Acme Ltd"),
+            ],
+        );
+    }
+
+    #[test]
+    fn a_legal_form_matches_its_own_abbreviation_and_no_other_form() {
+        check(
+            NameMatch::Match,
+            &[
+                ("Acme Limited", "Acme Ltd"),
+                ("Acme Company Limited", "ACME CO., LTD."),
+                ("Acme Company Ltd", "Acme Co Limited"),
+                ("Acme Public Limited Company", "Acme p.l.c."),
+                ("Müller Gesellschaft mit beschränkter Haftung", "Mueller GmbH"),
+                ("Acme Société à responsabilité limitée", "Acme S.A.R.L."),
+                ("华信科技有限责任公司", "华信科技有限公司"),
+            ],
+        );
+        check(
+            NameMatch::CloseMatch,
+            &[
+                ("Acme Limited", "Acme"),
+                ("Acme Limited", "Acme LLC"),
+                ("Acme Public Limited Company", "Acme Ltd"),
+                ("Acme Limited Liability Company", "Acme Co Ltd"),
+                ("Acme Corporation", "Acme Inc"),
+                ("Acme Aktiengesellschaft", "Acme GmbH"),
+                ("Limited Editions", "Ltd Editions"),
+                ("华信科技股份有限公司", "华信科技有限责任公司"),
             ],
         );
     }

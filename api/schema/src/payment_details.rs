@@ -7,6 +7,9 @@
 pub mod files;
 #[cfg(test)]
 mod tests;
+mod unsealed;
+
+pub use unsealed::UnsealedLine;
 
 use crate::families::sealed::{ANYBODY, SealedNote, content_of};
 use crate::mirror::Read;
@@ -78,6 +81,10 @@ sparse! {
         payee_name: String,
         /// The payee's address.
         payee_address: PartyAddress,
+        /// The payer's IBAN, if its account id is derived from it. Only a gateway sets it.
+        payer_iban: String,
+        /// The payee's IBAN as the payer gave it, if the payee's account id is derived from it.
+        payee_iban: String,
         /// The party on whose behalf the payer pays.
         ultimate_payer: String,
         /// The party on whose behalf the payee is paid.
@@ -196,6 +203,8 @@ impl PaymentDetails {
             ("the ultimate payee's name", &self.ultimate_payee, 140),
             ("the end-to-end id", &self.end_to_end_id, 36),
             ("the remittance text", &self.remittance, 140),
+            ("the payer's IBAN", &self.payer_iban, 34),
+            ("the payee's IBAN", &self.payee_iban, 34),
         ])?;
         self.payer_address.check()?;
         self.payee_address.check()?;
@@ -270,4 +279,7 @@ pub struct DetailedPayment {
 pub struct PaymentDetailsAnswer {
     /// Those of the payments that have details, and of which the credential may see a party.
     pub payments: Vec<DetailedPayment>,
+    /// On the shared ledger, the sealed lines of those payments that this node opens for the credential.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unsealed: Vec<UnsealedLine>,
 }

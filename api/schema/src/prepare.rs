@@ -119,7 +119,7 @@ pub struct PrepareReturnRequest {
     pub idempotency_key: IdempotencyKeyText,
     /// Why, as an ISO 20022 code.
     pub reason_code: Option<ReasonCode>,
-    /// Why, in words.
+    /// Why, in words. They are public; see the finding `public_words`.
     pub reason: Option<ReasonText>,
     /// The public keys of the payment's payee that will sign.
     pub signers: Vec<String>,

@@ -13,6 +13,8 @@ pub const REVIEW_PAYMENTS_MAX: usize = 1_000;
 pub const TO_BANK: &str = "to_bank";
 /// The override which closes an account although something that depends on it can then never be paid.
 pub const ALLOW_UNPAID: &str = "allow_unpaid";
+/// The code of the finding which says that a reason in words would be public, and to which keys to seal it.
+pub const PUBLIC_WORDS: &str = "public_words";
 
 /// What to review. Nothing is signed, queued or stored.
 #[json]

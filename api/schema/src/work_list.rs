@@ -24,6 +24,8 @@ pub struct ExceptionsQuery {
     pub to: Option<String>,
     /// The time zone in which days begin and times are shown, such as `Asia/Shanghai` or `+08:00` (default UTC).
     pub time_zone: Option<String>,
+    /// List only the adopted customer checks that have ended, expire within 30 days, or have changed.
+    pub only_checks: Option<bool>,
 }
 
 /// One thing that needs a person. A field that does not apply is empty.
@@ -53,7 +55,7 @@ pub struct PaymentException {
     pub reference: String,
     /// The id of the payment or the stored file.
     pub payment: String,
-    /// The code of the refusal, or the ISO 20022 reason code.
+    /// The code of the refusal, the ISO 20022 reason code, or the cause for a customer check.
     pub reason_code: String,
     /// What happened, in words.
     pub detail: String,

@@ -214,7 +214,7 @@ impl Ledger for Service {
             .await
             .map_err(status_of)?;
         Ok(Response::new(History {
-            bookings: page.bookings.into_iter().map(messages::booking).collect(),
+            bookings: page.bookings.into_iter().map(|each| messages::booking(each.booking)).collect(),
             next: page.next.unwrap_or_default(),
             missing_through: page.missing_through.map(|height| height.0),
         }))

@@ -42,7 +42,8 @@ pub(crate) async fn query_aliases(
     aliases::query_aliases(service, request).await.map(Json)
 }
 
-/// Does the same as `POST /v1/aliases/query`, as a read that a payer can sign at the public listener.
+/// Does the same as `POST /v1/aliases/query`, as a read that a payer can sign at the public listener. If a bank resolves its own
+/// IBANs and has several patterns, this route gives each IBAN an id of its own, where `POST` gives the number that they share.
 #[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = ALIASES_QUERY,

@@ -7,7 +7,9 @@ use axum::Json;
 use axum::extract::State;
 use axum::http::{HeaderMap, header};
 use std::sync::Arc;
-use syndic_api_schema::booking::{BOOKINGS, BookingPage, BookingsQuery};
+#[cfg(feature = "openapi")]
+use syndic_api_schema::booking::BookingPage;
+use syndic_api_schema::booking::{BOOKINGS, BookingsQuery, UnsealedBookingPage};
 use syndic_api_schema::payment_record::{PAYMENTS, PaymentPage};
 use syndic_service::Service;
 use syndic_service::access::caller::Caller;
@@ -32,14 +34,14 @@ pub(crate) async fn list_bookings(
     caller: Caller,
     headers: HeaderMap,
     Arguments(query): Arguments<BookingsQuery>,
-) -> Result<Json<BookingPage>, Failure> {
+) -> Result<Json<UnsealedBookingPage>, Failure> {
     let names_providers = is_released_statement(&headers, &query);
     let reader = match names_providers {
         true => Reader::StatementOf020,
         false if is_statement_query(&query) => Reader::StatementOf030,
         false => Reader::Current,
     };
-    bookings::list_bookings(api.service.clone(), caller, query, reader).await.map(Json)
+    bookings::list_unsealed_bookings(api.service.clone(), caller, query, reader).await.map(Json)
 }
 
 /// Whether this is exactly the request of `syndic statement` of release 0.2.0, whose verifier accepts the credit of a conversion

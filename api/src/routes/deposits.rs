@@ -26,9 +26,10 @@ use syndic_service::failure::Failure;
 ))]
 pub(crate) async fn get_deposit_address(
     State(service): State<Arc<Service>>,
+    caller: Caller,
     Arguments(query): Arguments<DepositAddressQuery>,
 ) -> Result<Json<DepositAddress>, Failure> {
-    deposits::get_deposit_address(service, query).await.map(Json)
+    deposits::get_deposit_address(service, caller, query).await.map(Json)
 }
 
 /// Returns a deposit.
@@ -68,7 +69,8 @@ pub(crate) async fn list_deposits(
 
 /// Returns the direct payments of an applied transaction.
 ///
-/// A bank reads the sealed lines here, because it may not see the other instructions of a payer's transaction.
+/// A bank reads the sealed lines here, because it may not see the other instructions of a payer's transaction. A payee
+/// reads those that it opens with its account's key.
 #[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = DIRECT,

@@ -304,7 +304,10 @@ impl Api {
                 let followed = wants.account.filter(|_| wants.details).zip(content);
                 let actions = followed
                     .map(|(account, content)| self.looking_up(|state| actions::of(account, content, receipt, state)));
-                events.push_back(EventWithActions { event, actions });
+                let instructions = content.map(|content| &*content.instructions);
+                let unsealed =
+                    self.posted(block, receipt, instructions, |posted| posted.unsealed(scope, wants.account));
+                events.push_back(EventWithActions { event, actions, unsealed });
             }
         }
         events.extend(self.block_event(block, first, count(receipts.len()), applied(receipts)));
@@ -320,7 +323,7 @@ impl Api {
             applied: Some(applied),
             ..event(EventKind::Block, block, executed)
         });
-        last.map(|event| EventWithActions { event, actions: None })
+        last.map(|event| EventWithActions { event, actions: None, unsealed: Vec::new() })
     }
 
     fn with_details(

@@ -1,4 +1,4 @@
-//! The names, addresses and structured remittance information of payments on a private ledger.
+//! The names, addresses and structured remittance information of payments to and from other banks.
 
 use super::openapi::Problems;
 use crate::server::extract::JsonBody;
@@ -13,8 +13,9 @@ use syndic_service::reports::payment_details;
 
 /// Returns the details of payments to and from other banks.
 ///
-/// It reads the open note of a payment, or the pages of a payout. A node that lacks history answers `not-ready` if it cannot
-/// tell.
+/// On a private ledger, it reads the open note of a payment, or the pages of a payout. On the shared ledger, a node
+/// with its bank's sealing keys opens the lines of that bank's accounts. A node that lacks history answers `not-ready`
+/// if it cannot tell.
 #[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = PAYMENT_DETAILS,

@@ -119,7 +119,7 @@ pub(crate) async fn prepare_return(
     Ok(answer)
 }
 
-/// Lists what needs a person: returns, recalls, refused payments, waiting approvals and expiring keys.
+/// Lists what needs a person: returns, recalls, refused payments, waiting approvals, expiring keys and ended checks.
 ///
 /// This is the list of `syndic exceptions`. A list that would take more than about 300,000 rows to make is refused: ask
 /// for a shorter period then.

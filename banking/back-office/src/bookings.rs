@@ -2,14 +2,14 @@
 
 use crate::coverage;
 use crate::failure::Failure;
-use crate::search_index::each_booking;
+use crate::search_index::each_unsealed;
 use crate::tables::formulas::guard;
 use crate::tables::selection::Selection;
 use crate::tables::workbook::Cell;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use std::io::{self, Write};
-use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery};
+use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery, UnsealedBooking};
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_details::PaymentDetails;
@@ -19,8 +19,17 @@ use syndic_rules::period::Zone;
 use syndic_types::numbers::Amount;
 
 /// Gives each booking of a query to `take`, and fails if the node lacks history that the query needs.
-pub async fn all(client: &Client, query: BookingsQuery, take: impl FnMut(Booking) -> bool) -> Result<(), Failure> {
-    each_booking(client, query, take).await?.map_or(Ok(()), |height| {
+pub async fn all(client: &Client, query: BookingsQuery, mut take: impl FnMut(Booking) -> bool) -> Result<(), Failure> {
+    all_unsealed(client, query, |each| take(each.booking)).await
+}
+
+/// The same with the lines that the node has opened.
+pub(crate) async fn all_unsealed(
+    client: &Client,
+    query: BookingsQuery,
+    take: impl FnMut(UnsealedBooking) -> bool,
+) -> Result<(), Failure> {
+    each_unsealed(client, query, take).await?.map_or(Ok(()), |height| {
         Err(Failure::usage(format!("the period needs older blocks: {}", coverage::missing_through(client, height)))
             .hint(format!("begin with a later --from date, or {MISSING_HISTORY_HINT}")))
     })

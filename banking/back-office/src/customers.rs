@@ -2,10 +2,11 @@
 
 use crate::download::Download;
 use crate::failure::Failure;
+use syndic_client::api::payment_details::UnsealedLine;
 use syndic_client::client::Client;
-use syndic_client::interbank::direct::{open_credit, unseal_deposit};
-use syndic_client::interbank::{Line, Party};
+use syndic_client::interbank::unseal;
 use syndic_client::sealing::Opener;
+use syndic_iso20022::report::attached;
 use syndic_rules::direct::SealedLines;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -15,25 +16,21 @@ use syndic_types::instruction::PaymentId;
 
 /// A customer in a bank's own books.
 pub(crate) struct Customer {
-    /// The customer and the payment's line, if a key opens it.
-    pub(crate) opened: Option<(Party, Line)>,
+    /// The payment's line, if a key opens it.
+    pub(crate) line: Option<UnsealedLine>,
 }
 
-/// The customer of a settlement account that a direct payment names, and its line, if one of the keys opens it.
+/// The line of an account's direct payment, if one of the keys opens it.
 pub(crate) fn open(
     chain: ChainId,
+    payment: (PaymentId, AccountId),
     direct: &Instruction,
-    settlement: AccountId,
     keys: &[Opener],
-) -> Option<(Party, Line)> {
-    let opened = match direct {
-        Instruction::Credit { .. } => open_credit(chain, direct, keys).map(|line| (line.payer.clone(), line)),
-        _ => unseal_deposit(chain, direct, keys).map(|line| (line.payee.clone(), line)),
-    };
-    opened.ok().filter(|(party, _)| party.account.institution == settlement.institution)
+) -> Option<UnsealedLine> {
+    unseal(chain, payment, direct, keys, attached)
 }
 
-/// Finds the customers of many payments.
+/// Finds the customers of an account's payments.
 pub(crate) struct Customers<'a> {
     client: &'a Client,
     keys: &'a [Opener],
@@ -45,16 +42,16 @@ impl<'a> Customers<'a> {
         Self { client, keys, lines: SealedLines::new(!keys.is_empty()) }
     }
 
-    /// The customer for whom `account` made or received a payment; none if it acted for itself.
+    /// The customer for whom `other` made or received an account's payment; none if it acted for itself.
     pub(crate) async fn behind(
         &mut self,
-        account: AccountId,
+        other: AccountId,
         asset: AssetCode,
-        id: PaymentId,
+        payment: (PaymentId, AccountId),
     ) -> Result<Option<Customer>, Failure> {
-        let Some(direct) = self.lines.behind(&Download(self.client), account, asset, id).await? else {
+        let Some(direct) = self.lines.behind(&Download(self.client), other, asset, payment.0).await? else {
             return Ok(None);
         };
-        Ok(Some(Customer { opened: open(self.client.chain().await?, direct, account, self.keys) }))
+        Ok(Some(Customer { line: open(self.client.chain().await?, payment, direct, self.keys) }))
     }
 }

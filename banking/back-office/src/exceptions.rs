@@ -5,15 +5,18 @@ use crate::customers;
 use crate::download::Download;
 use crate::failure::Failure;
 use crate::search_index::when_indexed;
+use syndic_client::api::families::kyc::{KYC, Kyc, KycQuery};
 use syndic_client::api::text::AccountText;
 use syndic_client::api::work_list::{
     ExceptionList, ExceptionsQuery, PaymentException, RECOURSE_CLAIMS, RecourseClaims,
 };
 use syndic_client::client::{Client, ClientError};
 use syndic_client::sealing::Opener;
+use syndic_rules::direct::{HOW_TO_UNSEAL, UNNAMED};
 use syndic_rules::exceptions::{self, Unseal, Wanted};
+use syndic_types::account::AccountId;
 use syndic_types::families::direct;
-use syndic_types::instruction::Actor;
+use syndic_types::instruction::{Actor, PaymentId};
 
 const NOT_ON_LEDGER: &str = "orders that a node turned down at submission, such as a direct debit without funds, never \
     reach the ledger; only the sender's output or result file lists them";
@@ -35,29 +38,55 @@ pub async fn recourse_claims(client: &Client) -> Result<RecourseClaims, Failure>
     }
 }
 
+fn query_of(owner: Actor, period: &Period) -> Result<ExceptionsQuery, Failure> {
+    period.query()?;
+    let mut query = ExceptionsQuery::default();
+    match owner {
+        Actor::Account(account) => query.account = Some(AccountText(account)),
+        Actor::Institution(code) => query.institution = Some(code.to_string()),
+    }
+    query.from = period.from.map(|day| day.to_string());
+    query.to = period.to.map(|day| day.to_string());
+    query.time_zone = Some(period.timezone.name.clone());
+    Ok(query)
+}
+
+/// Lists the adopted customer checks that need a person. Only a node can find them, so its refusal leaves a gap.
+pub async fn checks(client: &Client, owner: Actor, period: &Period) -> Result<ExceptionList, Failure> {
+    let mut query = query_of(owner, period)?;
+    query.only_checks = Some(true);
+    let reason = match when_indexed(|| client.exceptions(&query)).await {
+        Err(ClientError::Problem(problem)) if problem.status == 404 => "it is of release 0.4.0 or earlier".to_owned(),
+        Err(ClientError::Problem(problem)) => problem.detail,
+        answer => return Ok(answer?),
+    };
+    let mut list = ExceptionList::default();
+    if let Some(account) = query.account {
+        let own = served(client.fetch::<Kyc>(KYC, &KycQuery { account }).await)?;
+        list.is_complete = own.and_then(|own| own.check).is_none_or(|check| check.relies_on.is_none());
+    }
+    if !list.is_complete {
+        list.gaps.push(format!("this node lists no customer checks ({reason}); `syndic kyc show ACCOUNT` shows one"));
+    }
+    Ok(list)
+}
+
 /// Lists exceptions. The keys name the customers behind settlement accounts.
 pub async fn list(client: &Client, owner: Actor, period: &Period, keys: &[Opener]) -> Result<ExceptionList, Failure> {
-    period.query()?;
+    let query = query_of(owner, period)?;
     // Sealing keys never leave this machine.
-    if keys.is_empty() {
-        let mut query = ExceptionsQuery::default();
-        match owner {
-            Actor::Account(account) => query.account = Some(AccountText(account)),
-            Actor::Institution(code) => query.institution = Some(code.to_string()),
-        }
-        query.from = period.from.map(|day| day.to_string());
-        query.to = period.to.map(|day| day.to_string());
-        query.time_zone = Some(period.timezone.name.clone());
-        if let Some(list) = served(when_indexed(|| client.exceptions(&query)).await)? {
-            return Ok(list);
-        }
+    if keys.is_empty()
+        && let Some(list) = served(when_indexed(|| client.exceptions(&query)).await)?
+    {
+        return Ok(list);
     }
     let chain = client.chain().await?;
     let unseal =
-        |direct: &direct::Instruction, settlement| Some(customers::open(chain, direct, settlement, keys)?.0.account);
+        |payment: (PaymentId, AccountId), direct: &direct::Instruction| customers::open(chain, payment, direct, keys);
     let unseal = (!keys.is_empty()).then_some::<Unseal<'_>>(&unseal);
     let wanted = Wanted { owner, first: period.from, last: period.to, zone: period.timezone.clone(), unseal };
-    Ok(exceptions::list(&Download(client), wanted).await?)
+    let list = exceptions::list(&Download(client), wanted).await?;
+    Ok(exceptions::joined(list, checks(client, owner, period).await?))
 }
 
 fn describe(exception: &PaymentException) -> String {
@@ -91,10 +120,12 @@ pub fn text(list: &ExceptionList, subject: &str) -> String {
                  them, give an earlier --from date"
             )
         });
-    let summary: Vec<String> = [format!("{found} found for {subject}"), NOT_ON_LEDGER.to_owned()]
+    let summary: Vec<String> = [format!("{found} found for {subject}")]
         .into_iter()
+        .chain(list.from.as_ref().map(|_| NOT_ON_LEDGER.to_owned()))
         .chain(earlier)
         .chain(gaps)
+        .chain(list.exceptions.iter().any(|each| each.detail.contains(UNNAMED)).then(|| HOW_TO_UNSEAL.to_owned()))
         .collect();
     list.exceptions.iter().map(describe).chain([summary.join("\n")]).collect::<Vec<_>>().join("\n\n")
 }

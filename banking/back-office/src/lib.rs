@@ -18,6 +18,7 @@ pub mod failure;
 pub mod feedback;
 pub(crate) mod gift_claims;
 pub mod interbank;
+pub mod moving;
 pub mod names;
 pub mod naming;
 pub mod obligations;

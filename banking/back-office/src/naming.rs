@@ -7,9 +7,10 @@ use crate::failure::Failure;
 use crate::sending::visible;
 use iban::Iban;
 use std::cell::RefCell;
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use syndic_client::api::account::{AccountsAnswer, AccountsRequest};
-use syndic_client::api::families::alias::{ALIASES_QUERY, ALIASES_QUERY_MAX, AliasOwners, Aliases};
+use syndic_client::api::addressing::is_iban_id_of;
+use syndic_client::api::families::alias::{ALIASES_QUERY_MAX, Aliases};
 use syndic_client::api::instruction::parse_actor;
 use syndic_client::api::page::PAGE_LIMIT_MAX;
 use syndic_client::api::routes::ACCOUNTS_QUERY;
@@ -21,6 +22,11 @@ use syndic_types::account::{AccountId, AccountIdError, AccountNumber};
 use syndic_types::families::alias::{Alias, is_bic, normalised};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
+
+/// The reasons for which an IBAN names no account, each with its remedy.
+pub const UNKNOWN_IBAN_HINT: &str = "check it with its holder. If it is right, either no bank has claimed its bank \
+    code (its bank uses `syndic directory publish` or `syndic alias add`), or that bank's gateway is older and cannot \
+    tell its branches apart (it must be upgraded), or your own bank's gateway does not answer (try again later)";
 
 /// Which cell is at fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -77,7 +83,7 @@ pub(crate) async fn alias_owners<'a, T: ToString>(
     let mut found = Vec::new();
     for some in aliases.chunks(ALIASES_QUERY_MAX) {
         let request = Aliases { aliases: some.iter().map(T::to_string).collect() };
-        let Some(answer) = visible(client.query::<AliasOwners>(ALIASES_QUERY, &request).await)? else { break };
+        let Some(answer) = visible(client.alias_owners(&request).await)? else { break };
         found.extend(some.iter().zip(answer.owners).filter(|(_, owners)| !owners.is_empty()));
     }
     Ok(found)
@@ -117,6 +123,21 @@ impl Directory {
 
     pub fn add(&mut self, alias: Alias, owners: impl IntoIterator<Item = Actor>) {
         self.owners.entry(alias).or_default().extend(owners);
+    }
+
+    /// The IBAN from which each IBAN id among the owners is derived.
+    pub fn ibans(&self) -> BTreeMap<AccountId, String> {
+        let mut ibans = BTreeMap::new();
+        for (alias, owners) in &self.owners {
+            for owner in owners {
+                if let Actor::Account(account) = owner
+                    && is_iban_id_of(*account, alias.as_str())
+                {
+                    ibans.insert(*account, alias.to_string());
+                }
+            }
+        }
+        ibans
     }
 
     fn owners(&self, text: &str) -> &[Actor] {
@@ -216,9 +237,7 @@ impl Directory {
             }
             ([], Some(elsewhere)) if is_like_iban(text) => elsewhere,
             ([], _) if is_like_iban(text) => {
-                return Err(fault(format!(
-                    "no account has registered the IBAN {text:?}; its institution can do so with `syndic alias add`, or for all ledgers with `syndic directory publish --iban`"
-                )));
+                return Err(fault(format!("no account has registered the IBAN {text:?}; {UNKNOWN_IBAN_HINT}")));
             }
             ([], _) if is_id => {
                 without_padding(text).parse().map_err(|reason: AccountIdError| fault(format!("{text:?}: {reason}")))?
@@ -273,6 +292,17 @@ mod tests {
         directory.namesakes.insert(account(7));
         assert!(directory.account("CD", "007").unwrap_err().1.contains("ambiguous"));
         assert_eq!(directory.account("CD", &account(7).to_string()), Ok(account(7)));
+    }
+
+    #[test]
+    fn only_an_iban_id_travels_with_its_iban() {
+        let (bank, iban) = ("CD".parse().unwrap(), normalised(IBAN).unwrap());
+        let derived = syndic_client::api::addressing::iban_id(bank, &iban);
+        let mut directory = Directory::of([bank]);
+        directory.add(iban.clone(), [Actor::Account(derived)]);
+        let registered = AccountId { institution: bank, number: 7_u64.into() };
+        directory.add(normalised("GB82WEST12345698765432").unwrap(), [Actor::Account(registered)]);
+        assert_eq!(directory.ibans(), BTreeMap::from([(derived, iban.to_string())]));
     }
 
     #[test]

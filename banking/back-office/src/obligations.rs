@@ -6,6 +6,7 @@ use crate::tables::rows::Row;
 use crate::tables::source::{self, Source, guessed_text, readings};
 use crate::tables::{ROWS_MAX, Table, excerpt, refuse_hidden_rows, too_many_rows};
 use std::path::Path;
+use syndic_types::asset::DECIMALS_MAX;
 use syndic_types::families::settlement::PRIORITY_NORMAL;
 use syndic_types::numbers::Amount;
 
@@ -21,6 +22,8 @@ pub struct Owed {
     pub debtor: String,
     pub creditor: String,
     pub amount: Amount,
+    /// How many of the amount's digits are decimals.
+    pub decimals: u8,
     pub priority: u8,
     pub reference: String,
 }
@@ -40,7 +43,7 @@ fn headings(source: &dyn Table) -> Option<(usize, [usize; 5])> {
     source.each_row(&mut look).ok().and(found)
 }
 
-/// Reads a file whose amounts have at most so many decimals, or are whole numbers of no asset.
+/// Reads a file whose amounts have at most so many decimals. Without a number, each has as many as it needs.
 pub fn read(path: &Path, decimals: Option<u8>) -> Result<Vec<Owed>, String> {
     let (workbook, content);
     let tables = match source::read(path)? {
@@ -80,10 +83,10 @@ pub fn read(path: &Path, decimals: Option<u8>) -> Result<Vec<Owed>, String> {
         let plain = plain.map(|plain| {
             if plain.contains('.') { plain.trim_end_matches('0').trim_end_matches('.').to_owned() } else { plain }
         });
-        let units = plain.and_then(|plain| match decimals {
-            None if plain.contains('.') => Err("expected a whole number; write minor units, such as cents".to_owned()),
-            _ => Amount::from_decimal(&plain, decimals.unwrap_or(0), '.').map_err(|reason| reason.to_string()),
-        });
+        let written = plain.as_ref().ok().and_then(|plain| plain.split_once('.')).map_or(0, |parts| parts.1.len());
+        let decimals = decimals.unwrap_or_else(|| u8::try_from(written).unwrap_or(u8::MAX).min(DECIMALS_MAX));
+        let units =
+            plain.and_then(|plain| Amount::from_decimal(&plain, decimals, '.').map_err(|reason| reason.to_string()));
         let units =
             units.and_then(|units| if units.is_zero() { Err("it must be more than 0".to_owned()) } else { Ok(units) });
         let rank = if row.cell(priority).is_empty() {
@@ -99,6 +102,7 @@ pub fn read(path: &Path, decimals: Option<u8>) -> Result<Vec<Owed>, String> {
             debtor: row.cell(debtor).to_owned(),
             creditor: row.cell(creditor).to_owned(),
             amount: units.map_err(|reason| format!("amount {:?}: {reason}", row.cell(amount)))?,
+            decimals,
             priority: rank.map_err(|_| format!("priority {:?}: expected 0 to 255", row.cell(priority)))?,
             reference: row.cell(reference).to_owned(),
         })

@@ -4,7 +4,7 @@ use crate::failure::Failure;
 use crate::feedback;
 use crate::feedback::Progress;
 use std::time::{Duration, Instant};
-use syndic_client::api::booking::{BOOKINGS, Booking, BookingPage, BookingsQuery};
+use syndic_client::api::booking::{BOOKINGS, Booking, BookingsQuery, UnsealedBooking, UnsealedBookingPage};
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::client::{Client, ClientError};
 
@@ -37,14 +37,23 @@ pub async fn when_indexed<T, F: Future<Output = Result<T, ClientError>>>(
 /// Gives each booking of a query to `take`, for as long as that says so; gives the height up to which the node lacks history.
 pub async fn each_booking(
     client: &Client,
-    mut query: BookingsQuery,
+    query: BookingsQuery,
     mut take: impl FnMut(Booking) -> bool,
+) -> Result<Option<u64>, Failure> {
+    each_unsealed(client, query, |each| take(each.booking)).await
+}
+
+/// The same with the lines that the node has opened.
+pub(crate) async fn each_unsealed(
+    client: &Client,
+    mut query: BookingsQuery,
+    mut take: impl FnMut(UnsealedBooking) -> bool,
 ) -> Result<Option<u64>, Failure> {
     query.limit = query.limit.or(Some(PAGE_LIMIT));
     let progress = Progress::start(0, "bookings read");
     let mut missing = None;
     loop {
-        let page = when_indexed(|| client.fetch::<BookingPage>(BOOKINGS, &query)).await?;
+        let page = when_indexed(|| client.fetch::<UnsealedBookingPage>(BOOKINGS, &query)).await?;
         progress.advance(page.bookings.len() as u64);
         // A backfill may add the missing blocks after the first pages were read without them.
         missing = missing.max(page.missing_through.map(|height| height.0));

@@ -3,6 +3,7 @@
 use crate::source::{Error, Result, Source, visible};
 use std::collections::BTreeMap;
 use syndic_api_schema::families::direct::views::DepositAddressQuery;
+use syndic_api_schema::payment_details::UnsealedLine;
 use syndic_api_schema::text::{AssetText, InstitutionText};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -12,9 +13,24 @@ use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::PaymentId;
 use syndic_types::transaction::TransactionId;
 
+/// How the name of a customer whose line stays sealed begins.
+pub const UNNAMED: &str = "a customer of";
+/// How to learn who such a customer is.
+pub const HOW_TO_UNSEAL: &str = "some names and texts of payments with other ledgers are sealed. To read them, add \
+    --sealing-key with the account's key file, or ask a node of the account's own bank that has `sealing_keys`";
+
 /// How to name a customer whose line stays sealed.
 pub fn unnamed(settlement: AccountId) -> String {
-    format!("a customer of {}", settlement.institution)
+    format!("{UNNAMED} {}", settlement.institution)
+}
+
+/// How to name a customer whose line is open: by its IBAN or account id, and its name.
+pub(crate) fn named(line: &UnsealedLine) -> String {
+    let account = line.iban.clone().unwrap_or_else(|| line.counterparty.0.to_string());
+    match &line.name {
+        Some(name) => format!("{account} ({name})"),
+        None => account,
+    }
 }
 
 /// The banks' profiles; none if the node is of a release without them.

@@ -1,7 +1,9 @@
 //! Exceptions: everything on the ledger about payments that needs a person.
 //!
 //! [`payments`] finds those of a period in the node's history, and [`waiting`] those of the present in its state.
+//! Only a node has the facts for [`checks`], so [`list`] leaves those out.
 
+pub mod checks;
 mod keys;
 mod outstanding;
 mod payments;
@@ -13,23 +15,24 @@ mod waiting;
 pub use waiting::{approval_command, is_abandoned};
 
 use crate::assets::Decimals;
-use crate::direct::{SealedLines, unnamed};
+use crate::direct::{SealedLines, named, unnamed};
 use crate::period::{Days, Zone};
 use crate::source::{Head, Result, Source, all_pages, found};
 use jiff::civil::Date;
 use syndic_api_schema::outstanding::OutstandingQuery;
+use syndic_api_schema::payment_details::UnsealedLine;
 use syndic_api_schema::work_list::{ExceptionList, PaymentException};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::direct;
-use syndic_types::instruction::Actor;
+use syndic_types::instruction::{Actor, PaymentId};
 use syndic_types::numbers::Amount;
 
 /// How many days the period has unless it is given.
 const DAYS_DEFAULT: i32 = 30;
 
-/// Names the customer in a direct payment's sealed line, given the settlement account. Only a client has keys for that.
-pub type Unseal<'a> = &'a (dyn Fn(&direct::Instruction, AccountId) -> Option<AccountId> + Sync);
+/// Opens the sealed line of an account's direct payment.
+pub type Unseal<'a> = &'a (dyn Fn((PaymentId, AccountId), &direct::Instruction) -> Option<UnsealedLine> + Sync);
 
 /// Whose exceptions are wanted, and of which period.
 pub struct Wanted<'a> {
@@ -40,14 +43,29 @@ pub struct Wanted<'a> {
     pub unseal: Option<Unseal<'a>>,
 }
 
+impl Wanted<'_> {
+    /// The period, as of a time.
+    pub fn period(&self, now: u64) -> Days {
+        let end = self.last.unwrap_or_else(|| self.zone.date(now));
+        let first = self.first.unwrap_or_else(|| end.saturating_sub(jiff::Span::new().days(DAYS_DEFAULT - 1)));
+        Days { first, last: self.last, zone: self.zone.clone() }
+    }
+}
+
+/// A list followed by that of the customer checks.
+pub fn joined(mut list: ExceptionList, checks: ExceptionList) -> ExceptionList {
+    list.exceptions.extend(checks.exceptions);
+    list.gaps.extend(checks.gaps);
+    list.is_complete &= checks.is_complete;
+    list
+}
+
 /// Lists the exceptions of an account or of an institution's accounts.
 pub async fn list(source: &dyn Source, wanted: Wanted<'_>) -> Result<ExceptionList> {
-    let Wanted { owner, first, last, zone, unseal } = wanted;
     let head = source.head().await?;
-    let end = last.unwrap_or_else(|| zone.date(head.time));
-    let first = first.unwrap_or_else(|| end.saturating_sub(jiff::Span::new().days(DAYS_DEFAULT - 1)));
-    let inquiry =
-        Inquiry { source, decimals: source.decimals().await?, unseal, owner, period: Days { first, last, zone }, head };
+    let period = wanted.period(head.time);
+    let (first, Wanted { owner, unseal, .. }) = (period.first, wanted);
+    let inquiry = Inquiry { source, decimals: source.decimals().await?, unseal, owner, period, head };
     let findings = inquiry.findings().await?;
     let mut list = ExceptionList::default();
     list.exceptions = findings.exceptions.into_iter().map(PaymentException::from).collect();
@@ -151,13 +169,16 @@ impl Inquiry<'_> {
                 continue;
             };
             let Some(direct) = lines.behind(self.source, account, asset, id).await? else { continue };
-            let customer = self.unseal.and_then(|unseal| unseal(direct, account)).map(|customer| customer.to_string());
-            let name = customer.clone().unwrap_or_else(|| unnamed(account));
+            let line = self.unseal.and_then(|unseal| unseal((id, exception.account.parse().ok()?), direct));
+            let name = line.as_ref().map_or_else(|| unnamed(account), named);
             for end in [" ", ","] {
                 exception.detail = exception.detail.replace(&format!(" {account}{end}"), &format!(" {name}{end}"));
             }
-            if let Some(customer) = customer {
-                exception.counterparty = customer;
+            if let Some(line) = line {
+                exception.counterparty = line.counterparty.0.to_string();
+                if exception.end_to_end_id.is_empty() {
+                    exception.end_to_end_id = line.end_to_end_id.unwrap_or_default();
+                }
             }
             if exception.kind == "recalled" {
                 match found(self.source.deposit(id).await)?.map(|deposit| deposit.refusal) {

@@ -87,6 +87,18 @@ pub(crate) fn payment_to_settlement_account(account: AccountId) -> Draft {
         .overridden_by(TO_BANK)
 }
 
+/// `readers` are the keys to which the words can be sealed, in hexadecimal; none if these signers cannot do that.
+pub(crate) fn public_words(bank: InstitutionCode, readers: &[String]) -> Draft {
+    let message = format!("the reason concerns a customer of {bank}, and is public: every member can read it");
+    let draft = Draft::new("public_words", Warning, message).value("bank", bank);
+    if readers.is_empty() {
+        draft
+            .advice("give only a reason code, or sign with a key that has the permission `transfer`, which can seal it")
+    } else {
+        draft.value("readers", readers.join(",")).advice("seal it to the bank, or give only a reason code")
+    }
+}
+
 pub(crate) fn condition_on_settlement_account(account: AccountId, protocol: u32) -> Draft {
     let bank = account.institution;
     let message = format!(
@@ -195,11 +207,13 @@ pub fn payee_unknown(payee: &str, count: usize) -> Finding {
         0 => format!("{payee:?} is no valid account id, and no bank has registered it as an alias"),
         _ => format!("{payee:?} names {count} accounts"),
     };
-    Draft::new("payee_unknown", Stop, message)
-        .value("payee", payee)
-        .advice("ask the payee for its account id")
-        .refused_as(NO_ACCOUNT)
-        .0
+    let advice = if count == 0 && syndic_api_schema::addressing::iban(payee).is_some() {
+        "check the IBAN with its holder. If it is right, either no bank has claimed its bank code, or that bank's \
+         gateway is older and cannot tell its branches apart, or your own bank's gateway does not answer"
+    } else {
+        "ask the payee for its account id"
+    };
+    Draft::new("payee_unknown", Stop, message).value("payee", payee).advice(advice).refused_as(NO_ACCOUNT).0
 }
 
 pub(crate) fn return_of_pay_out(case: &str, status: &str) -> Draft {
@@ -340,6 +354,15 @@ pub fn after_failed_return(reason_code: Option<&str>) -> Finding {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn public_words_name_readers_only_if_they_can_be_sealed() {
+        let found = |readers: &[String]| public_words("CD".parse().unwrap(), readers).0;
+        let sealable = found(&["aa".to_owned(), "bb".to_owned()]);
+        assert_eq!(sealable.code, syndic_api_schema::review::PUBLIC_WORDS);
+        assert_eq!(sealable.values["readers"], "aa,bb");
+        assert!(!found(&[]).values.contains_key("readers") && !found(&[]).stops());
+    }
 
     #[test]
     fn only_a_duplicate_is_not_to_be_paid_again() {

@@ -57,6 +57,7 @@ impl Resolver {
         } else if let Some(address) = self.address(source, bank, asset).await? {
             location.route = PayeeRoute::Deposit;
             location.deposit = Some(address);
+            location.finding = Some(syndic_api_schema::location::ids_are_public());
             location.takes_details = true;
         } else {
             location.finding = Some(findings::asset_not_taken(account, asset).0);

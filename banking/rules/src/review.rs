@@ -5,6 +5,7 @@ mod conditions;
 mod reach;
 mod refunds;
 mod vouchers;
+mod words;
 
 use crate::findings::{self, Draft, NOT_CHECKED};
 use crate::source::{Result, Source, visible};
@@ -70,6 +71,7 @@ pub async fn review(source: &dyn Source, plan: &Plan) -> Result<Review> {
     let mut findings = Findings::default();
     reach::check(source, plan, &mut findings).await?;
     refunds::check(source, plan, &mut findings).await?;
+    words::check(source, plan, &mut findings).await?;
     conditions::check(source, plan, &mut findings).await?;
     vouchers::check(source, plan, &mut findings).await?;
     closure::check(source, plan, &mut findings).await?;

@@ -12,3 +12,4 @@ pub mod missing;
 pub mod outcome;
 pub mod references;
 pub mod terms;
+pub mod unsealing;

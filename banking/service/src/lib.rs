@@ -50,6 +50,8 @@ pub struct Service {
     pub shared: Arc<NodeContext>,
     /// Set on a private ledger.
     pub gateways: Option<Arc<Gateways>>,
+    /// Set if the node has its bank's sealing keys.
+    pub unsealer: Option<history::unsealing::Unsealer>,
     pub(crate) long_reads: Arc<Semaphore>,
     pub audits: Arc<Semaphore>,
     pub event_streams: Arc<Semaphore>,
@@ -121,6 +123,7 @@ impl Service {
             last_way: LastWay::default(),
             disk: DiskCache::default(),
             readiness: readiness::Readiness::new(shared.ready),
+            unsealer: None,
             shared,
             gateways,
         }
@@ -131,6 +134,7 @@ impl Service {
         Self {
             catalogue: self.catalogue.clone(),
             search: self.search.clone(),
+            unsealer: self.unsealer.clone(),
             ..Self::new(self.shared.clone(), self.bank_store.clone(), self.gateways.clone())
         }
     }

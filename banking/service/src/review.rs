@@ -3,11 +3,11 @@
 use crate::Service;
 use crate::access::caller::{Caller, forbidden};
 use crate::banks::aliases;
+use crate::banks::reliances;
 use crate::duplicates::checks::check_count;
 use crate::failure::{Failure, parsed};
 use crate::source::NodeSource;
 use std::sync::Arc;
-use syndic_api_schema::families::alias::Aliases;
 use syndic_api_schema::families::idempotency::CONFLICT;
 use syndic_api_schema::families::idempotency::IdempotencyKeyText;
 use syndic_api_schema::instruction::InstructionFields;
@@ -19,15 +19,16 @@ use syndic_api_schema::refusal::Refusal;
 use syndic_api_schema::review::{ALLOW_UNPAID, REVIEW_PAYMENTS_MAX, Review, TO_BANK};
 use syndic_api_schema::text::AccountText;
 use syndic_api_schema::work_list::{ExceptionList, ExceptionsQuery, RecourseClaims};
+use syndic_node_core::process::clock;
 use syndic_rules::exceptions::{self, Wanted};
 use syndic_rules::reach::Resolver;
 use syndic_rules::return_plan::{self, PlanError, ReturnPlan};
 pub use syndic_rules::review::Plan;
 use syndic_rules::{findings, recourse};
 use syndic_types::account::AccountId;
-use syndic_types::families::idempotency;
 use syndic_types::families::mandate::guarantee_account;
-use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::families::{direct, idempotency};
+use syndic_types::instruction::{Actor, Instruction, PaymentId};
 use syndic_types::transaction::{INSTRUCTIONS_MAX, TransactionId};
 
 fn invalid(field: &str, reason: impl std::fmt::Display) -> Failure {
@@ -66,7 +67,7 @@ pub async fn locate_payees(
         if caller.is_anonymous() {
             return Err(forbidden("resolving an alias needs a credential or a signed request").with_field("payees"));
         }
-        owners = aliases::query_aliases(service.clone(), Aliases { aliases }).await?.owners.into_iter();
+        owners = aliases::query_payees(service.clone(), aliases).await?.owners.into_iter();
     }
     let source = NodeSource::new(service, caller);
     let mut resolver = Resolver::new(&source).await?;
@@ -190,8 +191,16 @@ pub async fn list_exceptions(
     }
     let zone = parsed("time_zone", query.time_zone.as_deref().unwrap_or("UTC"))?;
     let _turn = service.work_lists.acquire().await;
-    let wanted = Wanted { owner, first, last, zone, unseal: None };
-    Ok(exceptions::list(&NodeSource::new(service.clone(), caller), wanted).await?)
+    let scope = caller.scope.clone();
+    let unseal = |(id, _): (PaymentId, AccountId), direct: &direct::Instruction| service.unseal(&scope, id, direct);
+    let unseal = service.unsealer.is_some().then_some::<exceptions::Unseal<'_>>(&unseal);
+    let wanted = Wanted { owner, first, last, zone, unseal };
+    let checks = reliances::list(&service, owner, wanted.period(clock::now().get())).await?;
+    if query.only_checks == Some(true) {
+        return Ok(checks);
+    }
+    let list = exceptions::list(&NodeSource::new(service.clone(), caller), wanted).await?;
+    Ok(exceptions::joined(list, checks))
 }
 
 /// Lists the refunds of direct debits that the bank has paid and not got back.

@@ -11,6 +11,7 @@ use crate::failure::Failure;
 use crate::history::bookings::{BookingReader, Posted};
 use crate::history::outcome::postings_of;
 use crate::history::terms::grant_term;
+use crate::history::terms::terms_of_checks;
 use crate::history::terms::{
     amount_term, conclusion_term, id_term, lacking_term, outgoing_term, pair_term, refused_id_term, refused_term,
     release_term, reversal_term, reversed_term,
@@ -48,7 +49,7 @@ const PRUNING_PAUSE: Duration = Duration::from_millis(10);
 /// Pruning reads the whole index, so it waits until the pruned blocks exceed a sixteenth of those that are kept.
 const PRUNING_DIVISOR: u64 = 16;
 /// Raised whenever a transaction gets other terms, so that an index with the former ones is built again.
-const TERMS_VERSION: u8 = 8;
+const TERMS_VERSION: u8 = 9;
 
 /// The index, once it is open.
 #[derive(Default)]
@@ -91,6 +92,7 @@ fn incident_terms(service: &Service, posted: &Posted<'_>, position: u32) -> Resu
     );
     terms.extend(applied.into_iter().flatten().filter_map(grant_in).map(|(key, _)| grant_term(key)));
     terms.extend(fees::terms::of_mandates(posted.receipt));
+    terms.extend(terms_of_checks(posted.receipt));
     for reversal in Reversal::all_of(posted) {
         terms.insert(reversal_term(reversal.original.transaction));
         let accounts = [reversal.payer, reversal.payee].into_iter().chain(reversal.creditor);

@@ -297,7 +297,7 @@ impl Source for NodeSource {
     }
 
     async fn deposit_address(&self, query: DepositAddressQuery) -> Result<DepositAddress> {
-        Ok(deposits::deposit_address(&self.service, &query)?)
+        Ok(deposits::deposit_address(&self.service, &self.caller.scope, &query)?)
     }
 
     async fn notices(&self, query: BookingsQuery) -> Result<NoticePage> {

@@ -22,7 +22,7 @@ use rdkafka::producer::{DeliveryFuture, FutureProducer, FutureRecord, Producer};
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::Duration;
-use syndic_client::api::event::Event;
+use syndic_client::api::event::EventWithActions;
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 
@@ -215,7 +215,7 @@ impl Sink for Kafka {
 
     async fn deliver(
         &mut self,
-        events: &[Event],
+        events: &[EventWithActions],
         last: &Position,
         _: &Client,
         progress: &Progress,

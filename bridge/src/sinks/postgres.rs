@@ -14,7 +14,7 @@ use crate::error::{Context, Error};
 use crate::metrics::Progress;
 use std::collections::BTreeSet;
 use std::time::Duration;
-use syndic_client::api::event::Event;
+use syndic_client::api::event::EventWithActions;
 use syndic_client::client::Client;
 use syndic_postgres::{Driver, Server, Settings};
 use tokio::time::Instant;
@@ -147,7 +147,7 @@ impl Sink for Mirror {
 
     async fn deliver(
         &mut self,
-        events: &[Event],
+        events: &[EventWithActions],
         last: &Position,
         node: &Client,
         progress: &Progress,

@@ -21,7 +21,7 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::path::Path;
 use std::time::{Duration, Instant, SystemTime};
-use syndic_client::api::event::Event;
+use syndic_client::api::event::EventWithActions;
 use syndic_client::client::Client;
 
 const TIMEOUT_SECONDS_DEFAULT: u16 = 15;
@@ -212,7 +212,7 @@ impl Sink for Webhook {
 
     async fn deliver(
         &mut self,
-        events: &[Event],
+        events: &[EventWithActions],
         last: &Position,
         _: &Client,
         progress: &Progress,

@@ -7,6 +7,7 @@
 
 mod attachment;
 mod further;
+mod r_transaction;
 mod read;
 mod schema;
 mod tree;
@@ -20,7 +21,8 @@ use crate::decimal::Decimal;
 pub use attachment::{Attachment, omissions, structured_remittance};
 pub use further::FurtherElements;
 pub(crate) use further::is_further;
-pub use read::{TRANSACTIONS_MAX, read, read_attachment, read_whole};
+pub use r_transaction::RTransaction;
+pub use read::{TRANSACTIONS_MAX, read, read_attachment, read_r_transaction, read_whole};
 pub use write::{
     Header, Original, TransactionStatus, write_recall, write_refusal, write_resolution, write_return, write_statuses,
     write_transfer,
@@ -57,6 +59,18 @@ impl Kind {
             Self::StatusRequest => "pacs.028.001.03",
             Self::Recall => "camt.056.001.08",
             Self::Resolution => "camt.029.001.09",
+        }
+    }
+
+    /// The element below `Document`.
+    const fn root(self) -> &'static str {
+        match self {
+            Self::Transfer => "FIToFICstmrCdtTrf",
+            Self::Status => "FIToFIPmtStsRpt",
+            Self::Return => "PmtRtr",
+            Self::StatusRequest => "FIToFIPmtStsReq",
+            Self::Recall => "FIToFIPmtCxlReq",
+            Self::Resolution => "RsltnOfInvstgtn",
         }
     }
 
@@ -153,7 +167,14 @@ pub struct Transaction {
     pub ultimate_creditor: String,
     /// A whole credit transfer, which is written in place of the other fields.
     pub attachment: Option<Attachment>,
-    /// The payment's amount, to write in a return of a part of it.
+    /// A whole return, recall or answer, which the other fields complete when it is written; or why it cannot be carried whole.
+    /// That is no [`Self::fault`], because its repetition must get the first answer.
+    pub r_transaction: Option<Result<RTransaction, Fault>>,
+    /// The `OrgnlMsgId` of a status report, a return, a recall or its answer, from the transaction or else from its group.
+    pub original_message_id: String,
+    /// Their `OrgnlInstrId`.
+    pub original_instruction_id: String,
+    /// The payment's amount, to write in a status report, or in a return of a part of it.
     pub original_amount: Option<Decimal>,
     /// The `AddtlInf` of the reason for a return, a recall or its answer.
     pub explanation: String,
@@ -173,6 +194,14 @@ pub struct Transaction {
     pub has_invalid_reference: bool,
     /// The first defect that the reader found in this transaction.
     pub fault: Option<Fault>,
+}
+
+impl Transaction {
+    /// Whether it names its payment by any id other than the UETR.
+    fn has_other_id(&self) -> bool {
+        let ids = [&self.original_message_id, &self.original_instruction_id, &self.transaction_id, &self.end_to_end_id];
+        ids.iter().any(|id| !["", NOT_PROVIDED].contains(&id.as_str()))
+    }
 }
 
 /// A message that is well-formed and agrees with its control totals.

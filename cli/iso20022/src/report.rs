@@ -1,6 +1,8 @@
 //! Writing a statement (camt.053.001.08) or a notification (camt.054.001.08).
 
-use crate::interbank::{Address, FurtherElements, structured_remittance, write_address, write_optional_party};
+use crate::interbank::{
+    Address, FurtherElements, read_attachment, structured_remittance, write_address, write_optional_party,
+};
 use crate::writing::Writer;
 use std::io::{self, Write};
 
@@ -114,6 +116,8 @@ pub struct Conversion<'a> {
 pub struct EntryDetails<'a> {
     /// The counterparty's name.
     pub name: &'a str,
+    /// Whether [`Entry::counterparty`] is an IBAN.
+    pub is_iban: bool,
     /// Its street, building, post code, town and country, and the rest of its address.
     pub address: [&'a str; 6],
     /// The payment's UETR.
@@ -364,7 +368,18 @@ fn counterparty(
         writer.elements(ids)?;
         (0..2).try_for_each(|_| writer.close())?;
     }
-    writer.text(&format!("{role}Acct/Id/Othr/Id"), entry.counterparty, 34)
+    let element = if more.is_iban { "IBAN" } else { "Othr/Id" };
+    writer.text(&format!("{role}Acct/Id/{element}"), entry.counterparty, 34)
+}
+
+/// What a statement takes from the attachment of a line: the debtor's and the creditor's IBAN, the structured
+/// remittance information and the further elements. None unless it is a credit transfer. Internal to Syndic's crates.
+#[doc(hidden)]
+pub fn attached(xml: &str) -> Option<[String; 4]> {
+    let transaction = read_attachment(xml)?;
+    let attachment = transaction.attachment?;
+    let further = attachment.further_elements().to_xml();
+    Some([transaction.debtor.iban, transaction.creditor.iban, attachment.structured_remittance(), further])
 }
 
 fn remittance(writer: &mut Writer<impl Write>, text: &str, structured: &str) -> io::Result<()> {

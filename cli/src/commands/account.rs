@@ -2,6 +2,7 @@
 
 mod closing;
 pub(super) mod consents;
+mod moving;
 
 use crate::context::GlobalArguments;
 use crate::submission::acting::{SigningArguments, act};
@@ -108,6 +109,9 @@ pub(crate) enum Account {
         #[command(flatten)]
         signing: SigningArguments,
     },
+    /// Move an account from the shared ledger to its bank's private ledger, with its balance and its IBAN. It first
+    /// lists what cannot follow, and running it again resumes it
+    Move(Box<moving::Moving>),
     /// Set an account's display name; the account's keys sign
     Label {
         /// Account id
@@ -183,6 +187,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Account) -> Result<(
             instructions.push(Instruction::AccountSetKeys { account, keys });
             return act(global, &client, signing, &AssetBook::default(), instructions).await;
         }
+        Account::Move(moving) => return moving.run(global, &client).await,
         Account::Consents { account } => return consents::list(global, &client, *account).await,
         Account::SuspendConsents { account, signing } => {
             (Instruction::from(authority::Instruction::Suspend { account: *account }), signing)

@@ -11,7 +11,7 @@ use syndic_back_office::feedback::Progress;
 use syndic_back_office::naming::check_spelling;
 use syndic_back_office::sending::send_all;
 use syndic_back_office::tables::read_pairs;
-use syndic_client::api::families::alias::{ALIASES, ALIASES_QUERY, AliasOwners, Aliases, AliasesQuery};
+use syndic_client::api::families::alias::{ALIASES, AliasOwners, Aliases, AliasesQuery};
 use syndic_client::api::instruction::parse_actor;
 use syndic_client::client::Client;
 use syndic_types::families::alias::{Action, Instruction, normalised};
@@ -74,7 +74,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &AliasCommand) -> Res
 }
 
 async fn show(global: &GlobalArguments, client: &Client, name: &str) -> Result<(), Failure> {
-    let found: AliasOwners = client.query(ALIASES_QUERY, &Aliases { aliases: vec![name.to_owned()] }).await?;
+    let found: AliasOwners = client.alias_owners(&Aliases { aliases: vec![name.to_owned()] }).await?;
     // A BIC can have the form of an institution code, so only the code of an existing institution wins over an alias.
     let is_direct = match parse_actor(name) {
         Ok(Actor::Account(_)) => true,

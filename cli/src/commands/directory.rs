@@ -1,18 +1,33 @@
 //! `syndic directory`: where each bank keeps its customers, and how they are addressed.
 
+mod bank_codes;
+mod wallets;
+
 use crate::connection::private_client;
 use crate::context::GlobalArguments;
 use crate::submission::acting::{SigningArguments, act};
 use crate::terminal::output;
 use clap::{Args, Subcommand, ValueEnum};
+use std::path::PathBuf;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::failure::Failure;
 use syndic_back_office::tables::text::{table, text};
+use syndic_client::api::addressing::Banks;
 use syndic_client::api::families::directory::describe_profile;
+use syndic_client::api::gateway::GatewayInfo;
 use syndic_client::client::Client;
+use syndic_client::time_text::utc;
 use syndic_types::families::alias::Alias;
-use syndic_types::families::directory::{BooksKind, Instruction, NumberRange, Profile, Url, common, covers};
+use syndic_types::families::directory::{
+    BooksKind, IbanPattern, Instruction, NumberRange, Profile, Url, common, covers,
+};
 use syndic_types::institution::InstitutionCode;
+use syndic_types::transaction::INSTRUCTIONS_MAX;
+
+const PRIVATE_NODE_HINT: &str =
+    "name a node of that ledger with --private-node or --private-profile, after `syndic-gateway setup`";
+/// The most bank codes in the profile's transaction, which may also have the wallets' record and an idempotency key.
+const CODES_WITH_PROFILE_MAX: usize = INSTRUCTIONS_MAX - 3;
 
 /// The commands.
 #[derive(Debug, Subcommand)]
@@ -40,13 +55,22 @@ pub(crate) struct Publish {
     /// All its IBAN patterns, such as DEkk37040044nnnnnnnnnn, in which n is a digit of the account number
     #[arg(long, value_name = "PATTERNS", value_delimiter = ',')]
     iban: Vec<Alias>,
+    /// Claim bank codes for good, such as DE-37040044. Their IBANs are sent to this bank, which finds the accounts
+    #[arg(long, value_name = "CODES", value_delimiter = ',')]
+    bank_codes: Vec<String>,
+    /// The same from a file with one code on each line; it is safe to repeat
+    #[arg(long, value_name = "FILE")]
+    bank_codes_file: Vec<PathBuf>,
+    /// Check that the private ledger has none of the bank's shared wallets, so that other ledgers can pay them
+    #[arg(long, requires = "private")]
+    keep_shared_wallets: bool,
     /// The public listener at which its customers have their wallets
     #[arg(long, value_name = "URL")]
     public_url: Option<Url>,
     /// Its public listener on the shared ledger, if that is another
     #[arg(long, value_name = "URL")]
     shared_url: Option<Url>,
-    /// A node of the bank's private ledger, on which IBAN patterns and added ranges are checked
+    /// A node of the bank's private ledger, on which IBAN patterns, added ranges and wallets are checked
     #[arg(long, value_name = "URL", group = "private")]
     private_node: Option<String>,
     /// The same as a profile of `syndic profile set`, for a node that needs credentials
@@ -66,25 +90,19 @@ enum Books {
 pub(crate) async fn run(global: &GlobalArguments, command: &DirectoryCommand) -> Result<(), Failure> {
     let client = global.client()?;
     let all = client.banks().await?;
-    let directory = all.directory().map_err(Failure::usage)?;
+    let banks = Banks::of(&all).map_err(Failure::usage)?;
     match command {
         DirectoryCommand::Publish(publish) => {
             if client.gateway().await?.is_some() {
                 return Err(Failure::usage("this is a private ledger, whose gateway copies the directory")
                     .hint("publish at a node of the shared ledger"));
             }
-            let institution = publish.institution;
-            let profile = publish.applied_to(directory.get(institution))?;
-            publish.check(&client, &profile, directory.get(institution)).await?;
-            publish.warn_of_shared_accounts(&client).await?;
-            let instruction = Instruction::Publish { institution, profile };
-            act(global, &client, &publish.signing, &AssetBook::default(), vec![instruction.into()]).await?;
+            publish.run(global, &client, &banks).await?;
         }
         DirectoryCommand::List => {
             let mut rows = table(["bank", "profile"]);
             for code in all.banks.iter().map(|bank| bank.institution.0) {
-                let profile = directory.get(code).map_or_else(|| "not published".to_owned(), describe_profile);
-                rows.add_row([code.to_string(), profile]);
+                rows.add_row([code.to_string(), described(&banks, code)]);
             }
             global.answer(&all, || text(&rows));
         }
@@ -92,7 +110,65 @@ pub(crate) async fn run(global: &GlobalArguments, command: &DirectoryCommand) ->
     Ok(())
 }
 
+fn described(banks: &Banks, bank: InstitutionCode) -> String {
+    let Some(profile) = banks.profiles.get(bank) else { return "not published".to_owned() };
+    let line_version = if banks.reads_v3(bank) { 3 } else { profile.line_version };
+    let wallets = banks.shared_wallets_until.get(&bank).map(|until| format!("; shared wallets up to {}", utc(*until)));
+    format!("{}{}", describe_profile(&Profile { line_version, ..profile.clone() }), wallets.unwrap_or_default())
+}
+
+/// Refuses a pattern whose IBANs no bank would accept.
+fn check_format(text: &Alias) -> Result<(), Failure> {
+    let example = IbanPattern::parse(text.as_str()).and_then(|pattern| pattern.iban(1_u64.into()));
+    if let Some(Err(iban::ParseIbanError::InvalidBban(_))) = example.map(|example| example.parse::<iban::Iban>()) {
+        return Err(Failure::usage(format!(
+            "--iban: {text} has {} characters, and does not have the length or the form of its country's IBANs",
+            text.as_str().len()
+        ))
+        .hint("write one of your IBANs with kk for its check digits, and n for each digit of the account number"));
+    }
+    Ok(())
+}
+
 impl Publish {
+    async fn run(&self, global: &GlobalArguments, shared: &Client, banks: &Banks) -> Result<(), Failure> {
+        let (institution, present) = (self.institution, banks.profiles.get(self.institution));
+        let profile = self.applied_to(present)?;
+        let mut codes = self.bank_code_records(shared).await?;
+        let further = if codes.len() > CODES_WITH_PROFILE_MAX { std::mem::take(&mut codes) } else { Vec::new() };
+        if !further.is_empty() && self.signing.is_deferred() {
+            return Err(Failure::usage(format!("{} new bank codes do not fit into one transaction", further.len()))
+                .hint(format!("give at most {CODES_WITH_PROFILE_MAX} at a time, or sign with the keys at hand")));
+        }
+        self.check(shared, &profile, present).await?;
+        self.warn_of_shared_accounts(shared).await?;
+        let wallets = self.wallets_record(global, shared, banks, &profile).await?;
+        if codes.len() + further.len() > 0 && !banks.reads_v3(institution) {
+            global.warn(format!(
+                "IBANs are routed by these bank codes only once {institution} has line version 3: run \
+                 `syndic-gateway upgrade`"
+            ));
+        }
+        let mut instructions: Vec<syndic_types::instruction::Instruction> =
+            vec![Instruction::Publish { institution, profile }.into()];
+        instructions.extend(wallets.into_iter().chain(codes));
+        act(global, shared, &self.signing, &AssetBook::default(), instructions).await?;
+        if !further.is_empty() {
+            self.send_bank_codes(shared, &further).await.map_err(Failure::answered)?;
+            output::note(format_args!("{institution} has claimed {} bank codes", further.len()));
+        }
+        Ok(())
+    }
+
+    /// The bank's private ledger, if the options name a node of it.
+    async fn private_ledger(&self) -> Result<Option<(Client, GatewayInfo)>, Failure> {
+        let Some(client) = private_client(self.private_profile.as_deref(), self.private_node.as_deref())? else {
+            return Ok(None);
+        };
+        let gateway = client.gateway().await?.filter(|gateway| gateway.bank.0 == self.institution);
+        Ok(gateway.map(|gateway| (client, gateway)))
+    }
+
     fn applied_to(&self, present: Option<&Profile>) -> Result<Profile, Failure> {
         let books = match (self.books, present) {
             (Some(Books::None), _) => BooksKind::None,
@@ -111,6 +187,7 @@ impl Publish {
             numbers.try_into().map_err(|error| Failure::usage(format!("--private-numbers: {error}")))?;
         if !self.iban.is_empty() {
             let ibans: Vec<Alias> = self.iban.iter().filter(|text| !text.as_str().is_empty()).cloned().collect();
+            ibans.iter().filter(|text| !profile.ibans.contains(text)).try_for_each(check_format)?;
             profile.ibans = ibans.try_into().map_err(|error| Failure::usage(format!("--iban: {error}")))?;
         }
         profile.bic = self.bic.clone().or(profile.bic).filter(|bic| !bic.as_str().is_empty());
@@ -128,14 +205,10 @@ impl Publish {
             .is_some_and(|own| !own.private_numbers.is_empty() && !covers(&own.private_numbers, &self.private_numbers));
         let (mut private, mut added) = (None, Vec::new());
         if profile.books == BooksKind::PrivateLedger && (adds_numbers || !patterns.is_empty()) {
-            let missing = || {
-                Failure::usage(format!("this change must be checked on the private ledger of {bank}")).hint(
-                    "name a node of that ledger with --private-node or --private-profile, after `syndic-gateway setup`",
-                )
-            };
-            let client =
-                private_client(self.private_profile.as_deref(), self.private_node.as_deref())?.ok_or_else(missing)?;
-            let gateway = client.gateway().await?.filter(|gateway| gateway.bank.0 == bank).ok_or_else(missing)?;
+            let (client, gateway) = self.private_ledger().await?.ok_or_else(|| {
+                Failure::usage(format!("this change must be checked on the private ledger of {bank}"))
+                    .hint(PRIVATE_NODE_HINT)
+            })?;
             let proxies: Vec<NumberRange> = gateway.shared_numbers.iter().flatten().map(|range| range.0).collect();
             (private, added) = (Some(client), common(&self.private_numbers, &proxies));
         }
@@ -163,5 +236,30 @@ impl Publish {
             }
         }
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use clap::Parser;
+
+    #[derive(Parser)]
+    struct Line {
+        #[command(flatten)]
+        publish: Publish,
+    }
+
+    #[test]
+    fn a_new_pattern_needs_the_length_of_its_country_and_a_published_one_stays() {
+        let apply = |patterns: &str, present: Option<&Profile>| {
+            let line = Line::parse_from(["publish", "AB", "--books", "core", "--key", "k", "--iban", patterns]);
+            line.publish.applied_to(present)
+        };
+        let (short, mut present) = ("DEkk37040044nnnnnnnnn", Profile::new(BooksKind::Core, 2));
+        assert!(apply(short, Some(&present)).unwrap_err().error.contains("21 characters"));
+        assert!(apply("DEkk37040044nnnnnnnnnn,GBkkNWBK601613nnnnnnnn,ZZkk123nnnnnnnnn", None).is_ok());
+        present.ibans = vec![short.parse::<Alias>().unwrap()].try_into().unwrap();
+        assert!(apply(short, Some(&present)).is_ok());
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::context::GlobalArguments;
 use crate::options::{Parsed, PeriodOptions};
-use crate::signing::sealing::load_opener;
+use crate::signing::sealing::load_keys;
 use clap::Args;
 use std::path::PathBuf;
 use syndic_back_office::exceptions;
@@ -10,16 +10,20 @@ use syndic_back_office::failure::Failure;
 use syndic_client::api::instruction::parse_actor;
 use syndic_types::instruction::Actor;
 
-/// List what needs a person on the ledger: returns, recalls, refused payments, waiting approvals. The period is the last 30 days
-/// unless you give one
+/// List what needs a person on the ledger: returns, recalls, refused payments, waiting approvals, ended customer
+/// checks. The period is the last 30 days unless you give one
 #[derive(Debug, Args)]
 pub(crate) struct Exceptions {
     /// Account id, or an institution's code for all its accounts
     #[arg(value_name = "ACCOUNT|CODE", value_parser = owner)]
     owner: Actor,
-    /// Key file of a bank's or auditor's sealing key, to name the customers behind a settlement account; repeat for several
+    /// The account's key file, or a bank's or auditor's sealing key, to name the customers behind a settlement account;
+    /// repeat for several
     #[arg(long, value_name = "FILE")]
     sealing_key: Vec<PathBuf>,
+    /// List only the adopted customer checks that have ended, expire within 30 days, or have changed
+    #[arg(long, conflicts_with = "sealing_key")]
+    only_checks: bool,
     #[command(flatten)]
     period: Parsed<PeriodOptions>,
 }
@@ -39,7 +43,12 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Exceptions) -> Resul
             }
         }
     }
-    let keys = command.sealing_key.iter().map(|path| load_opener(path)).collect::<Result<Vec<_>, _>>()?;
+    if command.only_checks {
+        let list = exceptions::checks(&client, command.owner, &command.period).await?;
+        global.answer(&list, || exceptions::text(&list, &format!("the adopted customer checks of {}", command.owner)));
+        return Ok(());
+    }
+    let keys = load_keys(&command.sealing_key)?;
     let list = exceptions::list(&client, command.owner, &command.period, &keys).await?;
     let first = list.from.as_deref().unwrap_or_default();
     let period = command.period.to.map_or_else(|| format!("since {first}"), |last| format!("from {first} to {last}"));

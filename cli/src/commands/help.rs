@@ -34,6 +34,7 @@ const FILE_OPTIONS: &str = "delimiter sheet ignore-column ignore-titles book-sep
 const RARE_OPTIONS: &[(&str, &str)] = &[
     ("syndic transfer", "at-least keep payer-name payee-name ultimate-payer ultimate-payee refundable-days to-bank"),
     ("syndic transfer", "identity-secret"),
+    ("syndic reconcile", "identity-secret"),
     ("syndic pay-file", FILE_OPTIONS),
     ("syndic pay-file", "payee skip-bad"),
     ("syndic mandate collect-file", FILE_OPTIONS),

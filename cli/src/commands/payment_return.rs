@@ -3,7 +3,9 @@
 use super::payments::records;
 use crate::context::{GlobalArguments, amount_text};
 use crate::submission::acting::{SigningArguments, act_for_id};
+use crate::submission::recalling::await_cancellation;
 use crate::submission::retrying::first_request;
+use crate::submission::words::with_sealed_reason;
 use crate::terminal::output;
 use clap::Args;
 use std::time::Duration;
@@ -32,6 +34,10 @@ use syndic_types::payment_record::PaymentRecordId;
 /// The protocol from which a return can name a part.
 const PARTS_SINCE: u32 = 4;
 
+/// The help of `recall --code`. A recall has other reason codes than a return.
+pub(crate) const RECALL_CODES: &str =
+    "ISO 20022 reason code, such as DUPL (duplicate), TECH (technical problem) or FRAD (fraud)";
+
 /// A payment, and why it should go back.
 #[derive(Debug, Args)]
 pub(crate) struct Reasoned {
@@ -43,7 +49,7 @@ pub(crate) struct Reasoned {
     /// ISO 20022 reason code, such as AC04 (account closed), AM05 (duplicate) or FOCR (following a recall)
     #[arg(long, default_value = "", hide_default_value = true, value_parser = reason_code)]
     pub(crate) code: String,
-    /// Reason in words
+    /// Reason in words. For a customer in a bank's own books, it is sealed to that bank
     #[arg(long, default_value = "", hide_default_value = true)]
     pub(crate) reason: String,
     #[command(flatten)]
@@ -72,7 +78,7 @@ pub(crate) struct Return {
 
 fn reason_code(text: &str) -> Result<String, &'static str> {
     let is_code = text.is_empty() || text.len() == 4 && text.bytes().all(|byte| byte.is_ascii_alphanumeric());
-    is_code.then(|| text.to_ascii_uppercase()).ok_or("expected four letters or digits, such as AC04")
+    is_code.then(|| text.to_ascii_uppercase()).ok_or("expected four letters or digits, such as AC04 or DUPL")
 }
 
 /// A payment that can be returned.
@@ -328,8 +334,12 @@ impl Reasoned {
         let instruction =
             Instruction { original, action, code: parse("--code", &self.code)?, reason: parse("--reason", &reason)? };
         let signing = SigningArguments { is_idempotent: action != Action::Recall, ..self.signing.clone() };
-        let failure = match act_for_id(global, &client, &signing, &book, vec![instruction.into()]).await {
+        let instructions = with_sealed_reason(&client, &signing, instruction).await?;
+        let failure = match act_for_id(global, &client, &signing, &book, instructions).await {
             Ok(sent) if returning.is_none() => {
+                let left = await_cancellation(&client, (&chosen.original, chosen.part), signing.timeout).await?;
+                let Some(timeout) = left else { return Ok(()) };
+                let signing = SigningArguments { timeout, ..signing };
                 return await_notice(&client, &signing, &sent, (chosen.original.payer, chosen.original.payee)).await;
             }
             Ok(_) => return Ok(()),

@@ -58,6 +58,9 @@ pub(crate) struct Reconcile {
     /// Also write the result to this xlsx file
     #[arg(long, visible_aliases = ["out", "output"], value_name = "FILE")]
     workbook: Option<PathBuf>,
+    /// The `secret` of your layouts, to match the payments whose ids it has blinded
+    #[arg(long, env = "SYNDIC_IDENTITY_SECRET", hide_env_values = true, value_name = "TEXT")]
+    identity_secret: Option<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -248,6 +251,14 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Reconcile) -> Result
         has_balances: !books.balances.is_empty(),
     };
     let mut ledger = request.fetch(&mut books.parties).await?;
+    match &command.identity_secret {
+        Some(secret) => ledger.unblind(&books.records, secret),
+        None if ledger.has_blinded_ids() => output::note(
+            "note:  some payments have blinded ids: to match them, set SYNDIC_IDENTITY_SECRET to the `secret` \
+             of your layouts",
+        ),
+        None => {}
+    }
     command.attribute(&client, &mut books).await?;
     request.name_beneficiaries(&mut ledger, &books.records, &mut books.parties).await?;
     if !books.has_assets && command.asset.is_none() {

@@ -1,6 +1,7 @@
 //! `syndic settlement`: obligations between institutions, and the cycles that settle them net.
 
 mod closing_out;
+mod limiting;
 mod owing;
 mod simulating;
 mod views;
@@ -92,25 +93,8 @@ pub(crate) enum SettlementCommand {
         #[command(flatten)]
         signing: SigningArguments,
     },
-    /// Set both of a member's limits towards another; its settlement account signs
-    Limit {
-        /// Currency
-        currency: AssetCode,
-        /// The member
-        #[arg(long, value_name = "CODE")]
-        by: InstitutionCode,
-        /// The other member
-        #[arg(long, value_name = "CODE")]
-        counterparty: InstitutionCode,
-        /// The most that one cycle pays to it, net of what it pays back [default: no limit]
-        #[arg(long, value_name = "AMOUNT", value_parser = amount_text)]
-        net_debit: Option<String>,
-        /// Up to what debt of it voucher redemptions and point conversions are cleared
-        #[arg(long, value_name = "AMOUNT", default_value = "0", value_parser = amount_text)]
-        credit_line: String,
-        #[command(flatten)]
-        signing: SigningArguments,
-    },
+    /// Set both of a member's limits towards another, or one with --keep-other; its settlement account signs
+    Limit(limiting::Limit),
     /// Show who owes whom, what would settle now, and the liquidity that each member lacks
     #[command(visible_alias = "preview")]
     Positions {
@@ -239,19 +223,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &SettlementCommand) -
         Is::CloseOut { currency, by, defaulter, ref signing } => {
             return view(currency).close_out(by, defaulter, signing).await;
         }
-        Is::Limit { currency, by, counterparty, ref net_debit, ref credit_line, ref signing } => {
-            let amount = |given: &String| book.amount(given, currency.as_str());
-            (
-                signing,
-                Instruction::Limit {
-                    currency,
-                    by,
-                    counterparty,
-                    net_debit: net_debit.as_ref().map(amount).transpose()?,
-                    credit_line: amount(credit_line)?,
-                },
-            )
-        }
+        Is::Limit(ref limit) => return limit.set(global, client, book).await,
         Is::Voucher { voucher, currency, by, off, ref signing } => {
             (signing, Instruction::Voucher { currency, by, voucher, is_cleared: !off })
         }

@@ -2,7 +2,7 @@
 
 use crate::context::GlobalArguments;
 use crate::options::{ColumnOptions, NameOptions, Parsed, PeriodOptions};
-use crate::signing::sealing::load_opener;
+use crate::signing::sealing::load_keys;
 use crate::terminal::export::{Export, note_default_format};
 use crate::terminal::output;
 use clap::{Args, ValueEnum};
@@ -42,7 +42,8 @@ pub(crate) struct StatementCommand {
     /// Leave the evidence out of JSON. It lets `syndic verify` check the statement, but shows the counterparties' balances
     #[arg(long)]
     no_evidence: bool,
-    /// Open sealed names and remittance texts with this key file; repeat for earlier keys. Implies --no-evidence
+    /// Open sealed names and remittance texts with the account's key file, or a bank's or auditor's sealing key; repeat
+    /// for earlier keys. Implies --no-evidence
     #[arg(long, value_name = "FILE", value_delimiter = ',')]
     sealing_key: Vec<PathBuf>,
     #[command(flatten)]
@@ -152,7 +153,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StatementCommand) ->
     let columns = command.columns.select(&formats::headings())?;
     let (client, mut export) = (global.client()?, Export::begin(command.output.as_deref(), format == Format::Xlsx)?);
     let with_evidence = format == Format::Json && !command.no_evidence && command.sealing_key.is_empty();
-    let openers = command.sealing_key.iter().map(|path| load_opener(path)).collect::<Result<Vec<_>, _>>()?;
+    let openers = load_keys(&command.sealing_key)?;
     if with_evidence {
         crate::terminal::output::note(format_args!(
             "note:  the evidence shows whole transactions, with other parties' payments and balances; --no-evidence leaves it out"

@@ -342,6 +342,14 @@ fn open_token(uri: &Uri) -> Result<Token, String> {
 
 /// Opens a key, asking for its passphrase or PIN. Unprotected ones are counted in `unprotected`.
 pub(crate) fn load(path: &Path, unprotected: &mut usize) -> Result<SigningKey, Failure> {
+    load_with_secret(path, unprotected).map(|(key, _)| key)
+}
+
+/// The same, with the secret half if it is an Ed25519 key that is kept in its file.
+pub(crate) fn load_with_secret(
+    path: &Path,
+    unprotected: &mut usize,
+) -> Result<(SigningKey, Option<SecretKey>), Failure> {
     let file = KeyFile::read(path)?;
     let fault = |reason: &dyn fmt::Display| Failure::usage(format!("key file {}: {reason}", path.display()));
     let external = |store: KeyStore| {
@@ -349,7 +357,7 @@ pub(crate) fn load(path: &Path, unprotected: &mut usize) -> Result<SigningKey, F
             let path = path.to_owned();
             Box::new(move || derivation_secret(&digits, || passphrase(&path)))
         });
-        store.into_key(file.public, derivation)
+        (store.into_key(file.public, derivation), None)
     };
     let opened = match file.protection {
         Protection::None => {
@@ -373,7 +381,8 @@ pub(crate) fn load(path: &Path, unprotected: &mut usize) -> Result<SigningKey, F
     };
     let Secrets { key, derivation } = opened.map_err(|error| fault(&error))?;
     let derivation = derivation.map(|seed| -> Derivation { Box::new(move || Ok(seed)) });
-    Ok(KeyStore::Memory(Box::new(key)).into_key(file.public, derivation))
+    let secret = (file.public.scheme() == Scheme::Ed25519).then(|| SecretKey::from_seed(&key.to_bytes()));
+    Ok((KeyStore::Memory(Box::new(key)).into_key(file.public, derivation), secret))
 }
 
 /// The text of an argument that is a public key instead of a file's name.

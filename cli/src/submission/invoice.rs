@@ -12,12 +12,17 @@ use syndic_back_office::pay_file::input::SECRET_BYTES_MIN;
 use syndic_back_office::sending::send_all;
 use syndic_client::api::duplicates::identities::{Namespace, Party};
 use syndic_client::api::duplicates::{
-    IntendedPayment, PaymentCheckReason as Reason, PaymentCheckStatus as Status, PaymentChecksRequest,
+    IntendedPayment, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status, PaymentChecksRequest,
 };
-use syndic_client::api::text::IdentityText;
+use syndic_client::api::order::OrderQuery;
+use syndic_client::api::payment_details::PaymentDetails;
+use syndic_client::api::text::{IdText, IdentityText};
 use syndic_client::client::Client;
+use syndic_client::routing::PayerSecret;
+use syndic_client::tasks::keys::order_states;
+use syndic_types::account::AccountId;
 use syndic_types::families::payment_order::OrderKind;
-use syndic_types::instruction::Instruction;
+use syndic_types::instruction::{Instruction, Transfer};
 use syndic_types::protocol::ProtocolConfig;
 
 #[derive(Debug, Clone, Default, Args)]
@@ -32,14 +37,54 @@ pub(crate) struct InvoiceArguments {
     /// Number of the instalment [default: 1]
     #[arg(long, value_name = "NUMBER", requires = "invoice")]
     part: Option<u16>,
-    /// For a payee that is sealed: the `secret` of your layouts, which keeps the invoice from being guessed
+    /// For a payee that is sealed: the `secret` of your layouts, which blinds the invoice and the ids
     #[arg(long, env = "SYNDIC_IDENTITY_SECRET", hide_env_values = true, value_name = "TEXT")]
     identity_secret: Option<String>,
+    /// The transfer before its ids were blinded.
+    #[arg(skip)]
+    unblinded: Option<Box<Transfer>>,
 }
 
 impl InvoiceArguments {
     pub(crate) const fn is_given(&self) -> bool {
         self.invoice.is_some()
+    }
+
+    fn secret(&self, payee: AccountId) -> Result<&str, Failure> {
+        self.identity_secret.as_deref().filter(|secret| secret.len() >= SECRET_BYTES_MIN).ok_or_else(|| {
+            Failure::usage(format!(
+                "{payee} is sealed, so the invoice needs a secret of {SECRET_BYTES_MIN} characters or more; \
+                 nothing was sent"
+            ))
+            .hint("set SYNDIC_IDENTITY_SECRET to the `secret` under [pays] in your layouts")
+        })
+    }
+
+    /// Blinds the ids of a deposit that claims an invoice, and gives the account's secret. An order key that was
+    /// used without blinding is kept, so that the ledger recognises the repeat.
+    pub(super) async fn blind(
+        &mut self,
+        client: &Client,
+        transfer: &mut Transfer,
+        details: &mut PaymentDetails,
+    ) -> Result<Option<PayerSecret>, Failure> {
+        if !self.is_given() {
+            return Ok(None);
+        }
+        let secret = PayerSecret::of_account(self.secret(transfer.to)?);
+        if !ProtocolConfig::for_version(client.status().await?.protocol.in_force).payments_have_identities {
+            return Ok(None);
+        }
+        if let Some(order) = &transfer.order {
+            let payer = transfer.from.to_string();
+            let query = [OrderQuery { payer, run: order.run.to_string(), id: order.id.to_string() }];
+            if order_states(client, &query, false).await?.iter().any(|state| state.is_paid) {
+                return Ok(None);
+            }
+        }
+        self.unblinded = Some(Box::new(transfer.clone()));
+        secret.blind_ids(transfer, details);
+        Ok(Some(secret))
     }
 }
 
@@ -51,10 +96,7 @@ fn declared(signing: &SigningArguments, mut row: IntendedPayment) -> Result<Inte
         return Err(Failure::usage(format!("--{option}: {reason}; nothing was sent")));
     }
     let Some(payee) = signing.sealed_payee else { return Ok(row) };
-    let secret = own.identity_secret.as_deref().filter(|secret| secret.len() >= SECRET_BYTES_MIN).ok_or_else(|| {
-        Failure::usage(format!("{payee} is sealed, so the invoice needs a secret of {SECRET_BYTES_MIN} characters or more; nothing was sent"))
-            .hint("set SYNDIC_IDENTITY_SECRET to the `secret` under [pays] in your layouts")
-    })?;
+    let secret = own.secret(payee)?;
     let (invoice, supplier, part) = (row.invoice.take().unwrap_or_default(), row.supplier.take(), row.part.take());
     let supplier = supplier.as_deref().map_or(Party::Account(payee), Party::Number);
     let names = Namespace { kind: OrderKind::Payment, secret };
@@ -91,9 +133,19 @@ pub(super) async fn check(
     let findings = checker
         .check_reviving(PaymentChecksRequest::default(), &|place| (place == 0).then(|| row.clone()), true)
         .await?;
-    let check = findings.checks.get(&0).cloned().unwrap_or_default();
+    let mut check = findings.checks.get(&0).cloned().unwrap_or_default();
     let identity = check.identity.as_ref().map(|own| own.0).or(row.declared_identity()).filter(|_| is_enforced);
     let claim = identity.map(|identity| identity.claim(payment.payer));
+    // An earlier payment without an identity has the reference as the payer gave it.
+    if let Some(own) = signing.invoice.unblinded.as_ref().filter(|_| check.status == Status::New) {
+        let mut plain = row.clone();
+        plain.order = own.order.as_ref().map(|order| IdText(order.id.clone()));
+        plain.end_to_end_id = own.end_to_end_id.as_ref().map(ToString::to_string);
+        let rows = |place: usize| (place == 0).then(|| plain.clone());
+        let mut found = checker.check_reviving(PaymentChecksRequest::default(), &rows, true).await?;
+        let is_earlier = |other: &PaymentCheck| other.payment.as_ref().is_some_and(|own| own.identity.is_none());
+        check = found.checks.remove(&0).filter(is_earlier).unwrap_or(check);
+    }
     let text =
         finding(&format!("invoice {}", signing.invoice.invoice.as_deref().unwrap_or_default()), &check, "", assets);
     // The ledger answers a retry with the first outcome, which must be this invoice's.

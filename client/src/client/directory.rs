@@ -2,7 +2,8 @@
 
 use super::{Client, ClientError};
 use crate::api::account::AccountsQuery;
-use crate::api::families::alias::{ALIASES, Aliases, AliasesQuery};
+use crate::api::addressing::{Banks, iban};
+use crate::api::families::alias::{ALIASES, ALIASES_QUERY, AliasOwners, Aliases, AliasesQuery};
 use crate::api::families::directory::{BANKS, BankList};
 use crate::api::page::PAGE_LIMIT_MAX;
 use syndic_types::account::AccountId;
@@ -11,6 +12,8 @@ use syndic_types::institution::InstitutionCode;
 
 /// How many accounts' aliases are read at once.
 const LOOKUPS_AT_ONCE: usize = 16;
+/// The most aliases that a node resolves from one URL.
+const ALIASES_IN_URL_MAX: usize = 100;
 
 impl Client {
     /// The reason why a bank must not publish some IBAN patterns, if this ledger has one: they would give an alias of one
@@ -79,6 +82,41 @@ impl Client {
             Err(ClientError::Problem(problem)) if problem.status == 404 => Ok(BankList::default()),
             answer => answer,
         }
+    }
+
+    /// The banks' profiles with what they have recorded beside them. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// The request failed.
+    #[doc(hidden)]
+    pub async fn addressing(&self) -> Result<Banks, ClientError> {
+        Banks::of(&self.banks().await?).map_err(|error| self.unreadable(&error.to_string()))
+    }
+
+    /// The owners of up to 1,000 aliases, with an id of its own for each branch's customer at a bank that has several IBAN
+    /// patterns. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// A request failed.
+    #[doc(hidden)]
+    pub async fn alias_owners(&self, request: &Aliases) -> Result<AliasOwners, ClientError> {
+        let mut answer: AliasOwners = self.query(ALIASES_QUERY, request).await?;
+        let mut ibans = Vec::new();
+        for (text, owners) in request.aliases.iter().zip(&mut answer.owners) {
+            let account = owners.iter().find_map(|owner| owner.parse::<AccountId>().ok());
+            ibans.extend(iban(text).zip(account).map(|(iban, account)| (iban, account, owners)));
+        }
+        if ibans.is_empty() {
+            return Ok(answer);
+        }
+        let banks = self.addressing().await?;
+        ibans.retain(|(_, account, _)| banks.reads_v3(account.institution) && banks.has_several_ibans(*account));
+        for some in ibans.chunks_mut(ALIASES_IN_URL_MAX) {
+            let aliases = some.iter().map(|(iban, ..)| iban.as_str()).collect::<Vec<_>>().join(",");
+            let apart: AliasOwners = self.fetch(ALIASES_QUERY, &serde_json::json!({ "aliases": aliases })).await?;
+            some.iter_mut().zip(apart.owners).for_each(|((.., owners), found)| **owners = found);
+        }
+        Ok(answer)
     }
 
     /// A bank's first account in a range, open or closed. Internal to Syndic's crates.

@@ -52,6 +52,7 @@ pages! {
     asset::AssetList: assets "after",
     authority::ConsentPage: consents "after",
     booking::BookingPage: bookings "after",
+    booking::UnsealedBookingPage: bookings "after",
     card::CardPage: cards "after",
     contract::ContractPage: contracts "after",
     direct::views::DepositPage: deposits "after",

@@ -1,6 +1,7 @@
 //! Between a line and the details that a customer gives or is shown.
 
 use super::line::{Address, Line, clean_text};
+use syndic_api_schema::addressing;
 use syndic_api_schema::payment_details::{DetailsError, PartyAddress, PaymentDetails};
 
 fn read(address: &PartyAddress) -> Address {
@@ -41,6 +42,10 @@ impl Line {
         self.details.ultimate_payee = clean_text(&details.ultimate_payee);
         self.details.structured_remittance.clone_from(&details.structured_remittance);
         self.details.further_elements.clone_from(&details.further_elements);
+        self.details.payee_iban = addressing::iban(&details.payee_iban).unwrap_or_default();
+        if !details.payee_iban.is_empty() && !addressing::is_iban_id_of(self.payee.account, &details.payee_iban) {
+            return Err(DetailsError::Malformed("the payee's IBAN"));
+        }
         (self.details.request, self.details.answers) = (details.request.parse().ok(), details.answers.parse().ok());
         if self.details.is_within_limits() {
             Ok(())
@@ -54,6 +59,7 @@ impl Line {
         let mut own = PaymentDetails::default();
         (own.payer_name, own.payer_address) = (self.payer.name.to_string(), written(&self.payer.address));
         (own.payee_name, own.payee_address) = (self.payee.name.to_string(), written(&self.payee.address));
+        own.payee_iban = self.details.payee_iban.to_string();
         own.ultimate_payer = self.details.ultimate_payer.to_string();
         own.ultimate_payee = self.details.ultimate_payee.to_string();
         own.structured_remittance.clone_from(&self.details.structured_remittance);

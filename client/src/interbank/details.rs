@@ -1,7 +1,8 @@
-//! What a version 2 line carries beyond the fields of version 1.
+//! What lines of versions 2 and 3 carry beyond the fields of version 1.
 
 use super::uetr::Uetr;
 use syndic_types::codec::{Bytes, Encode, Text};
+use syndic_types::families::alias::Alias;
 use syndic_types::instruction::PaymentId;
 
 /// The longest attachment, in bytes.
@@ -30,6 +31,8 @@ pub struct Details {
     pub answers: Option<Uetr>,
     /// The content of a pull.
     pub object: Vec<u8>,
+    /// In version 3, the payee's IBAN as the payer gave it, in a line without an attachment. The payee has its IBAN id.
+    pub payee_iban: Alias,
 }
 
 pub(super) type WireDetails = (
@@ -65,6 +68,7 @@ impl Details {
             request,
             answers,
             object,
+            payee_iban: _,
         } = self;
         (
             attachment.as_bytes(),
@@ -90,6 +94,7 @@ impl Details {
             request,
             answers: answers.map(Uetr),
             object,
+            payee_iban: Alias::default(),
         })
     }
 }

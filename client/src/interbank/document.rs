@@ -53,6 +53,9 @@ pub struct LineDocument {
     /// The purpose, tax data and the like, in ISO 20022 XML.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub further_elements: Option<String>,
+    /// The payee's IBAN, if its account id is derived from it and the line has no attachment.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub payee_iban: Option<String>,
     /// The payment request that it pays.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub request: Option<String>,
@@ -118,6 +121,7 @@ impl LineDocument {
             ultimate_payee: present(&details.ultimate_payee),
             structured_remittance: Some(details.structured_remittance.clone()).filter(|xml| !xml.is_empty()),
             further_elements: Some(details.further_elements.clone()).filter(|xml| !xml.is_empty()),
+            payee_iban: present(&details.payee_iban),
             request: details.request.map(|request| request.to_string()),
             answers: details.answers,
             object: Some(hex::encode(&details.object)).filter(|digits| !digits.is_empty()),

@@ -5,8 +5,10 @@
 use super::Reason;
 use super::details::{Details, WireDetails};
 use super::uetr::Uetr;
+use syndic_api_schema::addressing::is_iban_id_of;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, Text, Version};
+use syndic_types::families::alias::Alias;
 use syndic_types::families::interbank::Channel;
 use syndic_types::numbers::Amount;
 
@@ -194,6 +196,9 @@ pub enum LineFault {
     /// An ISO 20022 message could not hold a text.
     #[error("a text is too long or has a character that XML forbids, or a country is not two capital letters")]
     Text,
+    /// The payee's account id is not derived from its IBAN.
+    #[error("the payee's IBAN does not belong to its account id")]
+    Iban,
 }
 
 impl LineFault {
@@ -204,6 +209,7 @@ impl LineFault {
             Self::NoAmount => Reason::AM01,
             Self::EnquiryWithAmount => Reason::AM02,
             Self::Uetr | Self::Text => Reason::FF01,
+            Self::Iban => Reason::AC03,
         }
     }
 }
@@ -250,6 +256,10 @@ impl Line {
         if !uetrs.into_iter().flatten().all(Uetr::is_valid) {
             return Err(LineFault::Uetr);
         }
+        let iban = self.details.payee_iban.as_str();
+        if !iban.is_empty() && !is_iban_id_of(self.payee.account, iban) {
+            return Err(LineFault::Iban);
+        }
         let are_texts_clean = self.payer.is_clean()
             && self.payee.is_clean()
             && is_clean(&self.end_to_end_id)
@@ -265,7 +275,9 @@ impl Line {
         let (kind, payer, payee) = (self.kind.to_wire(), self.payer.to_wire(), self.payee.to_wire());
         let mut bytes =
             codec::encode(&(self.uetr.0, kind, self.amount, payer, payee, &self.end_to_end_id, &self.remittance));
-        if !self.details.is_empty() {
+        if !self.details.payee_iban.as_str().is_empty() {
+            codec::append(&(Version::<3>, self.details.to_wire(), &self.details.payee_iban), &mut bytes);
+        } else if !self.details.is_empty() {
             codec::append(&(Version::<2>, self.details.to_wire()), &mut bytes);
         }
         bytes
@@ -275,9 +287,15 @@ impl Line {
     pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
         let (line, details) = if let Ok(line) = codec::decode::<WireLine>(bytes, LINE_BYTES_MAX) {
             (line, Details::default())
-        } else {
-            let (line, _, details): (WireLine, Version<2>, WireDetails) = codec::decode(bytes, LINE_BYTES_MAX).ok()?;
+        } else if let Ok((line, _, details)) =
+            codec::decode::<(WireLine, Version<2>, WireDetails)>(bytes, LINE_BYTES_MAX)
+        {
             (line, Details::from_wire(details).filter(|details| !details.is_empty())?)
+        } else {
+            let (line, _, details, iban): (WireLine, Version<3>, WireDetails, Alias) =
+                codec::decode(bytes, LINE_BYTES_MAX).ok()?;
+            let payee_iban = Some(iban).filter(|iban| !iban.as_str().is_empty())?;
+            (line, Details { payee_iban, ..Details::from_wire(details)? })
         };
         let (uetr, kind, amount, payer, payee, end_to_end_id, remittance) = line;
         let kind = LineKind::from_wire(kind)?;

@@ -2,6 +2,7 @@
 
 use super::error::TaskError;
 use super::keys::order_of_task;
+use super::other_banks::warn;
 use super::pull::{Pull, PullError, PullState, Pulled, explain};
 use super::requests::{Collect, GrantMandate, MandateName};
 use super::result::{CALL_AGAIN, TaskOutcome, TaskResult};
@@ -135,7 +136,9 @@ impl Client {
             };
             let route = self.route(payer, asset).await?;
             if route != Route::Local {
-                return self.pull(&call, &route, &id, &collect).await;
+                let mut result = self.pull(&call, &route, &id, &collect).await?;
+                warn(&mut result, &route);
+                return Ok(result);
             }
             let instruction = Instruction::from(mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)));
             self.perform(&call, self.moment().await?, vec![instruction], false).await

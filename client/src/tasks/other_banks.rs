@@ -11,6 +11,7 @@ use crate::outbound::Delivery;
 use crate::routing::{PayerSecret, Route, RouteError, Routes};
 use std::time::Duration;
 use syndic_api_schema::gateway::OutboundId;
+use syndic_api_schema::location::ids_are_public;
 use syndic_api_schema::order::{OrderQuery, OrderState};
 use syndic_types::account::AccountId;
 use syndic_types::instruction::{Instruction, PaymentId, RUN_LABEL_BYTES_MAX};
@@ -33,6 +34,16 @@ pub(super) fn lacks_account(result: &TaskResult) -> bool {
 fn payment_of(state: &OrderState) -> Option<OutboundId> {
     let transaction = state.transaction.as_deref()?.parse().ok()?;
     Some(PaymentId { transaction, instruction: state.instruction? }.into())
+}
+
+/// Puts the warning about public ids first among the findings of a deposit, or of a pull from the shared ledger,
+/// unless it was not made. Says whether it did.
+pub(super) fn warn(result: &mut TaskResult, route: &Route) -> bool {
+    let is_made = route.is_deposit() && !matches!(result.outcome, TaskOutcome::Refused | TaskOutcome::KeyConflict);
+    if is_made {
+        result.findings.insert(0, ids_are_public());
+    }
+    is_made
 }
 
 impl From<RouteError> for TaskError {

@@ -2,13 +2,14 @@
 
 use super::error::TaskError;
 use super::invoices::IDENTITY_PAID;
-use super::other_banks::{OTHER_SIGNER, lacks_account};
+use super::other_banks::{OTHER_SIGNER, lacks_account, warn};
 use super::requests::{Capture, Hold, OpenAccount, Pay, Release, ReturnPayment, Split};
 use super::result::{TaskOutcome, TaskResult};
 use super::run::{Call, Moment};
 use super::values::{milliseconds, optional, required};
 use crate::client::Client;
 use crate::client::deadline::within;
+use crate::interbank::words;
 use crate::routing::Route;
 use std::ops::ControlFlow;
 use std::time::Duration;
@@ -93,11 +94,11 @@ impl Client {
                 OTHER_SIGNER.clone_into(&mut result.message);
             }
             // The transfer follows the claim of the key.
-            Ok(if route == Route::Local {
-                result
-            } else {
-                self.delivered(&call, result, (1, route.credited(payee))).await
-            })
+            if route != Route::Local {
+                result = self.delivered(&call, result, (1, route.credited(payee))).await;
+            }
+            warn(&mut result, &route);
+            Ok(result)
         })
         .await
     }
@@ -252,6 +253,17 @@ impl Client {
             let (rest, count) = self.rest_of(&record, &original).await.unwrap_or((original.amount, 0));
             let mut amount = stated.unwrap_or(if rest.is_zero() { original.amount } else { rest });
             let mut sequence = count.saturating_add(1);
+            let action = payment_return::Action::Return { amount, sequence };
+            let worded = payment_return::Instruction { original: original.clone(), action, code: code.clone(), reason };
+            // The fingerprint leaves sealed words out too: it is public, and would confirm a guess.
+            let (reason, note) = match self.readers_of_words(&call, &worded).await? {
+                Some(readers) => {
+                    let (chain, secret) = (self.chain().await?, words::random_secret().map_err(TaskError::Random)?);
+                    let note = words::note(chain, &worded.clone().into(), &worded.reason, &readers, &secret);
+                    (Text::default(), Some(note.map_err(|error| TaskError::input("reason", error))?))
+                }
+                None => (worded.reason, None),
+            };
             loop {
                 let moment = self.moment().await?;
                 let numbered = |original: &Original, amount: Amount, sequence: u32| {
@@ -265,6 +277,7 @@ impl Client {
                 let mut instructions = call
                     .claims(Actor::Account(request.payee), vec![numbered(&bare, stated.unwrap_or(Amount::ZERO), 0)])?;
                 instructions.push(numbered(&original, amount, sequence));
+                instructions.extend(note.clone());
                 let result = self.perform_reviewed(&call, moment, instructions, (true, false)).await?;
                 match result.code.as_deref() {
                     Some("return_repeated") if sequence < RETURNS_MAX => sequence += 1,

@@ -2,7 +2,7 @@
 
 use super::error::TaskError;
 use super::keys::order_key;
-use super::other_banks::DEPOSIT_CONFLICT;
+use super::other_banks::{DEPOSIT_CONFLICT, warn};
 use super::requests::{PayOut, PayoutLine};
 use super::result::{TaskOutcome, TaskResult};
 use super::run::Call;
@@ -210,6 +210,11 @@ impl Client {
             let mut lines = self.pay_list(&request, &call, &routes, true).await?;
             if !routes.is_empty() {
                 self.deliver_lines(&routes, (request, call), &mut lines).await;
+                for (line, own) in request.lines.iter().zip(&mut lines) {
+                    if routes.get(&(line.payee, request.asset)).is_some_and(|route| warn(&mut own.result, route)) {
+                        break;
+                    }
+                }
             }
             let worst = PRECEDENCE.into_iter().find(|outcome| lines.iter().any(|line| line.result.outcome == *outcome));
             Ok(PayoutResult { outcome: worst.unwrap_or(TaskOutcome::AlreadyDone), lines })

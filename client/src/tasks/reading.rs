@@ -4,9 +4,12 @@ use super::error::TaskError;
 use crate::client::{Client, ClientError};
 use crate::events::Events;
 use std::time::{Duration, Instant};
-use syndic_api_schema::booking::{BOOKINGS, Booking, BookingKind, BookingPage, BookingsQuery};
+use syndic_api_schema::booking::{
+    BOOKINGS, Booking, BookingKind, BookingPage, BookingsQuery, UnsealedBooking, UnsealedBookingPage,
+};
 use syndic_api_schema::event::{AccountAction, EventKind, EventWithActions, EventsQuery};
 use syndic_api_schema::number::Whole;
+use syndic_api_schema::payment_details::UnsealedLine;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::refusal::Direction;
 use syndic_api_schema::text::{AccountText, AssetText};
@@ -50,10 +53,12 @@ pub struct Entry {
     pub remittance: Option<String>,
     /// The payment that it returns or refunds.
     pub returns: Option<PaymentId>,
+    /// The customer behind the settlement account in `counterparty`, if the node opens the payment's sealed line.
+    pub unsealed: Option<UnsealedLine>,
 }
 
 impl Entry {
-    fn of(booking: &Booking, decimals: u8) -> Self {
+    fn of(UnsealedBooking { booking, unsealed }: UnsealedBooking, decimals: u8) -> Self {
         let sign = if booking.direction == Direction::Debit { "-" } else { "" };
         Self {
             payment: booking.payment.0,
@@ -67,6 +72,7 @@ impl Entry {
             end_to_end_id: booking.end_to_end_id.clone(),
             remittance: booking.remittance.clone(),
             returns: booking.returns.as_ref().map(|payment| payment.0),
+            unsealed,
         }
     }
 }
@@ -103,6 +109,8 @@ pub struct AccountEvent {
     pub entries: Vec<Entry>,
     /// What happened, such as the grant of a mandate. A node of release 0.3.0 or older gives only the kinds.
     pub actions: Vec<AccountAction>,
+    /// The sealed lines that the node has opened, also those of recalls and refusals, which have no entry.
+    pub unsealed: Vec<UnsealedLine>,
 }
 
 /// The events of an account, each once and in order.
@@ -128,19 +136,20 @@ impl AccountEvents<'_> {
             None => self.receive().await?,
         };
         self.received = Some(event.clone());
-        let EventWithActions { event, actions } = event;
+        let EventWithActions { event, actions, unsealed } = event;
         let actions = actions.unwrap_or_else(|| actions_of_kinds(&event.kinds));
         let mut entries = Vec::new();
         for booking in &event.bookings {
             if booking.account.0 == self.account {
-                entries.push(Entry::of(booking, self.client.decimals_of(booking.asset.0).await?));
+                let decimals = self.client.decimals_of(booking.asset.0).await?;
+                entries.push(Entry::of(UnsealedBooking::among(booking.clone(), &unsealed), decimals));
             }
         }
         let transaction = event.transaction.as_ref().and_then(|id| id.parse::<TransactionId>().ok());
         let transaction = transaction.ok_or_else(|| self.client.unreadable("an event has no transaction id"))?;
         self.received = None;
         let time = Timestamp::new(event.time.0);
-        Ok(AccountEvent { cursor: event.cursor, transaction, height: event.height.0, time, entries, actions })
+        Ok(AccountEvent { cursor: event.cursor, transaction, height: event.height.0, time, entries, actions, unsealed })
     }
 
     /// The next event of an applied transaction.
@@ -232,24 +241,27 @@ impl Client {
             limit: Some(PAGE_BOOKINGS),
             ..bookings_of(account, asset)
         };
-        let (mut pages, mut bookings) = (self.pages::<BookingPage>(BOOKINGS, &query), Vec::<Booking>::new());
+        let mut pages = self.pages::<UnsealedBookingPage>(BOOKINGS, &query);
+        let mut bookings = Vec::<UnsealedBooking>::new();
         while let Some(page) = pages.next().await? {
             if let Some(through) = page.missing_through {
                 return Err(TaskError::MissingHistory { through: through.0 });
             }
-            self.check_bookings(account, asset, &page.bookings)?;
+            for each in &page.bookings {
+                self.check_bookings(account, asset, std::slice::from_ref(&each.booking))?;
+            }
             bookings.extend(page.bookings);
         }
         let opening = match (bookings.first(), since) {
             (Some(first), _) => {
-                balance_before(first).ok_or_else(|| self.unreadable("a booking's balance is impossible"))?
+                balance_before(&first.booking).ok_or_else(|| self.unreadable("a booking's balance is impossible"))?
             }
             (None, Some(since)) => self.balance_at(account, asset, since).await?,
             (None, None) => self.initial_balance(account, asset).await?,
         };
-        let closing = bookings.last().map_or(opening, |last| last.balance.0);
+        let closing = bookings.last().map_or(opening, |last| last.booking.balance.0);
         let [opening, closing] = [opening, closing].map(|units| Amount::new(units).to_decimal(decimals));
-        let entries = bookings.iter().map(|booking| Entry::of(booking, decimals)).collect();
+        let entries = bookings.into_iter().map(|booking| Entry::of(booking, decimals)).collect();
         Ok(Statement { account, asset, opening, closing, entries })
     }
 

@@ -4,11 +4,14 @@ use super::error::TaskError;
 use super::result::{TaskOutcome, TaskResult};
 use super::run::{Call, Moment};
 use crate::client::{Client, ClientError};
+use crate::interbank::words;
 use std::time::Duration;
 use syndic_api_schema::problem::{ProblemKind, SEARCH_INDEX};
 use syndic_api_schema::review::{Finding, PlannedPayment, ReviewRequest, TO_BANK};
 use syndic_api_schema::text::{AccountText, AssetText};
+use syndic_types::families::payment_return;
 use syndic_types::families::payout::Line;
+use syndic_types::families::sealed::SealingKey;
 use syndic_types::instruction::Instruction;
 
 const PAUSE: Duration = Duration::from_millis(100);
@@ -48,6 +51,16 @@ impl Client {
         let mut request = call.review_request(to_bank);
         request.instructions = instructions.iter().map(Into::into).collect();
         self.findings(call, &request).await
+    }
+
+    /// The keys to which the reason of a return must be sealed; none if it is sent as it is.
+    pub(super) async fn readers_of_words(
+        &self,
+        call: &Call<'_>,
+        instruction: &payment_return::Instruction,
+    ) -> Result<Option<Vec<SealingKey>>, ClientError> {
+        let Some(probe) = words::probe(instruction) else { return Ok(None) };
+        Ok(words::readers(&self.review_instructions(call, &[probe], false).await?))
     }
 
     /// Sends a transaction that could pay the wrong party, unless its review stops it.

@@ -6,9 +6,11 @@
 use super::Backend;
 use super::batch::{SUBMISSIONS, Submission, submissions_in};
 use super::database::{Parameters, column, values};
+use super::directory::Payee;
 use super::inbox::{References, admit};
 use super::journal::Write;
 use super::messages::return_of;
+use super::outbox::Remark;
 use super::queue::line_in;
 use super::returns::delivered;
 use crate::books::{Closing, DEPOSIT_LANE, Mark, Route};
@@ -35,10 +37,12 @@ fn original_of(line: &Line) -> Option<Uetr> {
     line.kind.subject().map(|(original, _)| original)
 }
 
-/// The payment in a row of the inbox, if it is not rejected, and a reply reverses its accounts and is not for more.
+/// The payment in a row of the inbox, if it is not rejected, and a reply goes back to its payer from its payee's bank and is not
+/// for more. That bank may know the payee under another id.
 fn matching<'a>(sent: &'a Submission, currency: AssetCode, reply: &Line) -> Option<&'a Line> {
     let (_, line) = sent.payment.as_ref().filter(|(own, _)| *own == currency && sent.status != "RJCT")?;
-    let is_reversed = (line.payer.account, line.payee.account) == (reply.payee.account, reply.payer.account);
+    let is_reversed =
+        (line.payer.account, line.payee.account.institution) == (reply.payee.account, reply.payer.account.institution);
     (line.kind == LineKind::Payment && reply.amount <= line.amount && is_reversed).then_some(line)
 }
 
@@ -124,11 +128,9 @@ impl Backend {
                 // A core system has no payment codes, mandates or payment requests that the gateway knows.
                 _ if line.kind == LineKind::Pull || line.details.request.is_some() => Some(Reason::AG03),
                 _ if !is_new => Some(Reason::AM05),
-                _ => self
-                    .translator
-                    .check_attached(currency, line)
-                    .err()
-                    .or_else(|| directory.obstacle(line.payee.account, currency)),
+                _ => {
+                    self.translator.check_attached(currency, line).err().or_else(|| directory.obstacle(line, currency))
+                }
             });
         }
         Ok(reasons)
@@ -144,6 +146,13 @@ impl Backend {
         let currency = closing.channel.currency;
         let unknown = || Fault::Stopped(format!("a bundle of {channel} was accepted: add {currency} to `currencies`"));
         let decimals = *self.translator.membership.currencies.get(&currency).ok_or_else(unknown)?;
+        let needs_iban = |line: &&Line| {
+            line.kind == LineKind::Payment
+                && line.details.attachment.is_empty()
+                && self.translator.naming.needs_iban(line.payee.account)
+        };
+        let directory =
+            self.payees(&lines.iter().map(|(_, line)| line).filter(needs_iban).cloned().collect::<Vec<_>>()).await?;
         let mut write = self.begin().await?;
         let select = "SELECT line_index FROM credits WHERE channel = $1 AND sequence = $2";
         let rows = write.query(select, &[&channel, &sequence]).await?;
@@ -159,9 +168,17 @@ impl Backend {
             if !booked.insert(index) {
                 continue;
             }
-            let amount = line.amount.to_decimal(decimals);
+            let (amount, mut line) = (line.amount.to_decimal(decimals), line.clone());
+            let payee = if needs_iban(&&line) { directory.find(&line) } else { Payee::Unknown };
+            // The stored line keeps the IBAN for the messages that follow.
+            if let Payee::Found { iban: Some(iban), .. } = payee {
+                line.details.payee_iban = iban.parse().unwrap_or_default();
+            }
+            let (line, is_ambiguous) = (&line, matches!(payee, Payee::Ambiguous));
             let disposition = match line.kind {
-                LineKind::Payment => self.credit_payment(&mut write, closing, line, &amount, spare).await?,
+                LineKind::Payment => {
+                    self.credit_payment(&mut write, closing, (line, is_ambiguous), &amount, spare).await?
+                }
                 LineKind::Return { original, reason } => {
                     self.credit_return(&mut write, closing, line, (original, reason, is_flagged), spare).await?
                 }
@@ -173,7 +190,7 @@ impl Backend {
                     if let Some(sent) =
                         write.find(original).await?.filter(|own| matching(own, currency, line).is_some())
                     {
-                        self.post_refusal(&mut write, closing, &sent, (spare, reason, line.remittance.as_str()))?;
+                        self.post_resolution(&mut write, closing, &sent, Remark::of(line, spare, reason))?;
                     }
                     "notice"
                 }
@@ -207,7 +224,7 @@ impl Backend {
         &self,
         write: &mut Write<'_>,
         closing: &Closing,
-        line: &Line,
+        (line, is_ambiguous): (&Line, bool),
         amount: &str,
         spare: Uetr,
     ) -> Result<&'static str, Fault> {
@@ -220,7 +237,7 @@ impl Backend {
             match self.translator.attached(currency, line) {
                 Ok(transfer) => {
                     return self
-                        .deliver(write, closing, line, transfer.and_then(|own| own.attachment))
+                        .deliver(write, closing, line, transfer.and_then(|own| own.attachment), is_ambiguous)
                         .map(|()| "delivered");
                 }
                 Err(reason) => reason,

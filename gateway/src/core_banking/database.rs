@@ -15,11 +15,16 @@ use tokio_postgres::types::{FromSql, ToSql};
 use tokio_postgres::{Client, Row, Statement};
 
 const SCHEMA: &str = include_str!("schema.sql");
-const ADDITIONS: &str = include_str!("additions.sql");
+/// What later releases added, each with one of its tables.
+const ADDITIONS: [(&str, &str); 3] = [
+    ("waiting_log", include_str!("log.sql")),
+    ("credit_returns", include_str!("additions.sql")),
+    ("ibans", include_str!("version_3.sql")),
+];
 /// The version of tables that a gateway of 0.3.0 may share.
 const FIRST_VERSION: i32 = 1;
-/// Their version once the bank has published line version 2.
-const UPGRADED_VERSION: i32 = 2;
+/// Their version once the bank has published its newest line version.
+const NEWEST_VERSION: i32 = 3;
 /// Release 0.3.0 compares the version only when it connects, but selects its column in every write. Without that
 /// column, it can neither book nor answer.
 pub(super) const UPGRADE: &str = "DO $$ BEGIN
@@ -28,6 +33,8 @@ pub(super) const UPGRADE: &str = "DO $$ BEGIN
         ALTER TABLE state RENAME COLUMN version TO schema_version;
         UPDATE state SET schema_version = 2;
     END IF; END $$";
+/// A gateway of release 0.4.0 then cannot connect.
+pub(super) const UPGRADE_TO_3: &str = "UPDATE state SET schema_version = 3 WHERE schema_version < 3";
 /// The most connections of one pool.
 const CONNECTIONS_MAX: usize = 4;
 /// How long a statement, or the wait for a connection, may take.
@@ -143,7 +150,7 @@ impl Server {
             FROM state, to_jsonb(state) AS own";
         let row = in_time(client.query_one(select, &[])).await?;
         let (version, bank): (i32, String) = (column(&row, 0)?, column(&row, 1)?);
-        if !(FIRST_VERSION..=UPGRADED_VERSION).contains(&version) {
+        if !(FIRST_VERSION..=NEWEST_VERSION).contains(&version) {
             return Err(Fault::Stopped(format!("the tables have version {version}: upgrade the gateway")));
         }
         if bank != self.bank.as_str() {
@@ -165,13 +172,11 @@ impl Server {
             let insert = "INSERT INTO state (version, bank) VALUES ($1, $2)";
             client.execute(insert, &[&FIRST_VERSION, &self.bank.as_str()]).await?;
         }
-        let select = "SELECT 1 FROM pg_tables WHERE schemaname = $1 AND tablename = 'waiting_log'";
-        if client.query_opt(select, &[&schema]).await?.is_none() {
-            client.batch_execute(include_str!("log.sql")).await?;
-        }
-        let select = "SELECT 1 FROM pg_tables WHERE schemaname = $1 AND tablename = 'credit_returns'";
-        if client.query_opt(select, &[&schema]).await?.is_none() {
-            client.batch_execute(ADDITIONS).await?;
+        for (table, statements) in ADDITIONS {
+            let select = "SELECT 1 FROM pg_tables WHERE schemaname = $1 AND tablename = $2";
+            if client.query_opt(select, &[&schema, &table]).await?.is_none() {
+                client.batch_execute(statements).await?;
+            }
         }
         client.batch_execute("COMMIT").await
     }

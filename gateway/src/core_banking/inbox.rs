@@ -7,10 +7,12 @@ use super::Backend;
 use super::batch::Submission;
 use super::database::{column, values};
 use super::journal::Write;
-use super::messages::{check_new, now};
+use super::messages::{Resolved, check_new, now};
+use super::payment_ids::AMBIGUOUS;
 use super::queue::enqueue;
 use super::recalls::notice_uetr;
 use super::returns::{Attempts, Credit, delivered, part_uetr};
+use crate::attachment::attached;
 use crate::books::is_status_code;
 use crate::fault::Fault;
 use std::collections::BTreeMap;
@@ -91,7 +93,13 @@ pub(super) async fn repeated(
     let Some(stored) = write.find(uetr).await? else { return check_reported(write).map(|()| None) };
     // A rejection that the core system reported after a restore has nothing to compare.
     let is_reported = stored.fingerprint.is_empty() && stored.payment.is_none();
-    if stored.fingerprint != fingerprint && !is_reported && !has_payment(&stored, payment) {
+    // The id that an IBAN names can have changed since a readmitted payment was sent.
+    let as_sent = || stored.payment.as_ref().and_then(|(_, line)| attached(line)).map(|own| self::fingerprint(&own));
+    if stored.fingerprint != fingerprint
+        && !is_reported
+        && !has_payment(&stored, payment)
+        && as_sent().is_none_or(|first| first != fingerprint)
+    {
         let text = "another payment has this UETR, and is not affected: give this one a new UETR";
         return Ok(Some(rejected(Rejection::new("AM05", text))));
     }
@@ -222,6 +230,7 @@ impl Backend {
     pub(super) async fn submit<'a>(
         &self,
         message: &'a Message,
+        resolved: &Resolved,
         is_whole: bool,
     ) -> Result<Vec<TransactionStatus<'a>>, Fault> {
         let mut write = self.begin_request().await?;
@@ -236,15 +245,16 @@ impl Backend {
             let references = References::of(message, transaction);
             let (status, reasons) = match (message.kind, transaction.uetr.parse::<Uetr>(), &transaction.fault) {
                 (Kind::Transfer, Ok(uetr), _) => {
-                    self.submit_payment(&mut write, uetr, transaction, &references).await?
+                    self.submit_payment(&mut write, uetr, transaction, resolved, &references).await?
                 }
                 (Kind::StatusRequest, Ok(uetr), _) => requested_status(&mut write, uetr, transaction).await?,
+                (_, _, Some(doubt)) if doubt.code == AMBIGUOUS => ("PDNG", vec![doubt.clone()]),
                 (_, _, Some(rejection)) => rejected(rejection.clone()),
-                (_, Err(error), None) => rejected(Rejection::new("CH16", error.to_string())),
-                (Kind::Status, Ok(_), None) if !is_status_code(&transaction.status) => {
+                (Kind::Status, _, None) if !is_status_code(&transaction.status) => {
                     rejected(Rejection::new("CH16", format!("TxSts {:?} is not a status code", transaction.status)))
                 }
-                (Kind::Status, Ok(_), None) if transaction.status != "RJCT" => ("RCVD", Vec::new()),
+                (Kind::Status, _, None) if transaction.status != "RJCT" => ("RCVD", Vec::new()),
+                (_, Err(error), None) => rejected(Rejection::new("CH16", error.to_string())),
                 (Kind::Recall, Ok(payment), None) => {
                     self.submit_recall(&mut write, payment, transaction, &references).await?
                 }
@@ -301,9 +311,10 @@ impl Backend {
         write: &mut Write<'_>,
         uetr: Uetr,
         transfer: &iso::Transaction,
+        resolved: &Resolved,
         references: &References,
     ) -> Result<Status, Fault> {
-        let (fingerprint, payment) = (fingerprint(transfer), self.translator.payment(uetr, transfer, now()));
+        let (fingerprint, payment) = (fingerprint(transfer), self.translator.payment(uetr, transfer, resolved, now()));
         if let Some(status) = repeated(write, uetr, &fingerprint, payment.as_ref().ok()).await? {
             return Ok(status);
         }

@@ -18,8 +18,8 @@ pub(super) struct Write<'a> {
     pub(super) batch: Batch,
     /// Whether the inbox was closed to new UETRs when this transaction began.
     pub(super) awaits_rejections: bool,
-    /// Whether the tables were [upgraded](super::database::UPGRADE).
-    pub(super) is_upgraded: bool,
+    /// The line version to which the tables were [upgraded](super::database::UPGRADE).
+    pub(super) version: u8,
     /// How many amounts it credits to the suspense account.
     pub(super) suspense_credits: u64,
 }
@@ -71,10 +71,12 @@ impl<'a> Write<'a> {
     pub(super) async fn begin(pool: &'a Pool) -> Result<Self, Fault> {
         let mut session = pool.session().await?;
         session.query("BEGIN", &[]).await?;
-        let select = "SELECT to_jsonb(state) ? 'schema_version', awaits_rejections FROM state FOR UPDATE";
+        let select = "SELECT coalesce(to_jsonb(state)->>'schema_version', '1')::integer, awaits_rejections
+            FROM state FOR UPDATE";
         let state = session.query(select, &[]).await?;
         let state = state.first().ok_or_else(|| Fault::stopped("the row of the table state was deleted"))?;
-        let (is_upgraded, awaits_rejections) = (column(state, 0)?, column(state, 1)?);
+        let version = u8::try_from(column::<i32>(state, 0)?).map_err(Fault::stopped)?;
+        let awaits_rejections = column(state, 1)?;
         let rows = session.query(LAST, &[&i64::MAX]).await?;
         let row = first(&rows)?;
         let (position, digest) = (column(row, 0)?, column(row, 1)?);
@@ -85,7 +87,7 @@ impl<'a> Write<'a> {
             added: (Vec::new(), Vec::new()),
             batch: Batch::default(),
             awaits_rejections,
-            is_upgraded,
+            version,
             suspense_credits: 0,
         })
     }

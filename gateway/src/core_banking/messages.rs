@@ -2,14 +2,15 @@
 
 use super::config::CoreBankingConfig;
 use super::naming::Naming;
-use crate::attachment::{line_of, verified};
+use crate::attachment::{ibans, line_of, verified};
 use crate::books::Membership;
 use jiff::civil::{Date, DateTime};
 use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
 use std::fmt::Display;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicU8, Ordering};
 use std::time::{SystemTime, UNIX_EPOCH};
+use syndic_client::api::addressing::{iban, iban_id, is_iban_id_of};
 use syndic_client::interbank::{Details, Line, LineKind, Party, Reason, Uetr};
 use syndic_iso20022::Decimal;
 use syndic_iso20022::interbank::{self as iso, Fault as Rejection, Kind};
@@ -34,8 +35,16 @@ pub(super) struct Translator {
     /// The account that receives money which has no other owner.
     pub(super) suspense: AccountId,
     derives_uetrs: Option<bool>,
-    /// Whether the bank has published line version 2, so that no gateway of 0.3.0 shares the database.
-    is_upgraded: AtomicBool,
+    /// The bank's line version. No gateway that does not read it shares the database.
+    version: AtomicU8,
+}
+
+/// The accounts of the IBANs that fit no pattern, as the shared ledger names them.
+pub(super) type Resolved = BTreeMap<String, AccountId>;
+
+/// The text that names a party's account.
+pub(super) fn account_text(party: &iso::Party) -> &str {
+    if party.iban.is_empty() { &party.account } else { &party.iban }
 }
 
 pub(super) fn now() -> Timestamp {
@@ -53,7 +62,7 @@ pub(super) fn time_text(time: Timestamp) -> String {
     instant(time).to_string()
 }
 
-fn date(time: Timestamp) -> Date {
+pub(super) fn date(time: Timestamp) -> Date {
     instant(time).to_zoned(TimeZone::UTC).date()
 }
 
@@ -93,6 +102,22 @@ pub(super) fn check_explanation(text: &str) -> Result<(), Rejection> {
         return Err(Rejection::new("CH15", format!("AddtlInf has more than {TEXT_CHARACTERS_MAX} characters in all")));
     }
     Ok(())
+}
+
+/// The details that carry a return, a recall or its answer whole. If its receiver cannot take that, there are none, and notes
+/// name what is left out: rejecting it would keep money or a fraud report from a bank that could always receive them.
+pub(super) fn carried(request: &iso::Transaction, is_whole: bool) -> Result<(Details, Vec<Rejection>), Rejection> {
+    let names = match &request.r_transaction {
+        None => Vec::new(),
+        Some(whole) if is_whole => {
+            let attachment = whole.as_ref().map_err(Clone::clone)?.to_xml();
+            return Ok((Details { attachment, ..Details::default() }, Vec::new()));
+        }
+        Some(Ok(whole)) => whole.further_names(),
+        Some(Err(_)) => vec!["all but the ids, the amount and the reason".to_owned()],
+    };
+    let note = |name| Rejection::new("NARR", format!("{name} is left out: it needs a core system with line version 3"));
+    Ok((Details::default(), names.into_iter().map(note).collect()))
 }
 
 /// The latest Unix time that a text can mean. One without an offset could be in any time zone.
@@ -156,22 +181,40 @@ impl Translator {
             naming,
             suspense,
             derives_uetrs: config.derive_uetrs,
-            is_upgraded: AtomicBool::new(false),
+            version: AtomicU8::new(1),
         })
     }
 
+    /// Whether the bank has line version 2 or later.
     pub(super) fn is_upgraded(&self) -> bool {
-        self.is_upgraded.load(Ordering::Acquire)
+        self.version.load(Ordering::Acquire) >= 2
     }
 
-    pub(super) fn note_upgrade(&self) {
-        self.is_upgraded.store(true, Ordering::Release);
+    pub(super) fn reads_v3(&self) -> bool {
+        self.version.load(Ordering::Acquire) >= 3
+    }
+
+    pub(super) fn note_version(&self, version: u8) {
+        self.version.fetch_max(version, Ordering::AcqRel);
+    }
+
+    /// Whether another bank's core system gets every element of this one's messages.
+    pub(super) fn carries_whole_to(&self, bank: InstitutionCode) -> bool {
+        let banks = self.naming.banks();
+        self.reads_v3() && bank != self.membership.bank && banks.reads_v3(bank) && banks.has_core_system(bank)
+    }
+
+    /// The UETR of a credit transfer that has none, from the ids of its message, its instruction, its transaction and its
+    /// end-to-end id.
+    pub(super) fn derived_uetr(&self, ids: [&str; 4]) -> Uetr {
+        // The reader leaves no line break in a reference.
+        Uetr::derive(ChainId(Digest::ZERO), format!("message\n{}\n{}", self.membership.bank, ids.join("\n")).as_bytes())
     }
 
     /// Gives a UETR to each credit transfer or status request that has none. The derivation must never change, or a
     /// repeated message would be paid again.
     pub(super) fn derive_uetrs(&self, message: &mut iso::Message) {
-        let (bank, mut transfers) = (self.membership.bank, BTreeMap::<Uetr, Vec<&mut iso::Transaction>>::new());
+        let mut transfers = BTreeMap::<Uetr, Vec<&mut iso::Transaction>>::new();
         for own in message.transactions.iter_mut().filter(|own| own.uetr.is_empty() && !own.has_invalid_reference) {
             let group = match message.kind {
                 Kind::Transfer if self.derives_uetrs.unwrap_or_else(|| self.is_upgraded()) => &message.original.id,
@@ -184,9 +227,7 @@ impl Translator {
                 }
                 Kind::Status | Kind::Return | Kind::Recall | Kind::Resolution => return,
             };
-            // The reader leaves no line break in a reference.
-            let ids = format!("message\n{bank}\n{group}\n{}\n{}\n{}", own.id, own.transaction_id, own.end_to_end_id);
-            let uetr = Uetr::derive(ChainId(Digest::ZERO), ids.as_bytes());
+            let uetr = self.derived_uetr([group, &own.id, &own.transaction_id, &own.end_to_end_id].map(String::as_str));
             own.uetr = uetr.to_string();
             if message.kind == Kind::Transfer {
                 transfers.entry(uetr).or_default().push(own);
@@ -210,18 +251,54 @@ impl Translator {
         &self,
         uetr: Uetr,
         transfer: &iso::Transaction,
+        resolved: &Resolved,
         now: Timestamp,
     ) -> Result<(AssetCode, Line), Rejection> {
         transfer.fault.clone().map_or(Ok(()), Err)?;
         let (currency, amount) = self.money(transfer)?;
         check_date(&transfer.settlement_date, now)?;
-        let (payer, payee) = (self.customer(&transfer.debtor, &DEBTOR)?, self.customer(&transfer.creditor, &CREDITOR)?);
+        let payer = self.customer(&transfer.debtor, &DEBTOR, resolved)?;
+        let payee = self.customer(&transfer.creditor, &CREDITOR, resolved)?;
         let bank = self.membership.bank;
         if payer.institution != bank {
             return Err(Rejection::new("AC02", format!("the debtor's account {payer} is not at {bank}")));
         }
         self.check_route(currency, payee.institution)?;
+        let to = payee.institution;
+        if transfer.attachment.as_ref().is_some_and(|own| own.instructs_creditor_agent()) && !self.carries_whole_to(to)
+        {
+            return Err(Rejection::new("CH17", format!("InstrForCdtrAgt cannot be passed on to {to}")));
+        }
+        let payee = self.payee(payee, account_text(&transfer.creditor))?;
+        let banks = self.naming.banks();
+        let is_understood = banks.reads_v3(to) || !banks.profiles.has_gateway(to);
+        let payer = self.branch_id(payer, account_text(&transfer.debtor)).filter(|_| is_understood).unwrap_or(payer);
         Ok((currency, line_of(transfer, uetr, amount, [payer, payee])))
+    }
+
+    /// The IBAN id of a text, if it is one of several IBANs that an id has, and both banks can tell them apart.
+    fn branch_id(&self, account: AccountId, text: &str) -> Option<AccountId> {
+        let banks = self.naming.banks();
+        let is_needed = banks.has_several_ibans(account) && self.reads_v3() && banks.reads_v3(account.institution);
+        iban(text).filter(|_| is_needed).map(|iban| iban_id(account.institution, &iban))
+    }
+
+    /// The id under which a payee is paid, given the one that its text names.
+    pub(super) fn payee(&self, account: AccountId, text: &str) -> Result<AccountId, Rejection> {
+        let (banks, bank) = (self.naming.banks(), account.institution);
+        // With line version 2, the other core system finds the IBAN in the attachment.
+        if banks.has_several_ibans(account) && iban(text).is_some() && !(self.is_upgraded() && banks.reads_v2(bank)) {
+            let text = format!("the gateway of {bank} would not learn which of its branches {text} belongs to");
+            return Err(Rejection::new("AC03", text));
+        }
+        Ok(self.branch_id(account, text).unwrap_or(account))
+    }
+
+    /// The IBANs among some texts that only the shared ledger can resolve.
+    pub(super) fn unresolved<'a>(&self, texts: impl Iterator<Item = &'a str>) -> Vec<String> {
+        let unknown =
+            texts.filter(|text| self.reads_v3() && self.naming.account(text).is_none() && iban(text).is_some());
+        unknown.map(str::to_owned).collect::<std::collections::BTreeSet<_>>().into_iter().collect()
     }
 
     /// The transaction that an incoming payment carries, if any, or why the core system could not read the payment.
@@ -232,11 +309,15 @@ impl Translator {
     /// Rejects an incoming payment whose attachment the core system would book to other accounts than the line's.
     pub(super) fn check_attached(&self, currency: AssetCode, line: &Line) -> Result<(), Reason> {
         let Some(iso::Transaction { debtor, creditor, .. }) = self.attached(currency, line)? else { return Ok(()) };
-        let named = |party: &iso::Party| self.naming.account(&format!("{}{}", party.iban, party.account));
         let (payer, payee) = (line.payer.account, line.payee.account);
-        if named(&creditor) != Some(payee) {
+        let named = |party: &iso::Party, account: AccountId| {
+            let (text, by_pattern) = (account_text(party), self.naming.account(account_text(party)));
+            let is_own = by_pattern.is_none_or(|own| own.institution == account.institution);
+            if is_own && is_iban_id_of(account, text) { Some(account) } else { by_pattern }
+        };
+        if named(&creditor, payee) != Some(payee) {
             Err(Reason::AC03)
-        } else if named(&debtor).is_some_and(|named| named != payer) {
+        } else if named(&debtor, payer).is_some_and(|named| named != payer) {
             Err(Reason::AC02)
         } else if self.naming.contradicts(&debtor, payer.institution) {
             Err(Reason::RC03)
@@ -274,11 +355,10 @@ impl Translator {
         }
     }
 
-    fn customer(&self, party: &iso::Party, role: &Role) -> Result<AccountId, Rejection> {
-        let (whose, text) = (role.name, if party.iban.is_empty() { &party.account } else { &party.iban });
-        let Some(account) = self.naming.account(text) else {
-            let text =
-                format!("the {whose}'s account {text:?} is no valid account id and no IBAN of a configured bank");
+    fn customer(&self, party: &iso::Party, role: &Role, resolved: &Resolved) -> Result<AccountId, Rejection> {
+        let (whose, text) = (role.name, account_text(party));
+        let Some(account) = self.naming.account(text).or_else(|| resolved.get(text).copied()) else {
+            let text = format!("the {whose}'s account {text:?} is no valid account id and no IBAN of a known bank");
             return Err(Rejection::new(role.account_code, text));
         };
         if self.naming.contradicts(party, account.institution) {
@@ -293,14 +373,16 @@ impl Translator {
 
     /// A line as a transaction that settled at a time, if a message can hold its amount.
     pub(super) fn transaction(&self, currency: AssetCode, line: &Line, time: Timestamp) -> Option<iso::Transaction> {
+        let needs_ibans = [&line.payer, &line.payee].map(|party| self.naming.needs_iban(party.account));
+        let [payer_iban, payee_iban] = if needs_ibans.contains(&true) { ibans(line) } else { Default::default() };
         Some(iso::Transaction {
             end_to_end_id: line.end_to_end_id.to_string(),
             uetr: line.uetr.to_string(),
             amount: self.decimal(currency, line.amount)?,
             currency: currency.to_string(),
             settlement_date: date(time).to_string(),
-            debtor: self.party(&line.payer),
-            creditor: self.party(&line.payee),
+            debtor: self.party(&line.payer, payer_iban),
+            creditor: self.party(&line.payee, payee_iban),
             remittance: line.remittance.to_string(),
             structured_remittance: line.details.structured_remittance.clone(),
             further_elements: line.details.further_elements.clone(),
@@ -310,7 +392,16 @@ impl Translator {
         })
     }
 
-    fn party(&self, party: &Party) -> iso::Party {
+    /// `given` is the IBAN that the payment had for the party, if any.
+    fn party(&self, party: &Party, given: String) -> iso::Party {
+        let mut named = self.naming.party(party.account);
+        if !given.is_empty() && self.naming.needs_iban(party.account) {
+            named.iban = given;
+        } else if party.account.institution != self.membership.bank
+            && self.naming.banks().has_several_ibans(party.account)
+        {
+            named.iban.clear();
+        }
         let address = iso::Address {
             street: party.address.street.to_string(),
             building: party.address.building.to_string(),
@@ -319,7 +410,7 @@ impl Translator {
             country: party.address.country.to_string(),
             other: party.address.other.to_string(),
         };
-        iso::Party { name: party.name.to_string(), address, ..self.naming.party(party.account) }
+        iso::Party { name: party.name.to_string(), address, ..named }
     }
 }
 

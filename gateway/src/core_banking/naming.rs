@@ -4,10 +4,11 @@
 
 use super::config::BankConfig;
 use std::collections::BTreeMap;
-use std::sync::{PoisonError, RwLock, RwLockReadGuard};
+use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard};
+use syndic_client::api::addressing::{Banks, digest_start};
 use syndic_iso20022::interbank::{self as iso, is_valid_bic};
 use syndic_types::account::AccountId;
-use syndic_types::families::directory::{Directory, IbanPattern};
+use syndic_types::families::directory::IbanPattern;
 use syndic_types::institution::InstitutionCode;
 
 #[derive(Default)]
@@ -22,6 +23,7 @@ pub(super) struct Naming {
 struct Published {
     bics: BTreeMap<InstitutionCode, String>,
     ibans: Vec<(InstitutionCode, IbanPattern)>,
+    banks: Arc<Banks>,
 }
 
 /// Whether two BICs name the same bank, whatever the branch.
@@ -52,9 +54,9 @@ impl Naming {
         Ok(naming)
     }
 
-    pub(super) fn note(&self, directory: &Directory) {
-        let mut published = Published::default();
-        for (bank, profile) in directory.iter() {
+    pub(super) fn note(&self, banks: &Banks) {
+        let mut published = Published { banks: Arc::new(banks.clone()), ..Published::default() };
+        for (bank, profile) in banks.profiles.iter() {
             let is_free = |bic: &String| self.bics.iter().all(|(own, set)| *own != bank && !is_same_bank(set, bic));
             published.bics.extend(profile.bic.iter().map(ToString::to_string).filter(is_free).map(|bic| (bank, bic)));
             let is_free = |pattern: &IbanPattern| self.ibans.values().all(|set| !set.overlaps(pattern));
@@ -67,7 +69,16 @@ impl Naming {
         self.published.read().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The account with an id or an IBAN.
+    pub(super) fn banks(&self) -> Arc<Banks> {
+        self.published().banks.clone()
+    }
+
+    /// Whether an id alone does not tell its IBAN.
+    pub(super) fn needs_iban(&self, account: AccountId) -> bool {
+        digest_start(account).is_some() || self.published().banks.has_several_ibans(account)
+    }
+
+    /// The account with an id, or with an IBAN that fits a pattern.
     pub(super) fn account(&self, text: &str) -> Option<AccountId> {
         let by_iban = |(bank, pattern): (&InstitutionCode, &IbanPattern)| {
             pattern.number(text).map(|number| AccountId { institution: *bank, number })
@@ -137,7 +148,7 @@ mod tests {
 
     #[test]
     fn published_names_are_read_unless_the_configuration_overrides_them() {
-        use syndic_types::families::directory::{BooksKind, Profile};
+        use syndic_types::families::directory::{BooksKind, Directory, Profile};
         let (iban, published) = ("DE89370400440532013000", account("EF", 532_013_000));
         let ibans = vec!["DEkk37040044nnnnnnnnnn".parse().unwrap()].try_into().unwrap();
         let profile = Profile { ibans, bic: "COBADEFF".parse().ok(), ..Profile::new(BooksKind::Core, 2) };
@@ -147,7 +158,7 @@ mod tests {
             (BANKS, "AB", ["", ""]),
         ] {
             let naming = naming(banks).unwrap();
-            naming.note(&Directory::from_iter([(published.institution, profile.clone())]));
+            naming.note(&Directory::from_iter([(published.institution, profile.clone())]).into());
             assert_eq!(naming.account(iban), Some(account(holder, 532_013_000)));
             let party = naming.party(published);
             assert_eq!([party.iban, party.bic], written);

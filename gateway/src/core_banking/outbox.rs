@@ -8,21 +8,45 @@ use super::batch::{OutboxRow, Submission};
 use super::database::column;
 use super::inbox::References;
 use super::journal::{Write, mark_in, number};
-use super::messages::{message_id, status_id, time_text};
+use super::messages::{date, message_id, status_id, time_text};
+use crate::attachment::r_transaction;
 use crate::books::{Closing, DEPOSIT_LANE, Mark, Position};
 use crate::fault::Fault;
 use crate::screening::Direction;
 use serde::Serialize;
 use std::io;
 use syndic_client::interbank::{Line, LineKind, Party, Reason, Uetr, clean_text};
+use syndic_iso20022::Decimal;
 use syndic_iso20022::interbank::{self as iso, Fault as Rejection, Header, Kind, Original, TransactionStatus};
 use tokio_postgres::Row;
 
 /// How the explanation of a return begins if screening did not accept it.
 const SCREENING_FLAG: &str = "/FLAGGED/";
 
-/// What a message says about an earlier payment: the UETR that its id follows from, a reason, and an explanation.
-pub(super) type Remark<'a> = (Uetr, Reason, &'a str);
+/// What a message says about an earlier payment.
+pub(super) struct Remark {
+    /// The UETR that the message's id follows from.
+    pub(super) key: Uetr,
+    pub(super) reason: Reason,
+    pub(super) words: String,
+    /// The status of a camt.029; empty for a refusal.
+    pub(super) status: String,
+    /// The transaction as the other core system sent it.
+    pub(super) whole: Option<iso::RTransaction>,
+}
+
+impl Remark {
+    pub(super) fn new(key: Uetr, reason: Reason, words: &str) -> Self {
+        Self { key, reason, words: words.to_owned(), status: String::new(), whole: None }
+    }
+
+    /// What an incoming line says.
+    pub(super) fn of(line: &Line, key: Uetr, reason: Reason) -> Self {
+        let attached = r_transaction(line).unwrap_or_default();
+        let whole = attached.r_transaction.and_then(Result::ok);
+        Self { status: attached.status, whole, ..Self::new(key, reason, line.remittance.as_str()) }
+    }
+}
 
 /// A message as the core system receives it.
 #[derive(Debug, Serialize)]
@@ -60,11 +84,11 @@ fn post(
     Ok(())
 }
 
-/// Posts the pacs.002 with the final status of a payment, a return or the refusal of a recall.
+/// Posts the pacs.002 with the final status of a payment, a return or the answer to a recall.
 pub(super) fn report(
     write: &mut Write<'_>,
     closing: &Closing,
-    line: &Line,
+    (line, amount): (&Line, Option<Decimal>),
     references: &References,
     status: &str,
     reasons: Vec<Rejection>,
@@ -75,6 +99,9 @@ pub(super) fn report(
         transaction_id: references.transaction_id.clone(),
         end_to_end_id: line.end_to_end_id.to_string(),
         uetr: uetr.to_string(),
+        original_amount: amount.filter(|_| line.kind.moves_money()),
+        currency: closing.channel.currency.to_string(),
+        settlement_date: if status == "ACSC" { date(closing.time).to_string() } else { String::new() },
         ..iso::Transaction::default()
     };
     let statuses = [TransactionStatus { transaction: &transaction, status, reasons }];
@@ -111,13 +138,17 @@ impl Backend {
         closing: &Closing,
         line: &Line,
         attachment: Option<iso::Attachment>,
+        is_iban_unknown: bool,
     ) -> Result<(), Fault> {
         let id = message_id(Kind::Transfer, line.uetr);
         let mut payment =
             iso::Transaction { id: id.clone(), transaction_id: id, attachment, ..self.settled(closing, line)? };
-        // A shared account need not give a name. Its label will not do, because that can change after screening.
+        if is_iban_unknown {
+            payment.creditor.iban.clear();
+        }
+        // A shared account need neither give a name nor have a label.
         if closing.channel.lane == DEPOSIT_LANE && payment.debtor.name.is_empty() {
-            payment.debtor.name = line.payer.account.to_string();
+            iso::NOT_PROVIDED.clone_into(&mut payment.debtor.name);
         }
         post(write, closing, (Kind::Transfer, payment.id.clone()), &payment.uetr, |output, header| {
             iso::write_transfer(output, header, &payment)
@@ -129,10 +160,16 @@ impl Backend {
         closing: &Closing,
         kind: Kind,
         payment: &Line,
-        (key, reason, words): Remark<'_>,
+        remark: Remark,
     ) -> Result<iso::Transaction, Fault> {
-        let (id, reason, explanation) = (message_id(kind, key), reason.to_string(), words.to_owned());
-        Ok(iso::Transaction { id, reason, explanation, ..self.settled(closing, payment)? })
+        Ok(iso::Transaction {
+            id: message_id(kind, remark.key),
+            reason: remark.reason.to_string(),
+            explanation: remark.words,
+            status: remark.status,
+            r_transaction: remark.whole.map(Ok),
+            ..self.settled(closing, payment)?
+        })
     }
 
     /// Posts the camt.056 that asks for a credit back.
@@ -141,7 +178,7 @@ impl Backend {
         write: &mut Write<'_>,
         closing: &Closing,
         credit: &Line,
-        remark: Remark<'_>,
+        remark: Remark,
     ) -> Result<(), Fault> {
         let original = Original { name: Kind::Transfer.name().to_owned(), id: message_id(Kind::Transfer, credit.uetr) };
         let mut recall = self.remarked(closing, Kind::Recall, credit, remark)?;
@@ -152,13 +189,13 @@ impl Backend {
         })
     }
 
-    /// Posts the camt.029 that ends the recall of a payment in the inbox without a return.
-    pub(super) fn post_refusal(
+    /// Posts the camt.029 that answers the recall of a payment in the inbox.
+    pub(super) fn post_resolution(
         &self,
         write: &mut Write<'_>,
         closing: &Closing,
         sent: &Submission,
-        remark: Remark<'_>,
+        remark: Remark,
     ) -> Result<(), Fault> {
         let Some((_, payment)) = &sent.payment else { return Ok(()) };
         let mut refusal = self.remarked(closing, Kind::Resolution, payment, remark)?;
@@ -180,7 +217,8 @@ impl Backend {
         let key = if returned.amount == original.amount { original.uetr } else { spare };
         let words = if returned.remittance == original.remittance { "" } else { returned.remittance.as_str() };
         let words = [if is_flagged { SCREENING_FLAG } else { "" }, words].concat();
-        let whole = self.remarked(closing, Kind::Return, original, (key, reason, &words))?;
+        let whole =
+            self.remarked(closing, Kind::Return, original, Remark { words, ..Remark::of(returned, key, reason) })?;
         let payment = iso::Transaction {
             transaction_id: references.transaction_id.clone(),
             original_amount: Some(whole.amount),
@@ -215,7 +253,7 @@ impl Backend {
         parked.remittance = clean_text(&format!("{what} of payment {original}, account {}", customer.account));
         tracing::warn!(%original, %uetr, channel = %closing.channel, "crediting a return to the suspense account");
         write.suspense_credits += 1;
-        self.deliver(write, closing, &parked, None)
+        self.deliver(write, closing, &parked, None, false)
     }
 
     /// The first messages after a position.

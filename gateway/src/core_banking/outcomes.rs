@@ -4,9 +4,9 @@ use super::Backend;
 use super::batch::Submission;
 use super::database::{column, values};
 use super::journal::{Write, number};
-use super::outbox::report;
+use super::outbox::{Remark, report};
 use super::queue::enqueue;
-use crate::books::{Closing, Mark, Outcome, Outgoing, is_temporary};
+use crate::books::{CANCELLED, Closing, Mark, Outcome, Outgoing, is_temporary};
 use crate::fault::Fault;
 use crate::screening::Direction;
 use std::collections::BTreeMap;
@@ -110,7 +110,14 @@ impl Backend {
         line: &Line,
         outcome: Outcome,
     ) -> Result<(), Fault> {
+        let recalled = match line.kind {
+            LineKind::Recall { original, .. } => write.find(original).await?,
+            _ => None,
+        };
+        // A recall has reached its goal if its payment was never paid.
+        let has_cancelled = outcome == Outcome::Returned(CANCELLED) && recalled.iter().any(|own| own.status == "RJCT");
         let (status, code, text) = match outcome {
+            Outcome::Returned(_) if has_cancelled => ("ACSC", String::new(), ""),
             Outcome::Settled => ("ACSC", String::new(), ""),
             Outcome::Returned(reason) => ("RJCT", reason.to_string(), reason.meaning()),
         };
@@ -119,20 +126,23 @@ impl Backend {
         let stored = waiting.ok_or_else(twice)?;
         let references = stored.references.clone();
         write.batch.update(Submission { status, reason: Rejection::new(&code, text), ..stored });
-        if let LineKind::Recall { original, .. } = line.kind {
-            let Outcome::Returned(reason) = outcome else { return Ok(()) };
-            let Some(sent) = write.find(original).await? else { return Ok(()) };
-            let words = format!("the recall was not delivered: {text}");
-            return self.post_refusal(write, closing, &sent, (line.uetr, reason, &words));
+        if let LineKind::Recall { .. } = line.kind {
+            let (Outcome::Returned(reason), Some(sent)) = (outcome, recalled) else { return Ok(()) };
+            let mut remark = Remark::new(line.uetr, reason, &format!("the recall was not delivered: {text}"));
+            if has_cancelled {
+                "CNCL".clone_into(&mut remark.status);
+            }
+            return self.post_resolution(write, closing, &sent, remark);
         }
+        let reported = (line, self.translator.decimal(closing.channel.currency, line.amount));
         match (references.message.id.is_empty(), outcome) {
             // The core system never saw the credit that the gateway returned.
             (true, Outcome::Settled) => Ok(()),
             (true, Outcome::Returned(_)) if !line.kind.moves_money() => Ok(()),
             (true, Outcome::Returned(_)) => self.park(write, closing, line, line.uetr, Direction::Outgoing).await,
-            (false, Outcome::Settled) => report(write, closing, line, &references, status, Vec::new()),
+            (false, Outcome::Settled) => report(write, closing, reported, &references, status, Vec::new()),
             (false, Outcome::Returned(_)) => {
-                report(write, closing, line, &references, status, vec![Rejection::new(&code, text)])
+                report(write, closing, reported, &references, status, vec![Rejection::new(&code, text)])
             }
         }
     }

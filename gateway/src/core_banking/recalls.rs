@@ -1,15 +1,18 @@
-//! Recalls (camt.056) and their refusals (camt.029). Neither moves money: a recall is granted with a return.
+//! Recalls (camt.056) and their answers (camt.029). Neither moves money: a recall is granted with a return, or it cancels a
+//! payment that has not left.
 //!
 //! The outbox never has a pacs.002 about a recall, which would name the payment and could be taken for its status.
 
 use super::Backend;
+use super::cancellations::cancel;
 use super::inbox::{References, Status, admit, rejected, repeated};
 use super::journal::Write;
-use super::messages::{check_explanation, reply_to};
+use super::messages::{carried, check_explanation, reply_to};
+use super::outbox::Remark;
 use super::returns::{Credit, not_credited};
-use crate::books::Closing;
+use crate::books::{Closing, Route};
 use crate::fault::Fault;
-use syndic_client::interbank::{Details, Line, LineKind, Reason, Uetr, clean_text};
+use syndic_client::interbank::{Line, LineKind, Reason, Uetr, clean_text};
 use syndic_iso20022::interbank::{self as iso, Fault as Rejection, Kind, Original};
 use syndic_types::asset::AssetCode;
 use syndic_types::genesis::ChainId;
@@ -44,13 +47,19 @@ impl Backend {
         Ok(match sent.zip(payment) {
             None => rejected(Rejection::new("NOOR", "no payment with this UETR was paid")),
             Some((sent, _)) if sent.is_returned => rejected(Rejection::new("ARDT", Reason::ARDT.meaning())),
-            Some((sent, _)) if sent.status != "ACSC" => {
+            // A gateway of release 0.4.0 would send the recall ahead of its payment, and cancel nothing.
+            Some((sent, _)) if sent.status != "ACSC" && !self.translator.reads_v3() => {
                 let text = "the payment has no final status, and the recall is not stored: send it again after ACSC";
                 ("PDNG", vec![Rejection::new("NARR", text)])
             }
-            Some((_, (currency, payment))) => {
-                let kind = LineKind::Recall { original, reason: reason_of(request) };
-                self.admit_notice(write, currency, Line { uetr, kind, ..payment }, &request.explanation, references)
+            Some((sent, (currency, payment))) => {
+                let line = Line { uetr, kind: LineKind::Recall { original, reason: reason_of(request) }, ..payment };
+                let is_whole = self.translator.carries_whole_to(line.payee.account.institution);
+                let status = self.admit_notice(write, (currency, line), request, is_whole, references);
+                if status.0 == "ACTC" && sent.status != "ACSC" {
+                    cancel(write, original).await?;
+                }
+                status
             }
         })
     }
@@ -62,39 +71,40 @@ impl Backend {
         answer: &iso::Transaction,
         references: &References,
     ) -> Result<Status, Fault> {
-        let Some(Credit { currency, line: payment, .. }) = credit else { return Ok(not_credited()) };
-        if answer.status != "RJCR" {
-            let text = "only a refusal (RJCR) is forwarded: grant a recall with a pacs.004";
-            let is_known = matches!(answer.status.as_str(), "PDCR" | "ACCR" | "CNCL");
-            return Ok(if is_known {
-                ("RCVD", vec![Rejection::new("NARR", text)])
-            } else {
-                rejected(Rejection::new("CH16", text))
-            });
+        let Some(Credit { currency, line: payment, route, .. }) = credit else { return Ok(not_credited()) };
+        let is_whole = *route == Route::Bundle && self.translator.carries_whole_to(payment.payer.account.institution);
+        if !matches!(answer.status.as_str(), "RJCR" | "PDCR" | "ACCR" | "CNCL") {
+            return Ok(rejected(Rejection::new("CH16", "the status must be RJCR, PDCR, ACCR or CNCL")));
+        }
+        if answer.status != "RJCR" && !is_whole {
+            let text = "only a refusal (RJCR) reaches this payer: grant a recall with a pacs.004";
+            return Ok(("RCVD", vec![Rejection::new("NARR", text)]));
         }
         let uetr = notice_uetr(Kind::Resolution, payment.uetr, &answer.id, &references.message);
         if let Some(status) = repeated(write, uetr, &[], None).await? {
             return Ok(status);
         }
         let line = reply_to(payment, uetr, LineKind::Refusal { original: payment.uetr, reason: reason_of(answer) });
-        Ok(self.admit_notice(write, *currency, line, &answer.explanation, references))
+        Ok(self.admit_notice(write, (*currency, line), answer, is_whole, references))
     }
 
     fn admit_notice(
         &self,
         write: &mut Write<'_>,
-        currency: AssetCode,
-        line: Line,
-        words: &str,
+        (currency, line): (AssetCode, Line),
+        request: &iso::Transaction,
+        is_whole: bool,
         references: &References,
     ) -> Status {
         let route = self.translator.check_route(currency, line.payee.account.institution);
-        if let Err(rejection) = route.and_then(|()| check_explanation(words)) {
-            return rejected(rejection);
-        }
-        let line = Line { amount: Amount::ZERO, remittance: clean_text(words), details: Details::default(), ..line };
+        let checked = route.and_then(|()| check_explanation(&request.explanation));
+        let (details, notes) = match checked.and_then(|()| carried(request, is_whole)) {
+            Ok(carried) => carried,
+            Err(rejection) => return rejected(rejection),
+        };
+        let line = Line { amount: Amount::ZERO, remittance: clean_text(&request.explanation), details, ..line };
         admit(write, (currency, &line), "0", &[], references);
-        ("ACTC", Vec::new())
+        ("ACTC", notes)
     }
 
     /// Passes on a recall that names a delivered credit and its accounts, and refuses any other. Only now is the credit
@@ -110,10 +120,11 @@ impl Backend {
         let LineKind::Recall { original, reason } = recall.kind else { return Ok(()) };
         let accounts = |line: &Line| (line.payer.account, line.payee.account);
         if let Some(credit) = credit.filter(|credit| accounts(credit) == accounts(recall)) {
-            return self.post_recall(write, closing, credit, (spare, reason, recall.remittance.as_str()));
+            return self.post_recall(write, closing, credit, Remark::of(recall, spare, reason));
         }
         let refusal = reply_to(recall, spare, LineKind::Refusal { original, reason: Reason::NOOR });
-        self.admit_notice(write, closing.channel.currency, refusal, "", &References::default());
+        let refusal = (closing.channel.currency, refusal);
+        self.admit_notice(write, refusal, &iso::Transaction::default(), false, &References::default());
         Ok(())
     }
 }

@@ -8,8 +8,9 @@ use super::Backend;
 use super::database::{column, values};
 use super::inbox::{References, Status, admit, refuse, rejected, repeated};
 use super::journal::Write;
-use super::messages::{check_explanation, return_of, status_id};
+use super::messages::{carried, check_explanation, return_of, status_id};
 use super::queue::line_in;
+use crate::books::{DEPOSIT_LANE, Route};
 use crate::fault::Fault;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::interbank::{Line, Reason, Uetr, clean_text};
@@ -74,6 +75,7 @@ pub(super) struct Credit {
     pub(super) currency: AssetCode,
     amount: Decimal,
     pub(super) line: Line,
+    pub(super) route: Route,
     attempts: Attempts,
     /// The keys under which the inbox may have a return of it.
     pub(super) returns: BTreeSet<Uetr>,
@@ -86,8 +88,8 @@ pub(super) async fn delivered(write: &mut Write<'_>, uetrs: &[Uetr]) -> Result<B
         return Ok(credits);
     }
     let select =
-        "SELECT currency, amount::text, line, ARRAY(SELECT uetr FROM credit_returns WHERE credit = credits.uetr)
-        FROM credits WHERE uetr = ANY($1) AND disposition = 'delivered'";
+        "SELECT currency, amount::text, line, ARRAY(SELECT uetr FROM credit_returns WHERE credit = credits.uetr),
+        channel FROM credits WHERE uetr = ANY($1) AND disposition = 'delivered'";
     for row in &write.query(select, &[&values(uetrs, Uetr::to_string)]).await? {
         let currency = column::<&str>(row, 0)?.parse::<AssetCode>().map_err(Fault::stopped)?;
         let (amount, line) = (column::<&str>(row, 1)?.parse::<Decimal>().map_err(Fault::stopped)?, line_in(row, 2)?);
@@ -96,7 +98,9 @@ pub(super) async fn delivered(write: &mut Write<'_>, uetrs: &[Uetr]) -> Result<B
         for listed in column::<Vec<&str>>(row, 3)? {
             returns.insert(listed.parse::<Uetr>().map_err(Fault::stopped)?);
         }
-        credits.insert(line.uetr, Credit { currency, amount, line, attempts, returns });
+        let is_deposit = column::<&str>(row, 4)?.ends_with(&format!("/{DEPOSIT_LANE}"));
+        let route = if is_deposit { Route::Direct } else { Route::Bundle };
+        credits.insert(line.uetr, Credit { currency, amount, line, route, attempts, returns });
     }
     Ok(credits)
 }
@@ -191,8 +195,11 @@ impl Backend {
             }
         });
         let mut line = return_of(&credit.line, uetr, request.reason.parse().unwrap_or(Reason::MS03));
-        line.amount = match units {
-            Ok(units) => units,
+        let is_whole =
+            credit.route == Route::Bundle && self.translator.carries_whole_to(line.payee.account.institution);
+        let notes;
+        (line.amount, (line.details, notes)) = match units.and_then(|units| Ok((units, carried(request, is_whole)?))) {
+            Ok(accepted) => accepted,
             Err(rejection) => {
                 refuse(write, uetr, &[], references, &rejection);
                 return Ok(rejected(rejection));
@@ -203,6 +210,6 @@ impl Backend {
         }
         admit(write, (currency, &line), &amount.to_string(), &[], references);
         credit.returns.insert(uetr);
-        Ok(("ACTC", Vec::new()))
+        Ok(("ACTC", notes))
     }
 }

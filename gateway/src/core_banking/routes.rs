@@ -1,6 +1,6 @@
 //! The routes for the core system. A pacs.002 states what was stored; after any other answer the request must be repeated.
 
-use super::messages::{now, time_text};
+use super::messages::{Resolved, account_text, now, time_text};
 use super::outbox::{cursor_text, parse_cursor};
 use super::rejections::Report;
 use super::{Backend, POLL_INTERVAL, journal};
@@ -128,13 +128,27 @@ fn status_report(
     Ok((status, [(header::CONTENT_TYPE, "application/xml")], document).into_response())
 }
 
-async fn submit(State(backend): State<Arc<Backend>>, body: Body) -> Result<Response, Failure> {
+/// Asks the shared ledger about the IBANs among some texts that fit no pattern.
+async fn resolve(backend: &Backend, engine: &Engine, texts: Vec<&str>) -> Result<Resolved, Fault> {
+    let ibans = backend.translator.unresolved(texts.into_iter());
+    if ibans.is_empty() {
+        return Ok(Resolved::new());
+    }
+    let accounts = engine.resolve(&ibans).await?;
+    Ok(ibans.into_iter().zip(accounts).filter_map(|(iban, account)| Some((iban, account?))).collect())
+}
+
+async fn submit(
+    State(backend): State<Arc<Backend>>,
+    Extension(engine): Extension<Arc<Engine>>,
+    body: Body,
+) -> Result<Response, Failure> {
     let (bytes, length) = read_body(body).await?;
     let (bytes, is_upgraded) = (Bytes::from(bytes), backend.translator.is_upgraded());
-    match answer_message(&backend, bytes.clone(), length, is_upgraded).await {
+    match answer_message(&backend, &engine, bytes.clone(), length, is_upgraded).await {
         // The database has just shown that the bank has line version 2, whose rules apply.
         Err(_) if is_upgraded != backend.translator.is_upgraded() => {
-            answer_message(&backend, bytes, length, true).await
+            answer_message(&backend, &engine, bytes, length, true).await
         }
         answer => answer,
     }
@@ -142,6 +156,7 @@ async fn submit(State(backend): State<Arc<Backend>>, body: Body) -> Result<Respo
 
 async fn answer_message(
     backend: &Backend,
+    engine: &Engine,
     bytes: Bytes,
     length: usize,
     is_upgraded: bool,
@@ -160,7 +175,10 @@ async fn answer_message(
         Err(Refusal { original, fault }) => (StatusCode::BAD_REQUEST, original, fault),
         Ok(mut message) => {
             backend.translator.derive_uetrs(&mut message);
-            let mut statuses = backend.submit(&message, is_upgraded).await?;
+            backend.find_named(&mut message).await?;
+            let parties = message.transactions.iter().flat_map(|own| [&own.debtor, &own.creditor]);
+            let resolved = resolve(backend, engine, parties.map(account_text).collect()).await?;
+            let mut statuses = backend.submit(&message, &resolved, is_upgraded).await?;
             // A rejection or a repetition keeps its reasons, by which core systems recognise it.
             for (own, names) in statuses.iter_mut().zip(omissions).filter(|(own, _)| own.reasons.is_empty()) {
                 let text = |name| format!("{name} is left out or abridged until `syndic-gateway upgrade`");
@@ -233,9 +251,12 @@ async fn check_payee(
     let malformed = |detail: String| Failure::new(ProblemKind::Malformed, detail);
     let request = serde_json::from_slice::<PayeeCheck>(&bytes).map_err(|error| malformed(error.to_string()))?;
     check_name(&request.name).map_err(malformed)?;
-    let unknown = |field: &str| malformed(format!("{field}: expected an account id, or an IBAN of a configured bank"));
-    let payer = backend.translator.naming.account(&request.payer).ok_or_else(|| unknown("payer"))?;
-    let payee = backend.translator.naming.account(&request.payee).ok_or_else(|| unknown("payee"))?;
+    let unknown = |field: &str| malformed(format!("{field}: expected an account id, or an IBAN of a known bank"));
+    let resolved = resolve(&backend, &engine, vec![&request.payer, &request.payee]).await?;
+    let account = |text: &str| backend.translator.naming.account(text).or_else(|| resolved.get(text).copied());
+    let payer = account(&request.payer).ok_or_else(|| unknown("payer"))?;
+    let payee = account(&request.payee).ok_or_else(|| unknown("payee"))?;
+    let payee = backend.translator.payee(payee, &request.payee).map_err(|rejection| malformed(rejection.text))?;
     let mut wait = Wait::new(&engine, request.wait.or(Some(u32::MAX)));
     loop {
         if engine.stopped().is_some() {

@@ -2,8 +2,10 @@
 
 mod attachments;
 mod batches;
+mod ibans;
 mod log;
 mod others;
+mod r_transactions;
 mod recalls;
 mod rejections;
 mod requests;

@@ -10,12 +10,13 @@ use super::{Engine, VALIDITY_MILLISECONDS};
 use crate::books::{DEPOSIT_LANE, Outcome, PENDING};
 use crate::fault::Fault;
 use crate::screening::{Direction, Screened};
-use crate::shared::{ClosedBundle, Submitted, reason_of_refusal};
+use crate::shared::{ClosedBundle, Existing, Submitted, reason_of_refusal};
 use std::collections::BTreeMap;
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::direct::{Delivery, OpenDeposit, understates_collection};
-use syndic_client::interbank::{Line, LineKind, OpenError, Reason, Verdict};
-use syndic_types::families::direct::Instruction;
+use syndic_client::interbank::{Line, LineKind, OpenError, Party, Reason, Verdict, clean_text};
+use syndic_types::account::AccountId;
+use syndic_types::families::direct::{Instruction, Subject};
 use syndic_types::families::directory::Location;
 use syndic_types::families::interbank::Channel;
 use syndic_types::instruction::PaymentId;
@@ -123,7 +124,25 @@ impl Engine {
         {
             return Ok(Err(Reason::FF01));
         }
-        Ok(line.map_err(|error| error.reason()))
+        Ok(match line {
+            Ok(line) => Ok(self.with_payers_label(&line).await?.unwrap_or(line)),
+            Err(error) => Err(error.reason()),
+        })
+    }
+
+    async fn shared_account(&self, account: AccountId) -> Result<Option<Existing>, Fault> {
+        Ok(self.parts.shared.existing(&[account].into()).await?.remove(&account))
+    }
+
+    /// A payment that gives no payer's name, with the label of the payer's account if that has one.
+    async fn with_payers_label(&self, line: &Line) -> Result<Option<Line>, Fault> {
+        if line.kind != LineKind::Payment || !line.payer.name.as_str().is_empty() || !line.details.attachment.is_empty()
+        {
+            return Ok(None);
+        }
+        let payer = self.shared_account(line.payer.account).await?;
+        let label = payer.filter(|found| !found.label.is_empty() && !found.facts.has_moved).map(|found| found.label);
+        Ok(label.map(|label| Line { payer: Party { name: clean_text(&label), ..line.payer.clone() }, ..line.clone() }))
     }
 
     async fn judge_deposit(&self, deposit: OpenDeposit, line: Line) -> Result<Verdict, Fault> {
@@ -132,10 +151,11 @@ impl Engine {
             return self.judge_enquiry(line).await;
         }
         // A mandate names its creditor only by id, so it may have been granted to the id's other holder.
-        if line.kind == LineKind::Pull
-            && self.parts.shared.directory().await?.locate(deposit.payer, true) != Location::Shared
-        {
-            return Ok(Verdict::Rejected(Reason::AG01));
+        if line.kind == LineKind::Pull {
+            let creditor = self.shared_account(deposit.payer).await?.map(|found| found.facts);
+            if self.parts.shared.directory().await?.locate(deposit.payer, creditor) != Location::Shared {
+                return Ok(Verdict::Rejected(Reason::AG01));
+            }
         }
         self.judge_payments(Source::Deposit(deposit.expires), channel, &[line]).await?.pop().ok_or_else(unchecked)
     }
@@ -196,7 +216,17 @@ impl Engine {
     pub(super) async fn delivered_line(&self, bundle: &ClosedBundle, delivery: Delivery) -> Result<Line, Fault> {
         let sealed = self.direct_instruction(delivery.sealed).await?;
         let line = delivery.line(self.chain()?, &sealed, &self.parts.keys);
-        line.map_err(|error| difference(bundle, &format!("{error}; check `sealing_key_files`")))
+        let mut line = line.map_err(|error| difference(bundle, &format!("{error}; check `sealing_key_files`")))?;
+        if delivery.subject != Subject::Payment {
+            line.remittance = self.parts.shared.words(delivery.at, &self.parts.keys).await?.unwrap_or_default();
+        }
+        let Some(named) = self.with_payers_label(&line).await? else { return Ok(line) };
+        // The holder can have changed the label since the deposit was screened.
+        let results =
+            self.parts.screening.screen(Direction::Incoming, delivery.currency, std::slice::from_ref(&named)).await;
+        let results =
+            results.map_err(|error| Fault::unavailable(format!("cannot screen deposit {}: {error}", line.uetr)))?;
+        Ok(if results == [Screened::Accept] { named } else { line })
     }
 
     /// Whether screening objects to a shared account's return, which waits while the hook is down.

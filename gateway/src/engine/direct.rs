@@ -8,9 +8,11 @@ use crate::fault::Fault;
 use crate::shared::{ClosedBundle, Ending};
 use syndic_client::interbank::{Line, Reason, SealError, Verdict, direct};
 use syndic_types::asset::AssetCode;
+use syndic_types::families::sealed::READERS_MAX;
 use syndic_types::instruction::Instruction;
 
 impl Engine {
+    /// The payee reads its credit with its own keys, as far as the banks and their auditors leave room for them.
     pub(super) async fn seal_credits(
         &self,
         currency: AssetCode,
@@ -18,11 +20,14 @@ impl Engine {
         keys: &Keys<'_>,
     ) -> Result<Result<Vec<Instruction>, SealError>, Fault> {
         let (chain, payer) = (self.chain()?, self.parts.shared.settlement_account(currency).await?);
-        let readers = Vec::from_iter(keys.1.iter().copied());
-        Ok(lines
-            .iter()
-            .map(|line| direct::credit(chain, payer, currency, line, &readers, keys.0).map(Into::into))
-            .collect())
+        let credit = |line: &Line| {
+            let mut readers = keys.readers.clone();
+            for holder in keys.payees.readers(line.payee.account) {
+                readers.extend((readers.len() < READERS_MAX).then_some(*holder));
+            }
+            direct::credit(chain, payer, currency, line, &Vec::from_iter(readers), keys.own).map(Into::into)
+        };
+        Ok(lines.iter().map(credit).collect())
     }
 
     /// The lines of a bundle's direct credits, with their verdicts.

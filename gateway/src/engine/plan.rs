@@ -2,9 +2,11 @@
 //!
 //! - a plan covers a prefix of the queue, and each covered payment is either a line or withheld, and then returned;
 //! - a bookmark has room for one reason, so the prefix ends before a valid payment that is withheld for a second reason;
-//! - all lines take one route, so it also ends before a payment that takes the other.
+//! - all lines take one route, so it also ends before a payment that takes the other;
+//! - it ends before an unfunded payment too, unless a later one can [pass](super::passing) it.
 
-use crate::books::{Outgoing, Route};
+use super::passing::{Stalled, Turn};
+use crate::books::{Outgoing, PENDING, Route};
 use syndic_client::interbank::{Line, Reason, direct, fitting};
 use syndic_types::families::interbank::Channel;
 use syndic_types::numbers::{Amount, Timestamp};
@@ -25,8 +27,12 @@ pub(super) struct Waiting<'a> {
     pub(super) screened: &'a [Option<Reason>],
     /// Each payment's route.
     pub(super) routes: &'a [Route],
-    /// A payment that entered the books up to this time waits no longer for liquidity.
+    /// Each payment's turn.
+    pub(super) turns: &'a [Turn],
+    /// A payment that has waited for liquidity since this time, or longer, waits no more.
     pub(super) overdue: Timestamp,
+    /// Whether a payment beyond these can pass those that are unfunded.
+    pub(super) is_passed_later: bool,
 }
 
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -37,6 +43,10 @@ pub(super) struct Plan {
     pub(super) lines: Vec<Line>,
     pub(super) withheld: Option<Reason>,
     pub(super) route: Route,
+    /// The indexes of the payments that wait for liquidity.
+    pub(super) unfunded: Vec<usize>,
+    /// The last payments, if they would all step aside for one beyond them.
+    pub(super) stalled: Option<Stalled>,
 }
 
 impl Plan {
@@ -56,16 +66,33 @@ impl Waiting<'_> {
         let mut plan = Plan { lines: enquiries.to_vec(), route, ..Plan::default() };
         // For each line, the number of payments before it.
         let mut places = vec![0; enquiries.len()];
-        let mut total = Amount::ZERO;
-        for ((payment, screened), own_route) in self.payments.iter().zip(self.screened).zip(self.routes) {
-            let amount = payment.line.amount;
-            if payment.line.check(self.channel).is_err() {
+        let (mut total, mut stalled) = (Amount::ZERO, Stalled::default());
+        // The prefix and the reason before the payments that step aside, until something has gained from that.
+        let mut unpassed: Option<(usize, Option<Reason>)> = None;
+        for (((payment, screened), own_route), turn) in
+            self.payments.iter().zip(self.screened).zip(self.routes).zip(self.turns)
+        {
+            let (line, amount) = (&payment.line, payment.line.amount);
+            if line.check(self.channel).is_err() {
                 // Its reason is found again when it is returned.
-                plan.covered += 1;
+                (plan.covered, unpassed) = (plan.covered + 1, None);
                 continue;
             }
             let too_large = refused.filter(|refused| amount >= refused.total).map(|refused| refused.reason);
-            if screened.is_none() && (*own_route != route || (too_large.is_some() && payment.time > self.overdue)) {
+            let is_unfunded = too_large.is_some() && turn.since > self.overdue;
+            if screened.is_none() && (is_unfunded || (too_large.is_none() && !stalled.lets_pass(line))) {
+                let lacks_liquidity = too_large == Some(Reason::AM04);
+                plan.unfunded.extend(lacks_liquidity.then_some(plan.covered));
+                let can_wait = (lacks_liquidity || !is_unfunded) && plan.withheld.is_none_or(|own| own == PENDING);
+                let Some(allowance) = turn.allowance.filter(|_| can_wait) else { break };
+                unpassed.get_or_insert((plan.covered, plan.withheld));
+                stalled.add(line.payer.account, if is_unfunded { allowance } else { Amount::MAX });
+                (plan.covered, plan.withheld) = (plan.covered + 1, Some(PENDING));
+                continue;
+            }
+            // Whatever ends the plan here is decided by the next one, once the unfunded payments are out of its way.
+            unpassed = None;
+            if screened.is_none() && *own_route != route {
                 break;
             }
             if let Some(reason) = screened.or(too_large) {
@@ -78,10 +105,16 @@ impl Waiting<'_> {
                     break;
                 }
                 total = sum;
+                stalled.count(line);
                 places.push(plan.covered);
-                plan.lines.push(payment.line.clone());
+                plan.lines.push(line.clone());
             }
             plan.covered += 1;
+        }
+        let has_covered_all = plan.covered == self.payments.len();
+        if let Some(before) = unpassed.filter(|_| !(has_covered_all && self.is_passed_later)) {
+            (plan.covered, plan.withheld) = before;
+            plan.stalled = has_covered_all.then_some(stalled);
         }
         let count = if route == Route::Direct { direct::fitting(&plan.lines) } else { fitting(&plan.lines) };
         if let Some(place) = places.get(count) {
@@ -112,20 +145,28 @@ mod tests {
         let (from, to) = ("AB".parse().unwrap(), "CD".parse().unwrap());
         let channel = Channel { currency: "EUR".parse().unwrap(), from, to, lane: 0 };
         let refused = refused.map(|total| Refused { total: Amount::new(total), reason: Reason::AM04 });
-        Waiting { channel, payments, screened, routes: &[Route::Bundle; 128], overdue: Timestamp::new(5) }.plan(
-            Route::Bundle,
-            &[],
-            refused,
-        )
+        // Only payers other than the first can step aside or pass.
+        let turn = |own: &Outgoing| Turn {
+            since: own.time,
+            allowance: (own.line.payer.account.number != 1001.into()).then_some(own.line.amount),
+        };
+        let (turns, overdue): (Vec<Turn>, _) = (payments.iter().map(turn).collect(), Timestamp::new(5));
+        let routes = &[Route::Bundle; 128];
+        let waiting = Waiting { channel, payments, screened, routes, turns: &turns, overdue, is_passed_later: false };
+        waiting.plan(Route::Bundle, &[], refused)
     }
 
-    /// A payment is its amount, followed by `!` if it is overdue, or by `/` and the code of its screening.
+    /// A payment is its amount, followed by `!` if it is overdue, or by `/` and the code of its screening. It may begin with
+    /// its payer's number and `:`.
     fn check(queue: &str, refused: Option<u64>, expected: &str) {
         let (mut payments, mut screened) = (Vec::new(), Vec::new());
         for (index, word) in (0..=u8::MAX).zip(queue.split(' ')) {
+            let (payer, word) = word.split_once(':').unwrap_or(("1001", word));
             let (amount, code) = word.split_once('/').unwrap_or((word, ""));
             let time = if amount.ends_with('!') { 5 } else { 6 };
-            payments.push(payment(index, amount.trim_end_matches('!').parse().unwrap(), time));
+            let mut own = payment(index, amount.trim_end_matches('!').parse().unwrap(), time);
+            own.line.payer.account.number = payer.parse::<u64>().unwrap().into();
+            payments.push(own);
             screened.push(code.parse::<Reason>().ok());
         }
         let plan = plan(&payments, &screened, refused);
@@ -145,6 +186,17 @@ mod tests {
         check("70! 50!", Some(120), "1 [70] None");
         check("70 5", Some(70), "0 [] None");
         check("70! 5 90! 80 1", Some(70), "3 [5] Some(AM04)");
+    }
+
+    #[test]
+    fn an_unfunded_payment_steps_aside_only_for_another_payer_and_only_up_to_its_amount() {
+        check("1:70 1:5", Some(70), "0 [] None");
+        check("1:70 1:5 2:6 1:7", Some(70), "3 [6] Some(PDNG)");
+        check("1:70 2:80", Some(70), "0 [] None");
+        check("1:70 2:5/CUST", Some(70), "1 [] Some(PDNG)");
+        check("1:70 2:30 3:41", Some(200), "2 [70, 30] None");
+        check("1:70 2:30 3:41", Some(70), "2 [30] Some(PDNG)");
+        check("70 2:5", Some(70), "0 [] None");
     }
 
     #[test]

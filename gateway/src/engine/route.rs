@@ -4,16 +4,20 @@
 //! cannot both pay.
 
 use super::Engine;
+use crate::attachment::{check_version_2, for_version_1, instructs_creditor_agent};
 use crate::books::{Outgoing, Route};
 use crate::fault::Fault;
-use std::collections::BTreeSet;
+use crate::shared::Existing;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use syndic_client::api::addressing::Banks;
 use syndic_client::api::booked::ReturnText;
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::{Line, LineKind, Reason};
 use syndic_types::account::AccountId;
-use syndic_types::families::directory::{Directory, Location};
+use syndic_types::families::directory::Location;
 use syndic_types::families::interbank::Channel;
+use syndic_types::families::sealed::SealingKey;
 use syndic_types::institution::InstitutionCode;
 
 /// How often the directory is read, in milliseconds.
@@ -22,20 +26,25 @@ const DIRECTORY_MILLISECONDS: u64 = 1000;
 /// Where the payees of some lines are.
 pub(super) struct Payees {
     sender: InstitutionCode,
-    directory: Arc<Directory>,
+    directory: Arc<Banks>,
     /// Those that exist on the shared ledger.
-    shared: BTreeSet<AccountId>,
+    shared: BTreeMap<AccountId, Existing>,
     /// Those whose IBAN is the alias of another account there.
     contested: BTreeSet<AccountId>,
 }
 
 impl Payees {
+    /// The keys of a shared account's holders.
+    pub(super) fn readers(&self, payee: AccountId) -> &[SealingKey] {
+        self.shared.get(&payee).map_or(&[], |found| &found.readers)
+    }
+
     /// With line version 1, a bank knows only other banks' books.
     fn locate(&self, payee: AccountId) -> Location {
         if !self.directory.reads_v2(self.sender) {
             return Location::Books;
         }
-        match self.directory.locate(payee, self.shared.contains(&payee)) {
+        match self.directory.locate(payee, self.shared.get(&payee).map(|found| found.facts)) {
             Location::Books if payee.institution == self.sender => Location::Unknown,
             location => location,
         }
@@ -65,7 +74,7 @@ impl Engine {
         let mut payees = Payees {
             sender: self.bank(),
             directory: Arc::default(),
-            shared: BTreeSet::new(),
+            shared: BTreeMap::new(),
             contested: BTreeSet::new(),
         };
         if accounts.is_empty() {
@@ -78,7 +87,7 @@ impl Engine {
         } else if self.with(|state| state.is_version_2) {
             return Err(Fault::unavailable("the shared ledger's node has an outdated bank directory"));
         }
-        let ibans = crate::ibans::of(&payees.directory, &accounts);
+        let ibans = crate::ibans::of(&payees.directory.profiles, &accounts);
         if !ibans.is_empty() {
             payees.contested = self.parts.shared.contested(&ibans).await?;
         }
@@ -100,12 +109,13 @@ impl Engine {
         let Some(route) = route else { return Ok(Err(Reason::AC01)) };
         Ok(match route {
             Route::Direct if line.kind == LineKind::Pull => Err(Reason::AG03),
-            Route::Bundle if !(payees.directory.reads_v2(from) && payees.directory.reads_v2(to)) => {
-                crate::attachment::for_version_1(line).map(|converted| {
+            Route::Direct if instructs_creditor_agent(line) => Err(Reason::CH17),
+            Route::Bundle if !(payees.directory.reads_v2(from) && payees.directory.reads_v2(to)) => for_version_1(line)
+                .map(|converted| {
                     *line = converted;
                     route
-                })
-            }
+                }),
+            Route::Bundle if !payees.directory.reads_v3(to) => check_version_2(line).map(|()| route),
             _ => Ok(route),
         })
     }
@@ -165,6 +175,6 @@ impl Engine {
             return Ok(BTreeSet::new());
         }
         let payees = lines.iter().map(|line| line.payee.account).collect();
-        self.parts.shared.existing(&payees).await
+        Ok(self.parts.shared.existing(&payees).await?.into_keys().collect())
     }
 }

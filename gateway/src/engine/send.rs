@@ -2,6 +2,7 @@
 
 use super::plan::{Plan, Refused, Waiting};
 use super::review::Source;
+use super::route::Payees;
 use super::{Engine, HEARTBEAT_MILLISECONDS};
 use crate::bookmark::{Bookmark, Format};
 use crate::books::{Mark, Outgoing, PENDING, Page, Position, Queue, Route, lane_key};
@@ -22,8 +23,15 @@ const REST_MILLISECONDS: u64 = 1000;
 /// How long the screening result of a waiting payment stays valid, in milliseconds.
 const SCREENING_VALIDITY_MILLISECONDS: u64 = 60 * 1000;
 
-/// The bank's published key and a bundle's readers. The ledger refuses the bundle if the readers have changed since.
-pub(super) type Keys<'a> = (&'a Opener, BTreeSet<SealingKey>);
+/// What a bundle is sealed with.
+pub(super) struct Keys<'a> {
+    /// The bank's published key.
+    pub(super) own: &'a Opener,
+    /// The banks and their auditors. The ledger refuses the bundle if they have changed since.
+    pub(super) readers: BTreeSet<SealingKey>,
+    /// Has the keys of the shared accounts that are paid.
+    pub(super) payees: Payees,
+}
 
 /// The place of the next bundle, and the payments that it may cover.
 struct Draft {
@@ -85,7 +93,9 @@ impl Engine {
             return Ok(());
         }
         let mut screened = self.screen_waiting(channel, payments).await?;
-        let early = self.early_recalls(payments).await?;
+        // After screening, which may take seconds.
+        let withdrawn = self.withdrawn(channel, payments).await?;
+        self.limit_instant_payments(channel, payments, &mut screened).await?;
         let (mut payments, mut routes) = (payments.clone(), Vec::new());
         for (payment, reason) in payments.iter_mut().zip(&mut screened) {
             let route = self.route(&mut payment.line, &payees).await?;
@@ -95,25 +105,25 @@ impl Engine {
                 *reason = Some(Reason::AM05);
             } else if voided.contains(&payment.mark.position) {
                 *reason = Some(Reason::AG01);
+            } else if let Some(own) =
+                withdrawn.get(&payment.mark.position).filter(|own| **own != PENDING || reason.is_none())
+            {
+                *reason = Some(*own);
             } else if blocked.contains(&payment.mark.position) {
                 *reason = Some(Reason::AC06);
-            } else if reason.is_none() && early.contains(&payment.mark.position) {
-                *reason = Some(PENDING);
             }
         }
-        let overdue = self.now().saturating_sub(self.settings.max_wait_milliseconds);
-        let waiting = Waiting { channel, payments: &payments, screened: &screened, routes: &routes, overdue };
-        self.propose(&draft, waiting, enquiries, &keys?).await
-    }
-
-    /// The recalls that could overtake their payment. Without a policy no payment waits, so the queue keeps their order.
-    async fn early_recalls(&self, lines: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
-        if !lines.iter().any(|own| matches!(own.line.kind, LineKind::Recall { .. })) {
-            return Ok(BTreeSet::new());
-        }
-        let mut early = self.parts.books.early_recalls(lines).await?;
-        early.retain(|position| self.log(|log| log.policy_at(log.origin_of(*position)).is_some()));
-        Ok(early)
+        let waiting = Waiting {
+            channel,
+            payments: &payments,
+            screened: &screened,
+            routes: &routes,
+            turns: &self.turns(channel, &payments),
+            overdue: self.now().saturating_sub(self.settings.max_wait_milliseconds),
+            is_passed_later: false,
+        };
+        let (own, readers) = keys?;
+        self.propose(&draft, waiting, enquiries, &Keys { own, readers, payees }).await
     }
 
     /// Makes the witness cover the bookmarks of all channels. Any of them may be the only evidence of a rejection that a core
@@ -218,7 +228,7 @@ impl Engine {
     async fn propose(
         &self,
         draft: &Draft,
-        waiting: Waiting<'_>,
+        mut waiting: Waiting<'_>,
         mut enquiries: Vec<Line>,
         keys: &Keys<'_>,
     ) -> Result<(), Fault> {
@@ -226,6 +236,16 @@ impl Engine {
         let route = waiting.first_route(&enquiries);
         loop {
             let plan = waiting.plan(route, &enquiries, refused);
+            if !plan.unfunded.is_empty() {
+                self.note_unfunded(channel, plan.unfunded.iter().filter_map(|index| waiting.payments.get(*index)));
+            }
+            if let Some(stalled) =
+                plan.stalled.as_ref().filter(|_| plan.covered == 0 && waiting.payments.len() == LINES_MAX)
+                && self.can_be_passed(channel, draft.page.end.position, stalled).await?
+            {
+                waiting.is_passed_later = true;
+                continue;
+            }
             if plan.covered == 0 && plan.lines.is_empty() && !draft.is_heartbeat_due {
                 self.rest(channel);
                 return Ok(());
@@ -264,7 +284,7 @@ impl Engine {
     async fn submit_bundle(&self, draft: &Draft, plan: &Plan, keys: &Keys<'_>) -> Result<Submitted, Fault> {
         let (channel, sequence) = (draft.channel, draft.sequence);
         let id = self.bundle_id(channel, sequence)?;
-        let (own, readers) = (keys.0, &keys.1);
+        let Keys { own, readers, .. } = keys;
         // The other bank has published an unusable key. Its payments wait, and are then returned.
         let unsealed = |error: SealError| Ok(Submitted::Refused { code: String::new(), message: error.to_string() });
         let mut format = if self.with(|state| state.is_version_2) { Format::Version2 } else { Format::Version1 };
@@ -295,6 +315,7 @@ impl Engine {
             let heartbeat_at = self.now().saturating_add(HEARTBEAT_MILLISECONDS);
             self.with(|state| {
                 state.enquiries.note_sent(&plan.lines);
+                state.update(channel, |lane| lane.unfunded.note_sent(&plan.lines, plan.total()));
                 state.advance(channel, sequence.saturating_add(1), range, heartbeat_at);
             });
             // Screening is down, and the next payments may be spared if they wait a moment.

@@ -2,6 +2,7 @@
 
 use super::deposits::Deposits;
 use super::enquiries::Enquiries;
+use super::passing::Unfunded;
 use super::wait::Waits;
 use super::{HEARTBEAT_MILLISECONDS, Job};
 use crate::bookmark::{Bookmark, Format};
@@ -10,10 +11,11 @@ use crate::fault::Fault;
 use crate::metrics::Metrics;
 use crate::settings::Settings;
 use crate::shared::{ClosedBundle, OpenBundle};
+use crate::waiting::Log;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
+use syndic_client::api::addressing::Banks;
 use syndic_client::interbank::Reason;
-use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::{Channel, FIRST_SEQUENCE};
 use syndic_types::numbers::Timestamp;
 
@@ -59,6 +61,7 @@ pub(super) struct Lane {
     pub(super) oldest: Option<Timestamp>,
     /// Why the ledger refused the first waiting payment, if it did.
     pub(super) refusal: Option<Reason>,
+    pub(super) unfunded: Unfunded,
     /// The screening results of at most one page of waiting payments, each with its time.
     pub(super) screened: BTreeMap<Position, (Timestamp, Option<Reason>)>,
 }
@@ -101,7 +104,7 @@ pub(super) struct State {
     pub(super) enquiries: Enquiries,
     pub(super) deposits: Deposits,
     /// The directory that the books know, and when it is read again.
-    pub(super) directory: Option<Arc<Directory>>,
+    pub(super) directory: Option<Arc<Banks>>,
     pub(super) directory_at: Timestamp,
     /// Whether the directory or a bookmark has shown that the bank has line version 2.
     pub(super) is_version_2: bool,
@@ -402,15 +405,21 @@ impl State {
         for (channel, lane) in self.lanes.iter().filter(|(channel, _)| self.is_usable(**channel)) {
             let (name, age) = (channel.to_string(), lane.oldest.map_or(0, |oldest| now.since(oldest) / 1000));
             metrics.oldest_queued_seconds.with_label_values(&[name.as_str()]).set(gauge(age));
-            metrics.waiting_for_liquidity.with_label_values(&[name.as_str()]).set(i64::from(lane.refusal.is_some()));
+            let is_waiting = lane.obstacle(&self.waits.log).is_some();
+            metrics.waiting_for_liquidity.with_label_values(&[name.as_str()]).set(i64::from(is_waiting));
         }
     }
 }
 
 impl Lane {
+    /// Why payments wait, at the head of the queue or aside.
+    fn obstacle(&self, log: &Log) -> Option<Reason> {
+        self.refusal.or_else(|| self.unfunded.is_waiting(log).then_some(Reason::AM04))
+    }
+
     /// A line for the health page if payments wait. It has no balance, because the page needs no token.
-    pub(super) fn delay(&self, channel: Channel) -> Option<String> {
-        let cause = if self.refusal? == Reason::AM04 {
+    pub(super) fn delay(&self, channel: Channel, log: &Log) -> Option<String> {
+        let cause = if self.obstacle(log)? == Reason::AM04 {
             "the bank's settlement account lacks funds, credit or daily limit"
         } else {
             "their bundle is refused; the log has the reason"
@@ -418,7 +427,7 @@ impl Lane {
         Some(format!("payments on {channel} wait: {cause}\n"))
     }
 
-    const fn new() -> Self {
+    fn new() -> Self {
         Self {
             next_sequence: FIRST_SEQUENCE,
             end: None,
@@ -431,6 +440,7 @@ impl Lane {
             return_pause: 0,
             oldest: None,
             refusal: None,
+            unfunded: Unfunded::default(),
             screened: BTreeMap::new(),
         }
     }
@@ -447,7 +457,7 @@ impl Lane {
     fn advance(&mut self, next_sequence: u64, end: Mark, heartbeat_at: Timestamp) {
         if next_sequence > self.next_sequence {
             (self.next_sequence, self.end, self.heartbeat_at) = (next_sequence, Some(end), heartbeat_at);
-            (self.due_at, self.refusal) = (Timestamp::ZERO, None);
+            (self.due_at, self.refusal, self.unfunded.searched) = (Timestamp::ZERO, None, Position::default());
         }
     }
 }
@@ -507,8 +517,8 @@ mod tests {
         let (from, to) = ("AB".parse().unwrap(), "CD".parse().unwrap());
         let channel = Channel { currency: "EUR".parse().unwrap(), from, to, lane: 0 };
         let mut lane = Lane { refusal: Some(Reason::AM04), ..Lane::new() };
-        assert!(lane.delay(channel).unwrap().contains("settlement account lacks funds"));
+        assert!(lane.delay(channel, &Log::default()).unwrap().contains("settlement account lacks funds"));
         lane.advance(FIRST_SEQUENCE + 1, Mark::START, Timestamp::ZERO);
-        assert_eq!(lane.delay(channel), None);
+        assert_eq!(lane.delay(channel, &Log::default()), None);
     }
 }

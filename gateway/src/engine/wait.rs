@@ -16,8 +16,8 @@ use syndic_types::numbers::Timestamp;
 const INTERVAL_MILLISECONDS: u64 = 1000;
 /// The policy is written again after this time, so that a starting gateway need not read back to it.
 const POLICY_MILLISECONDS: u64 = 7 * DAY;
-/// While so many payments wait, those of later files do not.
-const WAITING_MAX: usize = if cfg!(test) { 200 } else { 250_000 };
+/// While so many payments wait, those of later files do not, and none steps aside.
+pub(super) const WAITING_MAX: usize = if cfg!(test) { 200 } else { 250_000 };
 
 /// The log, and what this gateway knows besides.
 #[derive(Debug, Default)]
@@ -39,7 +39,7 @@ pub(super) fn final_reason(reason: Reason) -> Reason {
     if reason == PENDING { Reason::MS03 } else { reason }
 }
 
-fn repeated(mut origins: Vec<Position>) -> Vec<Event> {
+pub(super) fn repeated(mut origins: Vec<Position>) -> Vec<Event> {
     origins.truncate(LINES_MAX);
     Positions::of(origins).map(Event::Repeated).into_iter().collect()
 }
@@ -212,7 +212,7 @@ impl Engine {
     }
 
     /// The waiting payments with these origins, in the same order.
-    async fn originals(&self, channel: Channel, origins: Vec<Position>) -> Result<Vec<Outgoing>, Fault> {
+    pub(super) async fn originals(&self, channel: Channel, origins: Vec<Position>) -> Result<Vec<Outgoing>, Fault> {
         let (mut ranges, mut found) = (BTreeMap::new(), BTreeMap::new());
         for origin in origins.iter().copied() {
             let group = self.log(|log| log.payments.get(&origin).map_or(origin, |own| own.group));

@@ -1,6 +1,7 @@
 //! The details that a payment on the ledger has no fields for: read from the payer's note, and written for the payee.
 
-use crate::attachment::{further_elements, structured_remittance};
+use crate::attachment::{further_elements, ibans, instructs_creditor_agent, structured_remittance};
+use syndic_client::api::addressing::{digest_start, is_iban_id_of};
 use syndic_client::api::booked::ReturnText;
 use syndic_client::api::payment_details::PaymentDetails;
 use syndic_client::interbank::{Line, LineKind, Party, Reason, clean_text};
@@ -24,6 +25,10 @@ fn details_of(line: &Line) -> PaymentDetails {
     let mut details = line.payment_details();
     details.structured_remittance = structured_remittance(line);
     details.further_elements = further_elements(line).to_xml();
+    if digest_start(line.payer.account).is_some() {
+        let [iban, _] = ibans(line);
+        details.payer_iban = Some(iban).filter(|iban| is_iban_id_of(line.payer.account, iban)).unwrap_or_default();
+    }
     details
 }
 
@@ -33,7 +38,7 @@ pub(super) fn objection(line: &Line, has_notes: bool) -> Option<Reason> {
     if !has_notes && own.end_to_end_id.len() > ORDER_ID_BYTES_MAX {
         return Some(Reason::CH15);
     }
-    if !has_notes && !own.further_elements.is_empty() {
+    if instructs_creditor_agent(line) || (!has_notes && !own.further_elements.is_empty()) {
         return Some(Reason::CH17);
     }
     let is_plain =

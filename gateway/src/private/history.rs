@@ -5,6 +5,7 @@
 //! - the newest blocks are read once for all channels, and only if they continue the blocks that were read before.
 
 use super::PrivateBooks;
+use super::cancellations::{Recalled, recalled_by};
 use super::ledger::{Block, Location};
 use crate::books::{Mark, Outgoing, Page, Position, Queue};
 use crate::fault::Fault;
@@ -50,6 +51,8 @@ struct Window {
     end: Mark,
     credits: BTreeMap<Position, Arc<Credit>>,
     by_id: BTreeMap<OutboundId, Arc<Credit>>,
+    /// What its recalls name, each with the position of the last one.
+    recalled: BTreeMap<Recalled, Position>,
 }
 
 #[derive(Default)]
@@ -85,17 +88,23 @@ pub(super) fn mark_of(at: Location, id: PaymentRecordId) -> Mark {
 
 impl Window {
     fn empty(end: Mark) -> Self {
-        Self { after: end.position, end, credits: BTreeMap::new(), by_id: BTreeMap::new() }
+        Self { after: end.position, end, credits: BTreeMap::new(), by_id: BTreeMap::new(), recalled: BTreeMap::new() }
     }
 
     fn extend(&mut self, credits: Vec<Arc<Credit>>, end: Mark) {
         for credit in credits {
+            self.recalled.extend(recalled_by(&credit.outgoing.line).map(|key| (key, credit.outgoing.mark.position)));
             self.by_id.insert(credit.id, Arc::clone(&credit));
             self.credits.insert(credit.outgoing.mark.position, credit);
         }
         while self.credits.len() > RECENT_MAX {
             let Some((position, oldest)) = self.credits.pop_first() else { break };
             self.by_id.remove(&oldest.id);
+            if let Some(key) =
+                recalled_by(&oldest.outgoing.line).filter(|key| self.recalled.get(key) == Some(&position))
+            {
+                self.recalled.remove(&key);
+            }
             self.after = position;
         }
         self.end = end;
@@ -113,6 +122,16 @@ impl Recent {
 
     pub(super) fn find(&self, id: OutboundId) -> Option<Arc<Credit>> {
         self.window().as_ref()?.by_id.get(&id).cloned()
+    }
+
+    /// Those of some payments that a recall in the window names, and the position after which the window begins.
+    pub(super) fn recalled(&self, payments: &[Recalled]) -> (BTreeSet<Uetr>, Position) {
+        let guard = self.window();
+        let Some(window) = guard.as_ref() else { return Default::default() };
+        (
+            payments.iter().filter(|key| window.recalled.contains_key(key)).map(|(uetr, ..)| *uetr).collect(),
+            window.after,
+        )
     }
 
     /// A page, unless it begins before the window.

@@ -86,6 +86,9 @@ pub(super) trait Ledger: Send + Sync {
     /// Those of some accounts whose given IBAN is the alias of another account at their bank.
     async fn contested(&self, ibans: &[(AccountId, String)]) -> Result<BTreeSet<AccountId>, Fault>;
 
+    /// For each id, the customer who had it on the shared ledger, or who has the IBAN from which it is derived.
+    async fn holders(&self, ids: &[AccountId]) -> Result<Vec<Option<AccountId>>, Fault>;
+
     /// A bank's first account in a range, open or closed, in the newest state.
     async fn first_account(&self, bank: InstitutionCode, range: NumberRange) -> Result<Option<AccountId>, Fault>;
 

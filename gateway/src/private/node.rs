@@ -412,6 +412,10 @@ impl Ledger for Nodes {
         crate::ibans::contested(&self.client, ibans).await
     }
 
+    async fn holders(&self, ids: &[AccountId]) -> Result<Vec<Option<AccountId>>, Fault> {
+        crate::ibans::owners(&self.client, &ids.iter().map(ToString::to_string).collect::<Vec<_>>()).await
+    }
+
     async fn first_account(&self, bank: InstitutionCode, range: NumberRange) -> Result<Option<AccountId>, Fault> {
         self.require_height(self.client.status().await.map_err(unavailable)?.height.0);
         let first = self.client.first_account(bank, range).await.map_err(unavailable)?;

@@ -7,7 +7,7 @@
 use super::PrivateBooks;
 use super::booking::{Entry, fitted};
 use super::history::{Credit, complete_through, mark_of};
-use crate::books::{Closing, Mark, Outcome, Outgoing, Position, Tracked};
+use crate::books::{CANCELLED, Closing, Mark, Outcome, Outgoing, Tracked};
 use crate::fault::Fault;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -80,7 +80,7 @@ impl PrivateBooks {
         Ok(credits)
     }
 
-    async fn read_notices(&self, after: u64, last: u64) -> Result<Vec<Arc<Credit>>, Fault> {
+    pub(super) async fn read_notices(&self, after: u64, last: u64) -> Result<Vec<Arc<Credit>>, Fault> {
         let (mut cursor, mut notices) = (Some(format!("{after}:{}", u32::MAX)), Vec::new());
         while cursor.as_deref().is_some_and(|next| complete_through(next).is_none_or(|complete| complete < last)) {
             let query = BookingsQuery { after: cursor, limit: Some(BOOKINGS_LIMIT_MAX), ..BookingsQuery::default() };
@@ -150,24 +150,6 @@ impl PrivateBooks {
         Ok(line)
     }
 
-    pub(super) async fn find_early_recalls(&self, lines: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
-        let (chain, mut early) = (self.ledger.chain().await?, BTreeSet::new());
-        for recall in lines {
-            let (LineKind::Recall { original, .. }, Some(id)) = (recall.line.kind, recall.id) else { continue };
-            let notices = self.notices_of(id.0.instruction.transaction).await?;
-            let named: BTreeSet<TransactionId> =
-                notices.iter().filter_map(|notice| Some(notice.payment.as_ref()?.0.transaction)).collect();
-            let mut ids: Vec<OutboundId> = self.payments_of(named).await?.into_keys().collect();
-            ids.retain(|id| Uetr::of_payment(chain, id.0) == original);
-            let is_unbooked = self.track(&ids).await?.iter().any(|payment| payment.outcome.is_none());
-            // A frozen proxy account defers the booking of an outcome.
-            if is_unbooked && self.recorded_outcome(original).await?.is_none() {
-                early.insert(recall.mark.position);
-            }
-        }
-        Ok(early)
-    }
-
     /// Books the outcomes of notices and of payments.
     pub(super) async fn conclude_lines(&self, closing: &Closing, all: &[(Outgoing, Outcome)]) -> Result<Mark, Fault> {
         let (payments, notices): (Vec<_>, Vec<_>) =
@@ -178,15 +160,21 @@ impl PrivateBooks {
         }
         let mut entries = Vec::new();
         for (outgoing, outcome) in &notices {
-            if let (LineKind::Recall { original, .. }, Outcome::Returned(reason)) = (outgoing.line.kind, outcome) {
-                tracing::warn!("the recall of payment {original} was not delivered: {reason}");
-            }
-            entries.push(Delivery(closing.channel.currency, &outgoing.line, *outcome));
+            let outcome = match (outgoing.line.kind, *outcome) {
+                // The payer has its money back, so nobody has refused anything.
+                (LineKind::Recall { .. }, Outcome::Returned(CANCELLED)) => Outcome::Settled,
+                (LineKind::Recall { original, .. }, Outcome::Returned(reason)) => {
+                    tracing::warn!("the recall of payment {original} was not delivered: {reason}");
+                    *outcome
+                }
+                _ => *outcome,
+            };
+            entries.push(Delivery(closing.channel.currency, &outgoing.line, outcome));
         }
         Ok(mark.max(self.book(&entries).await?.1))
     }
 
-    async fn notices_of(&self, transaction: TransactionId) -> Result<Vec<Notice>, Fault> {
+    pub(super) async fn notices_of(&self, transaction: TransactionId) -> Result<Vec<Notice>, Fault> {
         let query = BookingsQuery { transaction: Some(DigestText(transaction.0)), ..BookingsQuery::default() };
         Ok(self.ledger.notices(&query).await?.notices)
     }

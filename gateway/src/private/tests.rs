@@ -2,6 +2,7 @@ mod details;
 mod directory;
 mod log;
 mod memory;
+mod payees;
 mod recovery;
 mod retail;
 mod returns;

@@ -1,15 +1,17 @@
 //! The shared ledger through the HTTP API of the bank's own nodes, which the gateway trusts.
 
-use super::{Change, Changes, ChannelHead, OpenBundle, PublishedKeys, SharedLedger, Snapshot, Submitted};
+use super::{Change, Changes, ChannelHead, Existing, OpenBundle, PublishedKeys, SharedLedger, Snapshot, Submitted};
 use crate::books::Cursor;
 use crate::fault::Fault;
 use crate::settings::Settings;
 use async_trait::async_trait;
-use std::collections::{BTreeSet, VecDeque};
+use futures::StreamExt;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use syndic_client::api::account::{AccountStatus, AccountsAnswer, AccountsRequest};
+use syndic_client::api::addressing::Banks;
 use syndic_client::api::event::{Event, EventsQuery};
 use syndic_client::api::families::direct::views::{DEPOSITS, DepositStatus};
 use syndic_client::api::families::interbank::views::InterbankQuery;
@@ -23,14 +25,13 @@ use syndic_client::api::text::{AccountText, AssetText, InstitutionText};
 use syndic_client::api::transaction::{TransactionState, TransactionStatus};
 use syndic_client::client::{Client, ClientError};
 use syndic_client::interbank::direct::OpenDeposit;
-use syndic_client::interbank::{BundleId, Party, Reason, Sealed, Uetr};
-use syndic_client::sealing::{Opener, published_keys};
+use syndic_client::interbank::{BundleId, Party, Reason, Sealed, Text140, Uetr};
+use syndic_client::sealing::{Opener, account_reader, published_keys};
 use syndic_client::signer::{Signer, sign};
 use syndic_client::submission::{SubmitError, build, fresh_reference, now};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::direct;
-use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::{self, Channel};
 use syndic_types::families::sealed::SealingKey;
 use syndic_types::genesis::ChainId;
@@ -43,6 +44,8 @@ use tokio::sync::mpsc;
 use tokio::task::JoinHandle;
 use tokio::time::Instant;
 
+/// The most accounts that are read from the node at the same time.
+const ACCOUNT_READS_AT_ONCE: usize = 16;
 /// The position after every event of a block.
 const END_OF_BLOCK: u32 = u32::MAX - 1;
 /// The most events that are read ahead.
@@ -65,7 +68,7 @@ pub struct SharedNodes {
     settings: Settings,
     has_checked_terms: AtomicBool,
     /// The directory, and when it was asked for.
-    directory: Mutex<Option<(Instant, Arc<Directory>)>>,
+    directory: Mutex<Option<(Instant, Arc<Banks>)>>,
     /// The open event stream. A call takes it out, so a cancelled call closes it.
     feed: Mutex<Option<Feed>>,
     /// The nodes that have refused the present cursor.
@@ -368,14 +371,16 @@ impl SharedLedger for SharedNodes {
         Ok(instruction)
     }
 
-    async fn directory(&self) -> Result<Arc<Directory>, Fault> {
+    async fn directory(&self) -> Result<Arc<Banks>, Fault> {
         let kept = self.directory.lock().unwrap_or_else(PoisonError::into_inner).clone();
         if let Some((_, directory)) = kept.as_ref().filter(|(asked, _)| asked.elapsed() < DIRECTORY_AGE_MAX) {
             return Ok(directory.clone());
         }
-        let (asked, directory) = (Instant::now(), Arc::new(self.client.directory().await.map_err(unavailable)?));
-        let version = |bank| directory.get(bank).map_or(1, |profile| profile.line_version);
-        if kept.is_some_and(|(_, known)| known.iter().any(|(bank, profile)| version(bank) < profile.line_version)) {
+        let (asked, directory) = (Instant::now(), Arc::new(self.client.addressing().await.map_err(unavailable)?));
+        let version = |bank| directory.profiles.get(bank).map_or(1, |profile| profile.line_version);
+        if kept
+            .is_some_and(|(_, known)| known.profiles.iter().any(|(bank, profile)| version(bank) < profile.line_version))
+        {
             self.client.use_next_node();
             return Err(Fault::unavailable("the shared ledger's node has an outdated bank directory"));
         }
@@ -429,7 +434,18 @@ impl SharedLedger for SharedNodes {
         crate::ibans::contested(&self.client, ibans).await
     }
 
-    async fn existing(&self, accounts: &BTreeSet<AccountId>) -> Result<BTreeSet<AccountId>, Fault> {
+    async fn resolve(&self, ibans: &[String]) -> Result<Vec<Option<AccountId>>, Fault> {
+        crate::ibans::owners(&self.client, ibans).await
+    }
+
+    async fn words(&self, at: PaymentId, keys: &[Opener]) -> Result<Option<Text140>, Fault> {
+        self.client.sealed_words(at, keys).await.map_err(|error| {
+            self.client.use_next_node();
+            unavailable(error)
+        })
+    }
+
+    async fn existing(&self, accounts: &BTreeSet<AccountId>) -> Result<BTreeMap<AccountId, Existing>, Fault> {
         let request = AccountsRequest { accounts: accounts.iter().copied().map(AccountText).collect() };
         let answer: AccountsAnswer = self.client.query(ACCOUNTS_QUERY, &request).await.map_err(unavailable)?;
         if !answer.hidden.is_empty() {
@@ -437,7 +453,19 @@ impl SharedLedger for SharedNodes {
                 "cannot tell which payees are on the shared ledger: `shared.token_file` needs the scope `all`",
             ));
         }
-        Ok(accounts.iter().copied().filter(|account| !answer.missing.contains(&AccountText(*account))).collect())
+        let mut found = BTreeMap::new();
+        let present = accounts.iter().filter(|id| !answer.missing.contains(&AccountText(**id)));
+        let present: Vec<String> = present.map(AccountId::to_string).collect();
+        let mut reads = futures::stream::iter(present)
+            .map(|id| async move { self.client.account(&id).await })
+            .buffer_unordered(ACCOUNT_READS_AT_ONCE);
+        while let Some(account) = reads.next().await {
+            let account = account.map_err(unavailable)?;
+            let readers = account.keys.iter().filter_map(|own| account_reader(&own.key.parse().ok()?)).collect();
+            let id = account.account.parse().map_err(Fault::unavailable)?;
+            found.insert(id, Existing { facts: (&account).into(), label: account.label, readers });
+        }
+        Ok(found)
     }
 
     async fn confirm(&self, payee: &Party) -> Result<(NameMatch, Option<Reason>), Fault> {

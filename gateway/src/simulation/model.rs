@@ -1,6 +1,6 @@
 //! A bank's books as a list of entries with a hash chain. It panics if a line gets two different outcomes.
 
-use crate::books::{Closing, Mark, Outcome, Outgoing, Position, Progress, is_temporary};
+use crate::books::{Closing, Mark, Outcome, Outgoing, Position, Progress, Unsettled, is_temporary};
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::interbank::{Line, LineKind, Reason, Uetr};
 use syndic_types::families::interbank::Channel;
@@ -96,11 +96,28 @@ impl Model {
         self.enqueue(answer, now);
     }
 
-    pub(super) fn early_recalls(&self, lines: &[Outgoing]) -> BTreeSet<Position> {
-        let open = self.payments.iter().filter(|own| !self.decided.contains_key(&own.mark.position));
-        let open: BTreeSet<Uetr> = open.map(|own| own.line.uetr).collect();
-        let is_early = |kind: LineKind| matches!(kind, LineKind::Recall { original, .. } if open.contains(&original));
-        lines.iter().filter(|own| is_early(own.line.kind)).map(|own| own.mark.position).collect()
+    fn recalled_by(line: &Line) -> Option<Uetr> {
+        if let LineKind::Recall { original, .. } = line.kind { Some(original) } else { None }
+    }
+
+    /// The payments that a recall cancels. That of a refunded direct debit cancels nothing.
+    pub(super) fn recalled(&self) -> BTreeSet<Uetr> {
+        let recalls =
+            self.payments.iter().filter(|own| own.line.kind.subject().is_some_and(|(_, why)| why != Reason::MD06));
+        recalls.filter_map(|own| Self::recalled_by(&own.line)).collect()
+    }
+
+    pub(super) fn unsettled_recalls(&self, lines: &[Outgoing]) -> BTreeMap<Position, Unsettled> {
+        let state = |recall: &Outgoing| {
+            let original = Self::recalled_by(&recall.line)?;
+            let position = self.payments.iter().find(|own| own.line.uetr == original)?.mark.position;
+            match self.decided.get(&position) {
+                None => Some(Unsettled::Waiting(position)),
+                Some((Outcome::Returned(_), _)) if self.recalled().contains(&original) => Some(Unsettled::Returned),
+                Some(_) => None,
+            }
+        };
+        lines.iter().filter_map(|own| Some((own.mark.position, state(own)?))).collect()
     }
 
     pub(super) fn outcomes(&self) -> Vec<Option<Outcome>> {

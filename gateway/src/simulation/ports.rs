@@ -5,19 +5,21 @@ use super::world::{
 };
 use super::world::{EMPLOYER, HELD_BY_RECEIVER, HELD_BY_SENDER, UNDECIDED};
 use crate::books::{
-    Books, Closing, Cursor, DEPOSIT_LANE, Mark, Outcome, Outgoing, Page, Position, Progress, Queue, Route,
+    Books, Closing, Cursor, DEPOSIT_LANE, Mark, Outcome, Outgoing, Page, Position, Progress, Queue, Route, Unsettled,
 };
 use crate::fault::Fault;
 use crate::screening::{Direction, Screened, Screening, ScreeningError};
-use crate::shared::{Changes, ChannelHead, OpenBundle, SharedLedger, Snapshot, Submitted};
+use crate::shared::{Changes, ChannelHead, Existing, OpenBundle, SharedLedger, Snapshot, Submitted};
 use async_trait::async_trait;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
 use std::task::Poll;
+use syndic_client::api::addressing::{Banks, SharedAccount};
 use syndic_client::api::name::NameMatch;
 use syndic_client::api::name_matching;
 use syndic_client::interbank::direct::OpenDeposit;
-use syndic_client::interbank::{Line, LineKind, Party, Reason, Uetr};
+use syndic_client::interbank::{Line, LineKind, Party, Reason, Text140, Uetr};
+use syndic_client::sealing::Opener;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::direct::{self, Status};
@@ -28,7 +30,7 @@ use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::Timestamp;
-use syndic_types::state::{StateKey, StateValue};
+use syndic_types::state::{AccountStatus, StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
 
 pub(super) struct Port {
@@ -109,13 +111,13 @@ impl SharedLedger for Port {
         .await
     }
 
-    async fn directory(&self) -> Result<Arc<Directory>, Fault> {
+    async fn directory(&self) -> Result<Arc<Banks>, Fault> {
         self.call(|world| {
             let profiles = world.ledger.state().iter().filter_map(|entry| {
                 let (StateKey::Directory(key), StateValue::Directory(state)) = entry else { return None };
                 Some((key.0, state.profile.clone()))
             });
-            Ok(Arc::new(profiles.collect()))
+            Ok(Arc::new(profiles.collect::<Directory>().into()))
         })
         .await
     }
@@ -150,15 +152,26 @@ impl SharedLedger for Port {
         self.call(|world| Ok(crate::ibans::contested_in(|key| world.ledger.state().get(&key).cloned(), ibans))).await
     }
 
-    async fn existing(&self, accounts: &BTreeSet<AccountId>) -> Result<BTreeSet<AccountId>, Fault> {
+    async fn existing(&self, accounts: &BTreeSet<AccountId>) -> Result<BTreeMap<AccountId, Existing>, Fault> {
         self.call(|world| {
-            Ok(accounts
-                .iter()
-                .copied()
-                .filter(|own| world.ledger.state().contains_key(&StateKey::Account(*own)))
-                .collect())
+            let found = accounts.iter().filter_map(|id| {
+                let StateValue::Account(own) = world.ledger.state().get(&StateKey::Account(*id))? else { return None };
+                let facts = SharedAccount::new(own.opened, own.status == AccountStatus::Closed, own.label.as_str());
+                Some((*id, Existing { facts, label: own.label.to_string(), readers: Vec::new() }))
+            });
+            Ok(found.collect())
         })
         .await
+    }
+
+    /// No bank of the simulation claims a bank code.
+    async fn resolve(&self, ibans: &[String]) -> Result<Vec<Option<AccountId>>, Fault> {
+        Ok(vec![None; ibans.len()])
+    }
+
+    /// The simulation's shared accounts give none.
+    async fn words(&self, _: PaymentId, _: &[Opener]) -> Result<Option<Text140>, Fault> {
+        Ok(None)
     }
 
     /// As a node without customer records answers.
@@ -331,8 +344,13 @@ impl Books for Port {
         .await
     }
 
-    async fn early_recalls(&self, lines: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
-        self.call(|world| Ok(world.books[self.bank].early_recalls(lines))).await
+    async fn cancelled(&self, payments: &[(Position, &Line)]) -> Result<BTreeSet<Uetr>, Fault> {
+        let recalled = self.call(|world| Ok(world.books[self.bank].recalled())).await?;
+        Ok(payments.iter().map(|(_, line)| line.uetr).filter(|uetr| recalled.contains(uetr)).collect())
+    }
+
+    async fn unsettled_recalls(&self, lines: &[Outgoing]) -> Result<BTreeMap<Position, Unsettled>, Fault> {
+        self.call(|world| Ok(world.books[self.bank].unsettled_recalls(lines))).await
     }
 
     async fn filed(&self, payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {

@@ -18,7 +18,7 @@ use syndic_types::codec;
 
 const ALICE: u64 = 1001;
 
-fn upgraded(seed: u64, gateways: usize, banks: &[usize]) -> Simulation {
+pub(super) fn upgraded(seed: u64, gateways: usize, banks: &[usize]) -> Simulation {
     let mut simulation = Simulation::new(seed, gateways, |_| {});
     for bank in banks {
         simulation.world().upgrade(*bank);
@@ -344,18 +344,26 @@ fn later_files_do_not_wait_while_too_many_payments_do() {
 }
 
 #[test]
-fn a_recall_waits_for_its_held_payment_and_delays_no_other() {
+fn a_recall_cancels_its_held_payment_or_waits_for_it_and_delays_no_other() {
     for (bank, payee) in [(AB, HELD_BY_SENDER), (CD, HELD_BY_RECEIVER)] {
-        let mut simulation = upgraded(1, 1, &[AB, CD]);
-        let recall = LineKind::Recall { original: simulation.pay(AB, ALICE, payee, 1), reason: Reason::FRAD };
-        // Screening goes by the payee, and must not hold the recall itself.
-        simulation.world().order(recall, account(AB, ALICE), account(CD, OPEN), 0);
-        simulation.pay(AB, ALICE, OPEN, 2);
-        simulation.run_for(20_000);
-        simulation.restart(AB);
-        assert_eq!(simulation.outcomes(AB), "pending pending settled");
-        review(&mut simulation, bank, 1, true);
-        simulation.run_until("the recall is delivered", |own| own.outcomes(AB) == "settled settled settled");
+        for reason in [Reason::MD06, Reason::FRAD] {
+            let mut simulation = upgraded(1, 1, &[AB, CD]);
+            let recall = LineKind::Recall { original: simulation.pay(AB, ALICE, payee, 1), reason };
+            await_hold(&mut simulation, bank, 1);
+            // Screening goes by the payee, and must not hold the recall itself.
+            simulation.world().order(recall, account(AB, ALICE), account(CD, OPEN), 0);
+            simulation.pay(AB, ALICE, OPEN, 2);
+            simulation.run_for(20_000);
+            simulation.restart(AB);
+            if reason == Reason::FRAD {
+                assert_eq!(simulation.outcomes(AB), "CUST CUST settled");
+                simulation.settle();
+                continue;
+            }
+            assert_eq!(simulation.outcomes(AB), "pending pending settled");
+            review(&mut simulation, bank, 1, true);
+            simulation.run_until("the recall is delivered", |own| own.outcomes(AB) == "settled settled settled");
+        }
     }
 }
 

@@ -30,6 +30,7 @@ pub fn execute(config: &Config) -> Result<(), RunError> {
     check_listeners(config)?;
     let access = syndic_api::access::Access::load_for(config)?;
     access.load_names(config)?;
+    crate::sealing_keys::unsealer(config)?;
     if let Some(fault) = access.certificate_fault() {
         return Err(said(fault));
     }

@@ -1,7 +1,9 @@
 //! Payments between banks: how many the shared ledger carries in bundles, and how long one takes between private ledgers.
-//! Each is compared with signed transfers in the same run.
+//! Each is compared with signed transfers in the same run. The rate between two core systems is compared with that
+//! between private ledgers.
 
 mod bundles;
+mod cores;
 mod private;
 
 use super::cases::{ACCOUNTS, Extent, Running};
@@ -23,7 +25,7 @@ pub fn interbank(extent: &Extent, report: &mut Report) {
     // The private ledgers get the machine to themselves, as the lone transfers did.
     drop(running);
     rustix::fs::sync();
-    let (payments, rate) = private::payments(extent.lone);
+    let (payments, rate) = private::payments(extent.lone, gateway_payments_max(extent));
     eprintln!("  {rate:.0} payments/s between private ledgers, on one lane");
     let (transfer, payment) = (quantile(&transfers, 0.5), quantile(&payments, 0.5));
     eprintln!("  a lone payment between private ledgers: {payment:.1} ms; a lone transfer: {transfer:.1} ms (p50)");
@@ -36,6 +38,28 @@ pub fn interbank(extent: &Extent, report: &mut Report) {
         "interbank",
         json!({ "bundles": bundles, "lone": lone, "gateway": { "payments_per_second": rate.round() } }),
     );
+}
+
+/// Measures only the rate between two private ledgers, and returns it.
+pub fn private_gateways(extent: &Extent, report: &mut Report) -> f64 {
+    let (_, rate) = private::payments(0, gateway_payments_max(extent));
+    eprintln!("  {rate:.0} payments/s between private ledgers, on one lane");
+    report.set("private", json!({ "payments_per_second": rate.round() }));
+    rate
+}
+
+/// Measures the rate between two private ledgers, and then that between two core systems.
+pub fn core_gateways(extent: &Extent, report: &mut Report) {
+    let private = private_gateways(extent, report);
+    rustix::fs::sync();
+    let rate = cores::payments(gateway_payments_max(extent));
+    eprintln!("  {rate:.0} payments/s between core systems, on one lane: {:.2} times that", rate / private);
+    report.set("core", json!({ "payments_per_second": rate.round(), "ratio": rounded(rate / private, 2) }));
+}
+
+/// By default, a gateway's load ends by its time limit long before this count.
+fn gateway_payments_max(extent: &Extent) -> u64 {
+    2 * u64::from(extent.transfers)
 }
 
 /// Measures transfers and bundles by turns. Each figure is the median of the rounds.

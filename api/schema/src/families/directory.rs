@@ -5,6 +5,7 @@ use super::alias::AliasText;
 use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
 use crate::mirror::{Read, mirror, mirrored_family};
+use crate::number::Whole;
 use crate::text::{AccountText, AssetText, Format, InstitutionText, texts};
 use syndic_api_schema_derive::json;
 use syndic_types::account::{LABEL_BYTES_MAX, Label};
@@ -217,6 +218,12 @@ pub struct ListedBank {
     pub profile: Option<BankProfile>,
     /// Present if this ledger is the bank's private ledger.
     pub home: Option<HomeNumbers>,
+    /// On the shared ledger: whether its gateways read line version 3, and so find the accounts of its IBANs themselves.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub resolves_ibans: bool,
+    /// On the shared ledger: the wallets that it opened there up to this time, in milliseconds since 1970, are not on its
+    /// private ledger, and so can be paid from other ledgers.
+    pub shared_wallets_until: Option<Whole>,
 }
 
 /// The bank directory. A private ledger answers with its gateway's copy.

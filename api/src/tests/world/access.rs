@@ -36,7 +36,7 @@ pub(super) struct Doors {
     pub(super) world: World,
     config: Config,
     pub(super) api: Router,
-    public: Router,
+    pub(super) public: Router,
     metrics: Router,
     grpc: Router,
     _directory: tempfile::TempDir,
@@ -64,6 +64,14 @@ impl Doors {
         let grpc =
             crate::grpc::router(Arc::new(Api::new(world.shared.clone(), access)), Listener::Protected).await.unwrap();
         Self { world, config, api, public, metrics, grpc, _directory: directory }
+    }
+
+    /// Opens the two listeners anew, for a node that has its bank's sealing keys.
+    pub(super) fn unseal_with(&mut self, unsealer: crate::access::Unsealer) {
+        let access = Arc::new(Access::open_for(&self.config).unwrap().with_unsealer(Some(unsealer)));
+        let api = Api::new(self.world.shared.clone(), access);
+        self.public = router_for(Arc::new(api.for_visitors()), Listener::Public, Hosts::any());
+        self.api = router_for(Arc::new(api), Listener::Protected, Hosts::any());
     }
 
     /// A new token, as the value of an `Authorization` header.
@@ -278,7 +286,8 @@ async fn a_visitor_gets_only_the_public_routes_whatever_token_it_has() {
             set(&[
                 OF_AN_ACCOUNT,
                 OUTBOUND,
-                "/v1/payment-checks /v1/payment-identities /v1/proofs/receipt /v1/payees /v1/aliases/query /v1/distributions"
+                "/v1/payment-checks /v1/payment-identities /v1/proofs/receipt /v1/payees /v1/aliases/query /v1/distributions",
+                "/v1/direct/{id}"
             ])
         );
     }

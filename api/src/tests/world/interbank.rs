@@ -1,5 +1,7 @@
 //! The lists of channels and bundles, and what clients of release 0.2.0 get of their events and their permission.
 
+mod unsealing;
+
 use super::access::{Doors, ask};
 use super::authority::execute;
 use super::*;

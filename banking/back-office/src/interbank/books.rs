@@ -8,6 +8,7 @@ use crate::failure::Failure;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booked::Parked;
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
+use syndic_client::api::families::alias::{ALIASES, Aliases, AliasesQuery};
 use syndic_client::api::gateway::GatewayInfo;
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage, PaymentRecord};
@@ -85,6 +86,10 @@ impl Books {
                 )));
             }
             pass.add(&page.payments)?;
+        }
+        for account in matching.accounts_in_doubt() {
+            let own: Aliases = client.fetch(ALIASES, &AliasesQuery { owner: account.to_string() }).await?;
+            matching.name_aliases(account, own.aliases);
         }
         Ok(())
     }

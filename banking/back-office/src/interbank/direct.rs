@@ -95,7 +95,7 @@ impl Reader<'_> {
             delivery.line(self.client.chain().await?, &sealed_at(self.client, delivery.sealed).await?, self.keys);
         let Some(line) = self.payment(delivery.payment, opened)? else { return Ok(()) };
         let key = Key { uetr: line.uetr, asset: delivery.currency, amount: line.amount };
-        self.matching.accepted(key, time, (line.payer.account, line.payee.account));
+        self.matching.accepted(key, time, (line.payer.account, line.payee.account), line.kind);
         self.report.lines_received.0 += 1;
         add(&mut self.report.totals(delivery.currency).received_gross, line.amount);
         Ok(())

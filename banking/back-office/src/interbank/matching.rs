@@ -4,13 +4,15 @@
 
 use crate::assets::AssetBook;
 use crate::failure::Failure;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
+use syndic_client::api::addressing::is_iban_id_of;
 use syndic_client::api::held::{HeldPayment, HeldStatus};
-use syndic_client::interbank::Uetr;
+use syndic_client::interbank::{LineKind, Uetr};
 use syndic_client::time_text;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::families::alias;
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::payment_record::PaymentRecordId;
 
@@ -52,6 +54,23 @@ pub struct Period {
 pub struct Matching {
     outgoing: BTreeMap<Key, (Span, Outgoing)>,
     incoming: BTreeMap<Key, (Span, Incoming)>,
+    aliases: Aliases,
+}
+
+/// The aliases of some accounts on the private ledger.
+#[derive(Default)]
+struct Aliases(BTreeMap<AccountId, Vec<String>>);
+
+impl Aliases {
+    /// Whether an id is an account's own, that of one of its IBANs, or the one that it had on the shared ledger.
+    fn names(&self, id: AccountId, account: AccountId) -> bool {
+        let is_alias = |text: &String| {
+            is_iban_id_of(id, text) || alias::normalised(&id.to_string()).is_some_and(|own| own.as_str() == text)
+        };
+        id == account
+            || (id.institution == account.institution
+                && self.0.get(&account).is_some_and(|all| all.iter().any(is_alias)))
+    }
 }
 
 /// The times of a payment's first and last entries.
@@ -64,7 +83,9 @@ struct Outgoing {
     order: Option<PaymentRecordId>,
     payer: Option<AccountId>,
     payee: Option<AccountId>,
-    has_other_parties: bool,
+    has_other_payee: bool,
+    /// The payers that its steps show besides the first.
+    other_payers: Vec<AccountId>,
     /// The id under which the bank says that its screening holds it.
     hold: Option<String>,
     ordered: u32,
@@ -77,7 +98,8 @@ struct Outgoing {
 
 #[derive(Default)]
 struct Incoming {
-    accepted: Vec<Parties>,
+    /// Each with whether it is a return.
+    accepted: Vec<(Parties, bool)>,
     /// None stands for suspense.
     credited: Vec<Option<Parties>>,
 }
@@ -94,8 +116,9 @@ impl Matching {
     /// Adds a step of an outgoing payment. A step that does not show the payer has none.
     pub fn outgoing(&mut self, key: Key, time: Timestamp, step: Step, payer: Option<AccountId>, payee: AccountId) {
         let own = entry(&mut self.outgoing, key, time);
-        own.has_other_parties |= *own.payee.get_or_insert(payee) != payee;
-        own.has_other_parties |= payer.is_some_and(|payer| *own.payer.get_or_insert(payer) != payer);
+        own.has_other_payee |= *own.payee.get_or_insert(payee) != payee;
+        let other = payer.filter(|payer| *own.payer.get_or_insert(*payer) != *payer);
+        own.other_payers.extend(other);
         let count = match step {
             Step::Ordered => &mut own.ordered,
             Step::Open => &mut own.open,
@@ -126,8 +149,26 @@ impl Matching {
     }
 
     /// Adds an incoming line that the bank accepted.
-    pub fn accepted(&mut self, key: Key, time: Timestamp, parties: Parties) {
-        entry(&mut self.incoming, key, time).accepted.push(parties);
+    pub fn accepted(&mut self, key: Key, time: Timestamp, parties: Parties, kind: LineKind) {
+        entry(&mut self.incoming, key, time).accepted.push((parties, matches!(kind, LineKind::Return { .. })));
+    }
+
+    /// The accounts whose aliases may explain why a line names another id than its booking.
+    pub(crate) fn accounts_in_doubt(&self) -> BTreeSet<AccountId> {
+        let mut accounts = BTreeSet::new();
+        for (_, own) in self.outgoing.values().filter(|(_, own)| !own.other_payers.is_empty()) {
+            accounts.extend(own.payer.iter().chain(&own.other_payers).copied());
+        }
+        for (_, own) in self.incoming.values().filter(|(_, own)| !own.accepted.is_empty()) {
+            let payees = own.credited.iter().flatten().map(|(_, payee)| *payee);
+            accounts.extend(payees.filter(|payee| own.accepted.iter().all(|((_, named), _)| named != payee)));
+        }
+        accounts
+    }
+
+    /// Notes the aliases of an account on the private ledger.
+    pub(crate) fn name_aliases(&mut self, account: AccountId, aliases: Vec<String>) {
+        self.aliases.0.insert(account, aliases);
     }
 
     /// Adds a payment from the position account to a customer, or without parties to suspense.
@@ -137,8 +178,9 @@ impl Matching {
 
     /// The findings, and the number of payments in transit.
     pub fn differences(&self, period: &Period, book: &AssetBook) -> (Vec<String>, u64) {
-        let outgoing = self.outgoing.iter().map(|(key, (span, own))| ("outgoing", key, *span, own.difference()));
-        let incoming = self.incoming.iter().map(|(key, (span, own))| ("incoming", key, *span, own.difference()));
+        let aliases = &self.aliases;
+        let outgoing = self.outgoing.iter().map(|(key, (span, own))| ("outgoing", key, *span, own.difference(aliases)));
+        let incoming = self.incoming.iter().map(|(key, (span, own))| ("incoming", key, *span, own.difference(aliases)));
         let mut findings = Vec::new();
         let mut in_transit = 0;
         for (direction, key, Span(first, last), difference) in outgoing.chain(incoming) {
@@ -181,10 +223,13 @@ impl Outgoing {
         parts.into_iter().flatten().collect()
     }
 
-    fn difference(&self) -> Option<Difference> {
+    fn difference(&self, aliases: &Aliases) -> Option<Difference> {
         let [ordered, open, paid, unpaid, settled, returned] =
             [self.ordered, self.open, self.paid, self.unpaid, self.settled, self.returned].map(u64::from);
-        Some(if self.has_other_parties {
+        let is_payer = |other: &AccountId| {
+            self.payer.is_some_and(|payer| aliases.names(payer, *other) || aliases.names(*other, payer))
+        };
+        Some(if self.has_other_payee || !self.other_payers.iter().all(is_payer) {
             Difference::Final("has different payers or payees in its order, its line and its booking")
         } else if ordered == 0 && open + paid + unpaid > 0 {
             Difference::Pending("is in a bundle, but no customer ordered it")
@@ -208,15 +253,22 @@ impl Outgoing {
 
 impl Incoming {
     fn details(&self) -> String {
-        let parties = self.accepted.iter().chain(self.credited.iter().flatten()).next();
+        let parties = self.accepted.iter().map(|(parties, _)| parties).chain(self.credited.iter().flatten()).next();
         parties.map(|(payer, payee)| format!("; payer {payer}; payee {payee}")).unwrap_or_default()
     }
 
-    fn difference(&self) -> Option<Difference> {
+    fn difference(&self, aliases: &Aliases) -> Option<Difference> {
         let mut waiting = self.accepted.clone();
         let mut is_misdirected = false;
-        for parties in self.credited.iter().flatten() {
-            match waiting.iter().position(|accepted| accepted == parties) {
+        for &(proxy, account) in self.credited.iter().flatten() {
+            // A return is booked through the proxy of the id that was paid. Only the other bank knows whose account
+            // that is.
+            let is_booked = |&((payer, payee), is_return): &(Parties, bool)| {
+                (payer == proxy || (is_return && payer.institution == proxy.institution))
+                    && aliases.names(payee, account)
+            };
+            let exact = waiting.iter().position(|(parties, _)| *parties == (proxy, account));
+            match exact.or_else(|| waiting.iter().position(is_booked)) {
                 Some(place) => _ = waiting.swap_remove(place),
                 None => is_misdirected = true,
             }

@@ -240,7 +240,7 @@ impl<'a> Reader<'a> {
                 self.report.lines_sent.0 += 1;
             } else {
                 self.report.lines_received.0 += 1;
-                self.matching.accepted(key, bundle.time, (payer, payee));
+                self.matching.accepted(key, bundle.time, (payer, payee), line.kind);
             }
             if line.kind == LineKind::Payment && !self.paid.insert((from, line.uetr)) {
                 let list = if is_outgoing { &mut self.report.findings } else { &mut self.report.notes };

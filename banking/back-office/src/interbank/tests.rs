@@ -5,17 +5,19 @@ use super::matching::{Key, Matching, Period, Step};
 use super::report::{Report, add};
 use crate::assets::AssetBook;
 use serde_json::json;
+use syndic_client::api::addressing::{iban, iban_id};
 use syndic_client::api::held::{HeldPayment, HeldStatus};
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::PaymentRecord;
 use syndic_client::interbank::private_ledger::{ReturnOrder, position_account, suspense_account};
-use syndic_client::interbank::{Reason, Uetr};
+use syndic_client::interbank::{LineKind, Reason, Uetr};
 use syndic_types::account::AccountId;
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::{Amount, Timestamp};
 
 const CHAIN: ChainId = ChainId(Digest::ZERO);
+const ALICES_IBAN: &str = "DE89370400440532013000";
 
 fn account(name: &str) -> AccountId {
     let numbered = |bank: &str, number: u64| AccountId { institution: bank.parse().unwrap(), number: number.into() };
@@ -23,6 +25,9 @@ fn account(name: &str) -> AccountId {
         "position" => position_account("AB".parse().unwrap()),
         "suspense" => suspense_account("AB".parse().unwrap()),
         "alice" => numbered("AB", 1),
+        "alice-by-iban" => iban_id("AB".parse().unwrap(), &iban(ALICES_IBAN).unwrap()),
+        "alice-before" => numbered("AB", 5001),
+        "erin" => numbered("EF", 1),
         "carol" => numbered("AB", 2),
         "bob" => numbered("CD", 1),
         "dave" => numbered("CD", 2),
@@ -77,7 +82,11 @@ fn audit(lines: &str, transactions: &str, since: u64, recent: (u64, u64)) -> (Ve
         let payee = account(words[3]);
         let time = Timestamp::new(1000);
         match words[0] {
-            "accepted" => matching.accepted(key, time, (payer, payee)),
+            "accepted" => matching.accepted(key, time, (payer, payee), LineKind::Payment),
+            "given-back" => {
+                let kind = LineKind::Return { original: uetr("out"), reason: Reason::AC04 };
+                matching.accepted(key, time, (payer, payee), kind);
+            }
             "open" => matching.outgoing(key, time, Step::Open, Some(payer), payee),
             "paid" => matching.outgoing(key, time, Step::Paid, Some(payer), payee),
             _ => matching.outgoing(key, time, Step::Unpaid, Some(payer), payee),
@@ -91,6 +100,9 @@ fn audit(lines: &str, transactions: &str, since: u64, recent: (u64, u64)) -> (Ve
     }
     let books = Books { chain: CHAIN, bank, gateway: None, other_banks: ["CD".parse().unwrap()].into() };
     books.pass(&mut report, &mut matching).add(&payments).unwrap();
+    if matching.accounts_in_doubt().contains(&account("alice")) {
+        matching.name_aliases(account("alice"), vec![ALICES_IBAN.to_owned(), account("alice-before").to_string()]);
+    }
     let period = Period { since: Timestamp::new(since), recent: Timestamp::new(recent.0)..=Timestamp::new(recent.1) };
     let (findings, in_transit) = matching.differences(&period, &AssetBook::default());
     ([report.findings, findings].concat(), in_transit)
@@ -131,6 +143,24 @@ fn a_return_line_and_an_incoming_return_are_sound() {
         "alice bob | bob position out | position bob in, bob alice return",
         "",
     );
+}
+
+#[test]
+fn a_line_may_name_its_customer_by_an_alias() {
+    for id in ["alice-by-iban", "alice-before"] {
+        check(&format!("accepted in bob {id}"), "position bob in, bob alice", "");
+        check(&format!("accepted in bob {id}"), "position bob in, bob carol", "another payee");
+        check(&format!("paid out {id} bob"), "alice bob | bob position out", "");
+        check(&format!("paid out {id} bob"), "carol bob | bob position out", "different payers");
+    }
+}
+
+#[test]
+fn only_a_return_may_come_from_another_account_of_the_bank_that_was_paid() {
+    let books = "alice bob | bob position out | position bob in, bob alice return";
+    check("paid out alice bob, given-back in dave alice", books, "");
+    check("paid out alice bob, given-back in erin alice", books, "another payer");
+    check("paid out alice bob, accepted in dave alice", books, "another payer");
 }
 
 #[test]

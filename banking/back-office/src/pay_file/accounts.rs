@@ -113,6 +113,10 @@ impl Accounts {
             orders.iter().filter(|order| (order.is_deposit() || order.is_pull()) && !payers.contains(&order.payee))
         {
             accounts.missing.remove(&order.payee);
+            // A customer who has moved there has left a closed account behind.
+            if matches!(accounts.restricted.get(&order.payee), Some((AccountStatus::Closed, _))) {
+                accounts.restricted.remove(&order.payee);
+            }
             accounts.hidden.insert(order.payee);
         }
         if !keys.is_empty() {
@@ -294,7 +298,7 @@ async fn submit_opening(
     Ok(())
 }
 
-fn key_set(account: &Account) -> Result<KeySet, Failure> {
+pub(crate) fn key_set(account: &Account) -> Result<KeySet, Failure> {
     let keys = account.keys.iter().map(|key| Ok(WeightedKey { key: parse("key", &key.key)?, weight: key.weight }));
     let keys = keys.collect::<Result<Vec<_>, Failure>>()?;
     let too_many = |reason| Failure::new(Exit::Unreachable, format!("account {}: {reason}", account.account));

@@ -31,7 +31,11 @@ struct Head {
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Line {
+    /// The id in the order key.
     order: String,
+    /// The payer's own id, if that one is blinded.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    own_id: Option<String>,
     payer: String,
     row: String,
     transaction: String,
@@ -117,7 +121,7 @@ impl Noted {
 
     /// What was sent for an order.
     pub fn sent(&self, order: &Order) -> &[Sending] {
-        self.0.get(&(order.id.to_string(), order.payer.to_string())).map(Vec::as_slice).unwrap_or_default()
+        self.0.get(&(order.key_id().to_owned(), order.payer.to_string())).map(Vec::as_slice).unwrap_or_default()
     }
 
     /// Until when something that was sent for an order may be executed.
@@ -158,7 +162,7 @@ impl Noted {
         let mut unmatched: BTreeSet<&(String, String)> = self.0.keys().collect();
         let mut others = Vec::new();
         for (place, order) in orders.iter().enumerate() {
-            match self.0.get_key_value(&(order.id.to_string(), order.payer.to_string())) {
+            match self.0.get_key_value(&(order.key_id().to_owned(), order.payer.to_string())) {
                 Some((key, sendings)) => {
                     unmatched.remove(key);
                     if sendings.last().is_none_or(|last| order.digests().all(|row| row != last.row)) {
@@ -173,7 +177,7 @@ impl Noted {
             gone.entry(without_zeros(&key.0)).or_default().push(key);
         }
         for (place, order) in others {
-            match gone.get_mut(without_zeros(order.id.as_str())).and_then(Vec::pop) {
+            match gone.get_mut(without_zeros(order.key_id())).and_then(Vec::pop) {
                 Some(key) => {
                     unmatched.remove(key);
                     comparison.changed.push((place, Some(format!("order {} of {}", key.0, key.1))));
@@ -217,7 +221,8 @@ impl Journal {
             .iter()
             .map(|(order, transaction)| {
                 let line = Line {
-                    order: order.id.to_string(),
+                    order: order.key_id().to_owned(),
+                    own_id: order.blinding().map(|_| order.id.to_string()),
                     payer: order.payer.to_string(),
                     row: order.digest().to_string(),
                     transaction: transaction.clone(),

@@ -9,7 +9,7 @@ use super::layout::{ColumnLayout, Party};
 use crate::naming::{Directory, Part};
 use crate::tables::rows::Row;
 use std::cell::RefCell;
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 use syndic_client::api::payment_details::PaymentDetails;
 use syndic_client::routing::{PayerSecret, Route, RouteError, transfer_of};
 use syndic_types::account::AccountId;
@@ -57,6 +57,19 @@ pub struct Routed {
     pub details: PaymentDetails,
     /// For a deposit, unless this is a dry run without keys.
     pub secret: Option<PayerSecret>,
+    /// For a deposit of a declared source.
+    pub blinding: Option<Box<Blinding>>,
+}
+
+/// How the ledger sees the ids of a declared source's deposit.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Blinding {
+    /// The account's secret, which seals the deposit in place of a key's.
+    pub secret: PayerSecret,
+    /// The id in its order key.
+    pub id: Text<ORDER_ID_BYTES_MAX>,
+    /// Whether the row keeps its own ids, because its order key was used with them.
+    pub is_waived: bool,
 }
 
 /// What only a direct debit has.
@@ -79,6 +92,8 @@ pub struct OrderFile {
     pub unused_columns: Vec<String>,
     /// The lines of the orders whose id was derived, because several payees share their reference. In ascending order.
     pub shared: Vec<usize>,
+    /// The IBAN by which the file names each IBAN id.
+    pub ibans: BTreeMap<AccountId, String>,
 }
 
 impl Order {
@@ -112,7 +127,12 @@ impl Order {
     pub fn instructions(&self, run: &Text<RUN_LABEL_BYTES_MAX>) -> Result<Vec<Instruction>, RouteError> {
         let mut all = match &self.routed {
             Some(own) => {
-                own.route.instructions(transfer_of(self.payout_line(run)), &own.details, own.secret.as_ref())?
+                let (mut transfer, mut details) = (transfer_of(self.payout_line(run)), own.details.clone());
+                if let Some(blinding) = self.blinding() {
+                    blinding.secret.blind_ids(&mut transfer, &mut details);
+                    transfer.order = Some(OrderKey { run: run.clone(), id: blinding.id.clone() });
+                }
+                own.route.instructions(transfer, &details, self.secret().as_ref())?
             }
             None => vec![self.instruction(run)],
         };
@@ -133,7 +153,50 @@ impl Order {
     /// The order as the ledger sees it, which cannot read the payee and the text of a deposit.
     pub fn public_line(&self, run: &Text<RUN_LABEL_BYTES_MAX>) -> Line {
         let Some(own) = &self.routed else { return self.payout_line(run) };
-        own.route.public_line(self.payout_line(run), own.secret.as_ref())
+        let mut line = self.payout_line(run);
+        if let Some(Blinding { secret, id, .. }) = self.blinding() {
+            line.order.id.clone_from(id);
+            line.end_to_end_id = line.end_to_end_id.map(|id| secret.blind(self.payer, run.as_str(), id.as_str()));
+        }
+        own.route.public_line(line, self.secret().as_ref())
+    }
+
+    /// How its ids are blinded, if they are.
+    pub(crate) fn blinding(&self) -> Option<&Blinding> {
+        self.routed.as_ref()?.blinding.as_deref().filter(|own| !own.is_waived)
+    }
+
+    /// The secret that seals it.
+    pub(crate) fn secret(&self) -> Option<PayerSecret> {
+        self.blinding().map(|own| own.secret).or(self.routed.as_ref()?.secret)
+    }
+
+    /// The id in its order key.
+    pub(crate) fn key_id(&self) -> &str {
+        self.blinding().map_or(&self.id, |own| &own.id).as_str()
+    }
+
+    /// Makes it the order that an undeclared source would send.
+    pub(crate) fn waive_blinding(&mut self) {
+        if let Some(own) = self.routed.as_mut().and_then(|own| own.blinding.as_mut()) {
+            own.is_waived = true;
+        }
+    }
+
+    /// Gives it another order key. `is_new` says that it is to be paid under that key.
+    pub(crate) fn rename(&mut self, id: Text<ORDER_ID_BYTES_MAX>, is_new: bool) {
+        match self.routed.as_mut().and_then(|own| own.blinding.as_mut()) {
+            Some(own) if !own.is_waived => own.id = id,
+            // The offered id has the start of the row's own, and the blinded one is free too.
+            Some(own) if is_new => own.is_waived = false,
+            _ => self.id = id,
+        }
+    }
+
+    /// One of its parties as the file names it: the IBAN in place of an IBAN id.
+    pub(crate) fn written(&self, account: AccountId) -> String {
+        let routed = self.routed.as_ref().filter(|own| account == self.payee && !own.details.payee_iban.is_empty());
+        routed.map_or_else(|| account.to_string(), |own| own.details.payee_iban.clone())
     }
 
     /// The account that the ledger shows in place of one of its parties.
@@ -211,6 +274,7 @@ pub fn read(reading: &Reading<'_>, known: &Known<'_>, progress: impl Fn()) -> Re
     read?;
     stop_credited(&mut file, &suppliers, &credit_notes);
     file.orders.shrink_to_fit();
+    file.ibans = known.directory.ibans();
     if reading.may_share_ids() {
         file.shared = separate_shared_ids(&mut file.orders)?;
     }

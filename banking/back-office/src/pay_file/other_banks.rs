@@ -199,7 +199,7 @@ async fn identify(
 
 fn payment_of(order: &Order, outcome: &Outcome, state: &OrderState) -> Option<PaymentId> {
     let (transaction, _) = outcome.paid()?;
-    if state.id != order.id.as_str() || state.transaction.as_deref() != Some(&*transaction) {
+    if state.id != order.key_id() || state.transaction.as_deref() != Some(&*transaction) {
         return None;
     }
     Some(PaymentId { transaction: transaction.parse().ok()?, instruction: state.instruction? })

@@ -66,7 +66,7 @@ fn only_lacks_texts(order: &Order, paid: &KnownPayment, differs: &[String]) -> b
     let is_lacking = |name: &String| match name.as_str() {
         "end_to_end_id" => order.end_to_end_id.is_none() || paid.end_to_end_id.is_none(),
         // A deposit's text stands for its payee too.
-        "remittance" if order.is_deposit() => order.routed.as_ref().is_some_and(|own| own.secret.is_none()),
+        "remittance" if order.is_deposit() => order.secret().is_none(),
         "remittance" => order.remittance.is_none() || paid.remittance_digest.is_none() || has_other_form(order, paid),
         _ => false,
     };
@@ -191,8 +191,7 @@ impl Payments<'_> {
 
     /// The state of each order's key.
     pub(super) async fn states(&self, orders: &[(usize, &Order)]) -> Result<Vec<OrderState>, ClientError> {
-        let queries: Vec<_> =
-            orders.iter().map(|(_, own)| self.query(own.id.as_str(), own.payer.to_string())).collect();
+        let queries: Vec<_> = orders.iter().map(|(_, own)| self.query(own.key_id(), own.payer.to_string())).collect();
         order_states(self.client, &queries, orders.iter().any(|(_, order)| order.debit.is_some())).await
     }
 

@@ -314,7 +314,7 @@ pub fn write_result(
             order.id.to_string(),
             order.line.to_string(),
             from.to_string(),
-            to.to_string(),
+            order.written(to),
             payment.amount.to_decimal(decimals_of(payment.asset)),
             payment.asset.to_string(),
             outcome.name().to_owned(),

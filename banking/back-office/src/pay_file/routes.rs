@@ -113,6 +113,7 @@ pub async fn assign(
     client: &Client,
     input: &Input<'_>,
     (orders, faults): (&mut Vec<Order>, &mut Vec<Fault>),
+    ibans: &BTreeMap<AccountId, String>,
     opens_accounts: bool,
 ) -> Result<Vec<String>, Failure> {
     route_debits(client, orders, faults).await?;
@@ -132,11 +133,13 @@ pub async fn assign(
             .collect());
     }
     for order in orders.iter_mut() {
-        let route = routes.get(&(order.payee, order.asset)).filter(|route| !(opens_accounts && route.is_deposit()));
+        let may_open = opens_accounts && !ibans.contains_key(&order.payee);
+        let route = routes.get(&(order.payee, order.asset)).filter(|route| !(may_open && route.is_deposit()));
         order.routed = route.map(|route| {
             let mut details = PaymentDetails::default();
             order.payee_name.as_deref().unwrap_or_default().clone_into(&mut details.payee_name);
-            Box::new(Routed { route: route.clone(), details, secret: None })
+            details.payee_iban = ibans.get(&order.payee).cloned().unwrap_or_default();
+            Box::new(Routed { route: route.clone(), details, secret: None, blinding: None })
         });
     }
     let mut reasons = BTreeMap::new();

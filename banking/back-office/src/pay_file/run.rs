@@ -186,6 +186,7 @@ async fn pay(connect: Connect<'_>, command: &PayFile, purpose: Purpose) -> Resul
         }
     }
     let payments = Payments { client: &client, run: &run, noted: &noted, assets: &book };
+    sealed::keep_public_keys(&payments, &mut orders).await?;
     warnings.extend(command.track(&payments, &distant, &input, &mut pulled_before).await);
     let Judged { mut outcomes, mut earlier, edited, mut decided, review, verdict: judged } =
         command.judge(&payments, &mut orders, (&input, &plan, &written.questions), traits).await?;

@@ -2,17 +2,19 @@
 
 use super::balances::{History, Holding};
 use super::parties::Parties;
-use super::references::{References, Texts};
+use super::references::{References, Texts, key};
 use super::{Origin, Record};
 use crate::assets::AssetBook;
 use crate::bookings::{self, Period};
 use crate::failure::Failure;
 use crate::statuses;
 use std::collections::{BTreeMap, HashMap, HashSet};
-use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery};
+use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery, UnsealedBooking};
+use syndic_client::api::payment_details::SEALED_TEXT;
 use syndic_client::api::text::{AccountText, AssetText};
 use syndic_client::api::transaction::Direction;
 use syndic_client::client::Client;
+use syndic_client::routing::{PayerSecret, is_blinded};
 use syndic_iso20022::Decimal;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -50,6 +52,36 @@ pub struct Ledger {
     pub returns: HashSet<PaymentId>,
     /// The conversions that debit an account.
     conversions: Vec<PaymentId>,
+    /// The customers behind settlement accounts, by payment and account, as far as the node has opened their lines.
+    customers: Vec<(PaymentId, AccountId, AccountId)>,
+    /// The blinded ids, by the account and the run of their bookings.
+    blinded: BTreeMap<(AccountId, String), HashSet<String>>,
+}
+
+impl Ledger {
+    /// Whether a booking has a blinded id.
+    pub fn has_blinded_ids(&self) -> bool {
+        !self.blinded.is_empty()
+    }
+
+    /// Gives the records with blinded ids the references of the books from which those ids follow.
+    pub fn unblind(&mut self, books: &[Record], secret: &str) {
+        let (secret, mut own) = (PayerSecret::of_account(secret), HashMap::new());
+        for ((payer, run), ids) in &self.blinded {
+            for references in books.iter().map(|record| &record.references).filter(|each| each.has_id()) {
+                let id = secret.blind(*payer, run, &references.shown);
+                own.extend(key(id.as_str()).filter(|_| ids.contains(id.as_str())).map(|blinded| (blinded, references)));
+            }
+        }
+        for references in self.records.values_mut().flatten().map(|record| &mut record.references) {
+            let found = references.ids.map(|id| own.get(&id?).copied());
+            if let Some(first) = found.into_iter().flatten().next() {
+                references.ids = found.map(|each| key(&each?.shown));
+                references.shown.clone_from(&first.shown);
+                references.series = first.series;
+            }
+        }
+    }
 }
 
 impl Request<'_> {
@@ -68,7 +100,13 @@ impl Request<'_> {
             Actor::Institution(code) => query.institution = Some(code.to_string()),
         }
         let mut ledger = Ledger::default();
-        let take = |booking: Booking| {
+        let take = |UnsealedBooking { mut booking, unsealed }| {
+            if let Some(line) = unsealed {
+                booking.end_to_end_id = booking.end_to_end_id.take().or(line.end_to_end_id);
+                booking.remittance.take_if(|text| text.starts_with(SEALED_TEXT));
+                booking.remittance = line.remittance.or(booking.remittance.take());
+                ledger.customers.push((line.payment.0, line.account.0, line.counterparty.0));
+            }
             let asset = booking.asset.0;
             let account = parties.of_account(booking.account.0);
             if self.has_balances {
@@ -81,6 +119,11 @@ impl Request<'_> {
             if booking.kind == BookingKind::Fx && booking.direction == Direction::Debit {
                 ledger.conversions.push(booking.payment.0);
             }
+            let is_own = booking.direction == Direction::Debit;
+            for id in booking.end_to_end_id.iter().chain(&booking.order).filter(|id| is_own && is_blinded(id)) {
+                let run = booking.run.clone().unwrap_or_default();
+                ledger.blinded.entry((booking.account.0, run)).or_default().insert(id.clone());
+            }
             if booking.returns.is_some() {
                 ledger.returns.insert(booking.payment.0);
             }
@@ -91,27 +134,35 @@ impl Request<'_> {
             }
             true
         };
-        bookings::all(self.client, query, take).await?;
+        bookings::all_unsealed(self.client, query, take).await?;
         ledger.records.values_mut().for_each(Vec::shrink_to_fit);
         Ok(ledger)
     }
 
     /// The payer's booking of a conversion names the provider. Replaces it by the beneficiary, as a statement does, unless the
-    /// books have that amount with the provider, as a journal does.
+    /// books have that amount with the provider, as a journal does. The same goes for a settlement account and its customer.
     pub async fn name_beneficiaries(
         &self,
         ledger: &mut Ledger,
         books: &[Record],
         parties: &mut Parties,
     ) -> Result<(), Failure> {
-        if ledger.conversions.is_empty() {
+        if ledger.conversions.is_empty() && ledger.customers.is_empty() {
             return Ok(());
         }
         let payments =
             statuses::of(self.client, std::mem::take(&mut ledger.conversions), false).await?.by_instruction();
         let stated: HashSet<_> = books.iter().map(|record| (record.counterparty, record.amount.abs())).collect();
+        let customers = std::mem::take(&mut ledger.customers).into_iter();
+        let customers: HashMap<_, _> =
+            customers.map(|(id, account, customer)| ((id, Some(parties.of_account(account))), customer)).collect();
         for record in ledger.records.values_mut().flatten() {
             let Origin::Payment(id) = record.origin else { continue };
+            if let Some(customer) = customers.get(&(id, record.account))
+                && !stated.contains(&(record.counterparty, record.amount.abs()))
+            {
+                record.counterparty = Some(parties.of_account(*customer));
+            }
             let Some(payment) = payments.get(&id) else { continue };
             let Some((payer, payee)) = payment.originator.as_ref().zip(payment.beneficiary.as_ref()) else { continue };
             let is_payer = payer.0 != payee.0 && record.account == Some(parties.of_account(payer.0));

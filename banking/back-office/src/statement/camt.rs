@@ -55,6 +55,7 @@ fn iso_entry<'a>(line: &'a Line<'_>) -> (report::Entry<'a>, EntryDetails<'a>) {
         structured,
         further,
         name: line.name,
+        is_iban: line.is_iban,
         returns: &entry.returns,
         reason: if entry.returns.is_empty() { "" } else { &entry.remittance },
         conversion: line.exchange.as_ref().map(conversion),

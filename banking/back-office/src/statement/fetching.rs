@@ -13,11 +13,11 @@ use crate::sealing::Details;
 use crate::statuses;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{
-    self, Booking, BookingKind, BookingsQuery, EVIDENCE_MAX, EvidenceRequest, PROOF_TRANSACTIONS,
+    self, Booking, BookingKind, BookingsQuery, EVIDENCE_MAX, EvidenceRequest, PROOF_TRANSACTIONS, UnsealedBooking,
 };
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::number::Whole;
-use syndic_client::api::payment_details::PaymentDetails;
+use syndic_client::api::payment_details::{PaymentDetails, UnsealedLine};
 use syndic_client::api::payment_record::PaymentRecordKind;
 use syndic_client::api::text::{AccountText, AssetText, DigestText};
 use syndic_client::api::transaction::Direction;
@@ -52,6 +52,8 @@ struct Wanted {
     /// Why there is none.
     obstacle: Option<String>,
     background: Background,
+    /// The lines that the node has opened.
+    unsealed: BTreeMap<PaymentId, UnsealedLine>,
 }
 
 impl Request<'_> {
@@ -74,14 +76,15 @@ impl Request<'_> {
                 .filter(|_| self.asset.is_none())
                 .filter_map(|each| Some((each.asset.parse().ok()?, Vec::new()))),
         );
-        let add = |booking: Booking| {
+        let mut wanted = Wanted::default();
+        let add = |UnsealedBooking { booking, unsealed }| {
+            wanted.unsealed.extend(unsealed.map(|line| (booking.payment.0, line)));
             by_asset.entry(booking.asset.0).or_default().push(booking);
             true
         };
-        bookings::all(client, query.clone(), add).await?;
+        bookings::all_unsealed(client, query.clone(), add).await?;
         self.warn_of_zone(&query).await?;
         let mut assets = Vec::new();
-        let mut wanted = Wanted::default();
         let others = by_asset.values().flatten().filter(|booking| booking.kind == BookingKind::Other);
         let others: Vec<PaymentId> = others.map(|booking| booking.payment.0).collect();
         let others = statuses::of(client, others, false).await?.by_instruction();
@@ -182,11 +185,12 @@ impl Request<'_> {
     ) -> Result<Section, Failure> {
         self.client.require_height(anchor.height);
         let (from, seen) = entries.last().map_or((query.from, 0), |last| (Some(last.time), last.height.0));
-        let add = |booking: Booking| {
+        let add = |UnsealedBooking { booking, unsealed }| {
+            wanted.unsealed.extend(unsealed.map(|line| (booking.payment.0, line)));
             entries.extend(Some(booking).filter(|booking| booking.height.0 > seen));
             true
         };
-        bookings::all(self.client, BookingsQuery { from, ..query.clone() }, add).await?;
+        bookings::all_unsealed(self.client, BookingsQuery { from, ..query.clone() }, add).await?;
         entries.retain(|booking| booking.height.0 <= anchor.height);
         wanted.background.now = wanted.background.now.max(entries.last().map_or(0, |last| last.time.0));
         let later = self.first(BookingsQuery { from: query.until, until: None, ..query.clone() }).await?.0;
@@ -205,10 +209,9 @@ impl Request<'_> {
             wanted.transactions.extend(all.map(|booking| (booking.height.0, booking.payment.0.transaction)));
         }
         let chain = self.client.chain().await?;
-        wanted
-            .background
-            .details
-            .extend(super::details::read(self.client, &mut entries, self.openers, self.with_evidence).await?);
+        let details =
+            super::details::read(self.client, &mut entries, &wanted.unsealed, self.openers, self.with_evidence).await?;
+        wanted.background.details.extend(details);
         for booking in entries.iter_mut().filter(|_| !self.openers.is_empty()) {
             let note = booking.sealed.as_ref().filter(|note| PaymentDetails::of_sealed(note).is_none());
             let Some((note, payment)) = note.zip(booking.original()) else { continue };

@@ -9,9 +9,10 @@ use crate::failure::Failure;
 use crate::names::Names;
 use jiff::civil::Date;
 use std::collections::{BTreeMap, BTreeSet};
+use syndic_client::api::addressing::{self, is_iban_id_of};
 use syndic_client::api::booking::BookingKind;
 use syndic_client::api::number::Whole;
-use syndic_client::api::payment_details::PaymentDetails;
+use syndic_client::api::payment_details::{PaymentDetails, SEALED_TEXT};
 use syndic_client::api::payment_status::TrackedPayment;
 use syndic_client::api::text::AssetText;
 use syndic_client::api::transaction::Direction;
@@ -87,6 +88,8 @@ pub struct Line<'a> {
     pub id: EntryId,
     /// The other account. For the payer of a conversion to a third party, that is the beneficiary and not the provider.
     pub counterparty: String,
+    /// Whether that is its IBAN, which stands in place of an id that is derived from it.
+    pub(crate) is_iban: bool,
     is_capture: bool,
     /// The counterparty's name, or empty.
     pub name: &'a str,
@@ -115,7 +118,7 @@ impl Line<'_> {
                 original.run.as_ref().unwrap_or(run),
                 original.order.as_ref().unwrap_or(order),
                 original.end_to_end_id.as_ref().unwrap_or(end_to_end_id),
-                original.remittance.as_ref().unwrap_or(remittance),
+                original.remittance.as_ref().filter(|text| !text.starts_with(SEALED_TEXT)).unwrap_or(remittance),
             ]
             .map(String::as_str),
         }
@@ -186,16 +189,26 @@ impl Background {
         let sent =
             details.map(|own| if entry.direction == Direction::Debit { &*own.payee_name } else { &*own.payer_name });
         let named = sent.filter(|name| !name.is_empty()).or_else(|| self.names.of(counterparty.parse().ok()?));
+        let iban = self.iban_of(entry, &counterparty);
         Line {
             details,
             entry,
             id,
-            counterparty,
+            is_iban: iban.is_some(),
+            counterparty: iban.unwrap_or(counterparty),
             is_capture: entry.kind == BookingKind::Other && self.captures.contains(&entry.payment),
             name: named.or_else(|| self.sealed_names.get(&entry.payment).map(String::as_str)).unwrap_or_default(),
             original: payment(&entry.returns),
             exchange: conversion.and_then(|payment| Exchange::of(entry, payment, &self.book)),
         }
+    }
+
+    /// The IBAN from which an account id is derived, if an entry or the payment that it returns came with it.
+    fn iban_of(&self, entry: &Entry, account: &str) -> Option<String> {
+        let account = account.parse().ok()?;
+        let details = [&entry.payment, &entry.returns].into_iter().filter_map(|id| self.details.get(id));
+        let mut ibans = details.flat_map(|own| [&own.payer_iban, &own.payee_iban]);
+        Some(addressing::iban(ibans.find(|iban| is_iban_id_of(account, iban))?)?.to_string())
     }
 
     fn part<'a>(&'a self, statement: &Statement, section: &'a Section) -> Part<'a> {

@@ -6,7 +6,9 @@ use crate::assets::AssetBook;
 use crate::tables::selection::Selection;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
+use syndic_client::api::addressing::{iban, iban_id};
 use syndic_client::api::booking::Booking;
+use syndic_client::api::payment_details::PaymentDetails;
 use syndic_client::api::payment_status::TrackedPayment;
 use syndic_client::api::text::AccountText;
 use syndic_iso20022::report::Kind;
@@ -96,6 +98,20 @@ fn camt(presented: &Presented<'_>) -> String {
     let mut bytes = Vec::new();
     presented.write_message(&mut bytes, Kind::Statement).unwrap();
     String::from_utf8(bytes).unwrap().lines().map(str::trim).collect()
+}
+
+#[test]
+fn an_iban_stands_in_place_of_the_id_that_is_derived_from_it_also_in_a_return() {
+    const IBAN: &str = "DE89370400440532013000";
+    let (mut statement, mut background) = example(2, true);
+    let derived = iban_id("CD".parse().unwrap(), &iban(IBAN).unwrap()).to_string();
+    statement.assets[0].entries[..2].iter_mut().for_each(|entry| entry.counterparty.clone_from(&derived));
+    let mut details = PaymentDetails::default();
+    details.payee_iban = IBAN.to_owned();
+    background.details = BTreeMap::from([(id("aa"), details.clone()), (id("cc"), details)]);
+    let message = written((statement, background), camt);
+    assert_eq!(message.matches(&format!("<Id><IBAN>{IBAN}</IBAN></Id>")).count(), 2, "{message}");
+    assert!(!message.contains(&derived), "{message}");
 }
 
 #[test]

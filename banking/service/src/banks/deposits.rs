@@ -1,7 +1,7 @@
 //! Deposits, and the sealed lines of direct payments.
 
 use crate::Service;
-use crate::access::caller::Caller;
+use crate::access::caller::{Caller, Scope};
 use crate::failure::{Failure, parsed};
 use crate::history::bookings::BookingReader;
 use crate::state::pagination::{PageLimit, scan_prefixes};
@@ -24,12 +24,20 @@ use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
 
 /// Returns the account and the keys for a deposit.
-pub async fn get_deposit_address(service: Arc<Service>, query: DepositAddressQuery) -> Result<DepositAddress, Failure> {
-    service.long_read(move |service| deposit_address(service, &query)).await
+pub async fn get_deposit_address(
+    service: Arc<Service>,
+    caller: Caller,
+    query: DepositAddressQuery,
+) -> Result<DepositAddress, Failure> {
+    service.long_read(move |service| deposit_address(service, &caller.scope, &query)).await
 }
 
-/// The same at once. It reads two entries, and every payment's review may ask for it.
-pub(crate) fn deposit_address(service: &Service, query: &DepositAddressQuery) -> Result<DepositAddress, Failure> {
+/// The same at once. It reads two or three entries, and every payment's review may ask for it.
+pub(crate) fn deposit_address(
+    service: &Service,
+    scope: &Scope,
+    query: &DepositAddressQuery,
+) -> Result<DepositAddress, Failure> {
     let bank = query.bank.0;
     let currency = query.currency.0;
     let snapshot = service.shared.store.snapshot()?;
@@ -39,7 +47,15 @@ pub(crate) fn deposit_address(service: &Service, query: &DepositAddressQuery) ->
         && let Some(account) = clearing.account_of(bank)
         && let Some(StateValue::Sealed(keys)) = snapshot.get(&StateKey::Sealed(sealed::Key(bank)))?
     {
-        let readers = [keys.key].into_iter().chain(keys.auditor).map(|key| HexText(Hex(key.to_vec()))).collect();
+        let mut readers: Vec<sealed::SealingKey> = [keys.key].into_iter().chain(keys.auditor).collect();
+        if service.reads_deposits_of(scope)
+            && let Some(StateValue::Sealed(own)) =
+                snapshot.get(&StateKey::Sealed(sealed::Key(service.shared.institution)))?
+            && !readers.contains(&own.key)
+        {
+            readers.push(own.key);
+        }
+        let readers = readers.into_iter().map(|key| HexText(Hex(key.to_vec()))).collect();
         return Ok(DepositAddress { account: AccountText(account), readers });
     }
     Err(Failure::not_found(format!(

@@ -1,11 +1,15 @@
 //! The bank directory. Gateways and clients ask often, so these short reads do not queue behind long ones.
 
 use crate::Service;
+use crate::banks::settlement::settlement_accounts;
 use crate::failure::Failure;
 use crate::state::ledger_view::LedgerView;
+use std::collections::BTreeSet;
+use syndic_api_schema::addressing::{Banks, line_version_3_record, shared_wallets_record};
 use syndic_api_schema::families::directory::{BankList, ListedBank};
 use syndic_api_schema::gateway::PROXY_RECORD;
 use syndic_api_schema::mirror::Written;
+use syndic_api_schema::number::Whole;
 use syndic_api_schema::text::InstitutionText;
 use syndic_storage::StatePrefix;
 use syndic_types::families::alias::{self, Alias};
@@ -26,18 +30,65 @@ pub fn directory(service: &Service) -> Result<Directory, Failure> {
     banks(&LedgerView::of(service)?)?.directory().map_err(|error| Failure::malformed(error.to_string()))
 }
 
+/// The same with what the banks have recorded beside them.
+pub fn addressing(view: &LedgerView<'_>) -> Result<Banks, Failure> {
+    Banks::of(&banks(view)?).map_err(|error| Failure::malformed(error.to_string()))
+}
+
+/// The banks with a settlement account that has recorded line version 3.
+fn with_line_version_3(view: &LedgerView<'_>) -> Result<BTreeSet<InstitutionCode>, Failure> {
+    let (mut found, document) = (BTreeSet::new(), line_version_3_record());
+    for account in settlement_accounts(&view.snapshot)? {
+        if view.snapshot.get(&StateKey::Record(Actor::Account(account), document))?.is_some() {
+            found.insert(account.institution);
+        }
+    }
+    Ok(found)
+}
+
+fn shared_wallets_until(view: &LedgerView<'_>, bank: InstitutionCode) -> Result<Option<Whole>, Failure> {
+    let recorded = |number: u32| {
+        let stored = view.snapshot.get(&StateKey::Record(Actor::Institution(bank), shared_wallets_record(number)))?;
+        Ok::<_, Failure>(if let Some(StateValue::Record(own)) = stored {
+            Some(Whole(own.recorded.get()))
+        } else {
+            None
+        })
+    };
+    // The records have no gaps, so the last one is found in steps that double and then halve.
+    let Some(mut until) = recorded(0)? else { return Ok(None) };
+    let (mut last, mut step, mut is_growing) = (0_u32, 1_u32, true);
+    while step > 0 {
+        match last.checked_add(step).map(recorded).transpose()?.flatten() {
+            Some(time) => (until, last) = (time, last + step),
+            None => is_growing = false,
+        }
+        step = if is_growing { step.saturating_mul(2) } else { step / 2 };
+    }
+    Ok(Some(until))
+}
+
 /// Every institution, with the profile that is in force.
 pub fn banks(view: &LedgerView<'_>) -> Result<BankList, Failure> {
-    let mut banks = Vec::new();
+    let (mut banks, mut version_3) = (Vec::new(), None);
     for stored in view.snapshot.scan(StatePrefix::Institutions, None)? {
         let (StateKey::Institution(code), StateValue::Institution(bank)) = stored? else { continue };
         let (profile, home) = match entry(view, code)? {
             Some(State { profile, home, .. }) => (Some(in_force(view, code, bank.status, profile)?), home),
             None => (implied(view, code)?, None),
         };
-        let profile = Written::of(&profile);
-        let home = Written::of(&home);
-        banks.push(ListedBank { institution: InstitutionText(code), name: bank.name.to_string(), profile, home });
+        let reads_v2 = profile.as_ref().is_some_and(Profile::reads_v2);
+        if reads_v2 && version_3.is_none() {
+            version_3 = Some(with_line_version_3(view)?);
+        }
+        banks.push(ListedBank {
+            institution: InstitutionText(code),
+            name: bank.name.to_string(),
+            profile: Written::of(&profile),
+            home: Written::of(&home),
+            resolves_ibans: reads_v2 && version_3.iter().any(|all| all.contains(&code)),
+            shared_wallets_until: shared_wallets_until(view, code)?,
+        });
     }
     banks.sort_unstable_by_key(|bank| bank.institution.0);
     Ok(BankList { banks })

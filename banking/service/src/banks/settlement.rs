@@ -15,10 +15,13 @@ use syndic_api_schema::text::{AssetText, DigestText, InstitutionText};
 use syndic_ledger::{Forecast, settlement_preview};
 use syndic_node_core::process::clock;
 use syndic_storage::StateSnapshot;
+use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::settlement::{self, Key, State as Entry};
-use syndic_types::state::{StateKey, StateValue};
+use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 
+/// The tag of `Key::Clearing`.
+const CLEARING_TAG: u8 = 0;
 /// The most obligations of a page.
 const PAGE_MAX: usize = 1_000;
 
@@ -28,6 +31,19 @@ fn entry(snapshot: &StateSnapshot<'_>, key: Key) -> Result<Option<Entry>, Failur
     } else {
         None
     })
+}
+
+/// The settlement accounts in all currencies.
+pub(crate) fn settlement_accounts(snapshot: &StateSnapshot<'_>) -> Result<Vec<AccountId>, Failure> {
+    let mut accounts = Vec::new();
+    for stored in snapshot.scan(syndic_storage::StatePrefix::Of(KeyPrefix::Settlement.then(&CLEARING_TAG)), None)? {
+        if let (_, StateValue::Settlement(state)) = stored?
+            && let Entry::Clearing(clearing) = *state
+        {
+            accounts.extend(clearing.members.iter().copied());
+        }
+    }
+    Ok(accounts)
 }
 
 fn no_clearing(currency: AssetCode) -> Failure {

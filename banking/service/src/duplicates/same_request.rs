@@ -11,7 +11,7 @@ use syndic_node_core::process::clock;
 use syndic_storage::StateSnapshot;
 use syndic_types::families::idempotency::{self, fingerprint, task_order};
 use syndic_types::families::payment_return::{self, Action as Returning};
-use syndic_types::families::{approvals, hold, mandate, restricted_key};
+use syndic_types::families::{approvals, hold, mandate, restricted_key, sealed};
 use syndic_types::hash::Digest;
 use syndic_types::identity::Identity;
 use syndic_types::instruction::{Instruction, Order};
@@ -30,12 +30,14 @@ struct Request {
     claim: Option<idempotency::Instruction>,
     fingerprint: Option<Digest>,
     body: Vec<Instruction>,
+    /// Whether the reason of a return or a recall is in a sealed note, which `body` leaves out.
+    has_sealed_words: bool,
 }
 
 impl Request {
     /// None if it has several keys, other than a task's key and fingerprint.
     fn of(instructions: &[Instruction]) -> Option<Self> {
-        let mut request = Self { claim: None, fingerprint: None, body: Vec::new() };
+        let mut request = Self { claim: None, fingerprint: None, body: Vec::new(), has_sealed_words: false };
         for (place, instruction) in Identity::strip(instructions).iter().enumerate() {
             match instruction {
                 Instruction::Idempotency(claim) if request.claim.is_none() => request.claim = Some((**claim).clone()),
@@ -44,6 +46,12 @@ impl Request {
                     request.fingerprint = Some(key.as_str().parse::<Digest>().ok().filter(|_| place == 1)?);
                 }
                 Instruction::Approvals(own) if matches!(**own, approvals::Instruction::Execute { .. }) => {}
+                Instruction::Sealed(own)
+                    if matches!(**own, sealed::Instruction::Attach { payer, payee, .. } if payer == payee)
+                        && request.body.last().is_some_and(takes_words) =>
+                {
+                    request.has_sealed_words = true;
+                }
                 other => request.body.push(other.clone()),
             }
         }
@@ -61,6 +69,13 @@ impl Request {
         let mut open = instruction.clone();
         (open.original.end_to_end_id, open.action) = (None, numbered(open.action, Amount::ZERO, 0));
         self.fingerprint == Some(fingerprint(vec![Instruction::from(claim), open.into()]))
+    }
+}
+
+fn takes_words(instruction: &Instruction) -> bool {
+    match instruction {
+        Instruction::Direct(own) => matches!(**own, syndic_types::families::direct::Instruction::Refuse { .. }),
+        other => matches!(other, Instruction::PaymentReturn(_)),
     }
 }
 
@@ -86,7 +101,11 @@ impl Comparison<'_> {
     fn is_same(&self) -> bool {
         let first = self.first;
         let again = self.again;
-        if first.fingerprint.is_some() && again.fingerprint.is_some() && first.fingerprint != again.fingerprint {
+        // A fingerprint covers only public words, which is how release 0.4.0 sends them all.
+        let are_comparable = first.fingerprint.is_some()
+            && again.fingerprint.is_some()
+            && first.has_sealed_words == again.has_sealed_words;
+        if are_comparable && first.fingerprint != again.fingerprint {
             return false;
         }
         first.body.len() == again.body.len()
@@ -98,7 +117,12 @@ impl Comparison<'_> {
         match (first, &mut again) {
             (Instruction::Hold(first), Instruction::Hold(again)) => self.hold(first, again),
             (Instruction::Mandate(first), Instruction::Mandate(again)) => self.mandate(first, again),
-            (Instruction::PaymentReturn(first), Instruction::PaymentReturn(again)) => self.payment_return(first, again),
+            (Instruction::PaymentReturn(first), Instruction::PaymentReturn(again)) => {
+                self.payment_return(first, again);
+                if self.first.has_sealed_words || self.again.has_sealed_words {
+                    again.reason.clone_from(&first.reason);
+                }
+            }
             (Instruction::RequestCreate(first), Instruction::RequestCreate(again)) => {
                 self.deadline(first.until, &mut again.until)
             }

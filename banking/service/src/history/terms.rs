@@ -3,10 +3,16 @@
 use syndic_api_schema::uetr::Uetr;
 use syndic_storage::Term;
 use syndic_types::account::AccountId;
+use syndic_types::calendar::DAY;
 use syndic_types::codec::Encode;
+use syndic_types::families::kyc::Event;
 use syndic_types::hash::{self, Context};
 use syndic_types::instruction::Actor;
+use syndic_types::receipt::{EventKind, Receipt};
 use syndic_types::transaction::TransactionId;
+
+/// Adopted customer checks are indexed by their expiry, in windows of so many milliseconds.
+pub(crate) const RELIANCE_WINDOW: u64 = 30 * DAY;
 
 pub(crate) fn term(of: impl Encode) -> Term {
     hash::hash_of(Context::Name, &of).as_bytes().first_chunk().copied().unwrap_or_default()
@@ -68,4 +74,47 @@ pub(crate) fn release_term(order: &str) -> Term {
 /// The transactions that granted or revoked a restricted key.
 pub(crate) fn grant_term(key: syndic_types::families::restricted_key::Key) -> Term {
     term((13u8, key))
+}
+
+/// The transactions that recorded or revoked an account's customer check.
+pub(crate) fn check_term(account: AccountId) -> Term {
+    term((20u8, account))
+}
+
+/// The transactions in which this party adopted a check that expires in a window, counted from 1970.
+pub(crate) fn reliance_term(party: Actor, window: u64) -> Term {
+    term((21u8, party, window))
+}
+
+/// The transactions in which an account's holder consented to sharing its check.
+pub(crate) fn consent_term(account: AccountId, to: AccountId) -> Term {
+    term((22u8, account, to))
+}
+
+/// Those in which the holder withdrew that consent.
+pub(crate) fn withdrawal_term(account: AccountId, to: AccountId) -> Term {
+    term((23u8, account, to))
+}
+
+/// A transaction's events about customer checks.
+pub(crate) fn check_events(receipt: &Receipt) -> impl Iterator<Item = &Event> {
+    receipt.events.iter().filter_map(|event| if let EventKind::Kyc(event) = &event.kind { Some(event) } else { None })
+}
+
+/// The terms of those events.
+pub(crate) fn terms_of_checks(receipt: &Receipt) -> Vec<Term> {
+    let mut terms = Vec::new();
+    for event in check_events(receipt) {
+        match *event {
+            Event::Checked { account, expires, relies_on: Some(_), .. } => {
+                let parties = [Actor::Account(account), Actor::Institution(account.institution)];
+                terms.extend(parties.map(|party| reliance_term(party, expires.get() / RELIANCE_WINDOW)));
+                terms.push(check_term(account));
+            }
+            Event::Checked { account, .. } | Event::Revoked { account } => terms.push(check_term(account)),
+            Event::Consented { account, to, expires: Some(_) } => terms.push(consent_term(account, to)),
+            Event::Consented { account, to, expires: None } => terms.push(withdrawal_term(account, to)),
+        }
+    }
+    terms
 }

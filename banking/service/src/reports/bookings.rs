@@ -9,7 +9,9 @@ use crate::objects::accounts::read_place;
 use crate::statuses::tracking::Place;
 use std::ops::Range;
 use std::sync::Arc;
-use syndic_api_schema::booking::{BOOKINGS_LIMIT_MAX, Booking, BookingPage, BookingsQuery};
+use syndic_api_schema::booking::{
+    BOOKINGS_LIMIT_MAX, Booking, BookingPage, BookingsQuery, UnsealedBooking, UnsealedBookingPage,
+};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_record::{Conversion, PaymentPage, PaymentRecord};
 use syndic_api_schema::payment_status::TrackedPayment;
@@ -47,7 +49,18 @@ pub async fn list_bookings(
     reader: Reader,
 ) -> Result<BookingPage, Failure> {
     let search = Search::new(caller.scope, query)?;
-    service.scan(move |service| search.bookings(service, reader)).await
+    service.scan(move |service| search.bookings(service, reader, false)).await.map(Into::into)
+}
+
+/// The same with the sealed lines that this node opens for the caller.
+pub async fn list_unsealed_bookings(
+    service: Arc<Service>,
+    caller: Caller,
+    query: BookingsQuery,
+    reader: Reader,
+) -> Result<UnsealedBookingPage, Failure> {
+    let search = Search::new(caller.scope, query)?;
+    service.scan(move |service| search.bookings(service, reader, reader == Reader::Current)).await
 }
 
 /// Lists or searches payments, oldest first.
@@ -92,7 +105,8 @@ impl Search {
         Ok(Self { scope, institution, is_newest_first: query.newest_first == Some(true), cursor, query })
     }
 
-    pub fn bookings(&self, service: &Service, reader: Reader) -> Result<BookingPage, Failure> {
+    fn bookings(&self, service: &Service, reader: Reader, unseals: bool) -> Result<UnsealedBookingPage, Failure> {
+        let account = self.query.account.as_ref().map(|account| account.0);
         let written = |(mut booking, leg): (Booking, Leg)| {
             if reader == Reader::StatementOf020 && booking.direction == Direction::Credit {
                 booking.counterparty = leg.from.map(AccountText);
@@ -107,10 +121,11 @@ impl Search {
                 let own = posted.instructions.and_then(|all| all.get(usize::from(booking.payment.0.instruction)));
                 booking.end_to_end_id = own.and_then(|own| own.purpose()?.end_to_end_id).map(Into::into);
             }
-            let found = all.into_iter().filter(|(booking, leg)| self.matches_booking(posted, booking, leg));
-            Ok(found.map(written).collect())
+            all.retain(|(booking, leg)| self.matches_booking(posted, booking, leg));
+            let lines = if unseals && !all.is_empty() { posted.unsealed(&self.scope, account) } else { Vec::new() };
+            Ok(all.into_iter().map(written).map(|booking| UnsealedBooking::among(booking, &lines)).collect())
         })?;
-        Ok(BookingPage { bookings: items, next, missing_through })
+        Ok(UnsealedBookingPage { bookings: items, next, missing_through })
     }
 
     fn payments(&self, service: &Service) -> Result<PaymentPage, Failure> {

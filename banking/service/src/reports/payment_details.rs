@@ -1,9 +1,10 @@
-//! The names, addresses and structured remittance information of payments on a private ledger.
+//! The names, addresses and structured remittance information of payments to and from other banks.
 
 use crate::Service;
 use crate::access::caller::Caller;
 use crate::duplicates::checks::check_count;
 use crate::failure::Failure;
+use crate::history::bookings::{BookingReader, Posted};
 use crate::history::content::BatchReader;
 use crate::statuses::other_banks::other_banks;
 use std::sync::Arc;
@@ -47,6 +48,12 @@ pub async fn query_payment_details(
         let mut answer = PaymentDetailsAnswer::default();
         for payment in &request.payments {
             answer.payments.extend(reader.details(payment.0, |party| caller.scope.has(party))?);
+        }
+        let mut transactions = BookingReader::new(service);
+        for payment in request.payments.iter().filter(|_| service.unsealer.is_some()) {
+            let Some(at) = service.locate(&payment.0.transaction)? else { continue };
+            let own = |posted: &Posted<'_>| posted.unsealed_at(&caller.scope, payment.0.instruction);
+            answer.unsealed.extend(transactions.any_at((at.height, at.position), own)?.unwrap_or_default());
         }
         Ok(answer)
     };

@@ -61,6 +61,20 @@ impl Reversal {
         all
     }
 
+    /// The same, with the reasons in words that this node unseals for a caller.
+    pub(crate) fn with_words(posted: &Posted<'_>, scope: &Scope) -> Vec<Self> {
+        let mut all = Self::all_of(posted);
+        for reversal in all.iter_mut().filter(|each| each.reason.is_none() && posted.service.unsealer.is_some()) {
+            let original = reversal.original;
+            let is_recall =
+                |event: &&Event| matches!(&event.kind, EventKind::PaymentReturn(own) if own.payment == original);
+            let recall = || posted.receipt.events.iter().find(is_recall).map(|event| event.instruction);
+            let Some(index) = reversal.by.map(|by| by.instruction.instruction).or_else(recall) else { continue };
+            reversal.reason = posted.unsealed_at(scope, index).into_iter().find_map(|line| line.remittance);
+        }
+        all
+    }
+
     fn recall(instruction: &Instruction, time: Timestamp) -> Option<Self> {
         let Instruction::PaymentReturn(own) = instruction else { return None };
         let given = |text: &str| (!text.is_empty()).then(|| text.to_owned());

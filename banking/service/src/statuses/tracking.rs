@@ -236,8 +236,9 @@ impl<'a> Tracker<'a> {
 
     /// The returns, refunds and recalls of the transaction at a place.
     pub(crate) fn reversals_at(&mut self, place: Place) -> Result<Vec<Reversal>, Failure> {
-        let found =
-            self.reversals.any_at(place, |posted| posted.instructions.map(|_| Reversal::all_of(posted)))?.flatten();
+        let scope = self.scope;
+        let read = |posted: &Posted<'_>| posted.instructions.map(|_| Reversal::with_words(posted, scope));
+        let found = self.reversals.any_at(place, read)?.flatten();
         if found.is_none() {
             self.note_missing(place.0);
         }

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 use syndic_client::api::account::{Account, AccountsQuery};
 use syndic_client::api::asset::Asset;
-use syndic_client::api::event::Event;
+use syndic_client::api::event::EventWithActions;
 use syndic_client::api::page::PAGE_LIMIT_MAX;
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::client::{Client, ClientError};
@@ -45,7 +45,7 @@ async fn copy(database: &tokio_postgres::Client, node: &Client, accounts: &[Acco
 pub(super) async fn copy_unknown(
     database: &tokio_postgres::Client,
     node: &Client,
-    events: &[Event],
+    events: &[EventWithActions],
     changed: &[Account],
 ) -> Result<(), Error> {
     let booked: BTreeSet<_> = events.iter().flat_map(|event| &event.bookings).map(|own| own.account.0).collect();
@@ -76,7 +76,7 @@ pub(super) async fn copy_all(database: &tokio_postgres::Client, node: &Client, s
 }
 
 /// The present state of the accounts that events may have opened or changed.
-pub(super) async fn changed_accounts(node: &Client, events: &[Event]) -> Result<Vec<Account>, Error> {
+pub(super) async fn changed_accounts(node: &Client, events: &[EventWithActions]) -> Result<Vec<Account>, Error> {
     let changes = |kind: &String| kind.starts_with("account-") || kind == "gift-claim";
     let changing = events.iter().filter(|event| event.refusal.is_none() && event.kinds.iter().any(changes));
     read_accounts(node, changing.flat_map(|event| &event.accounts).map(|own| own.0.to_string()).collect()).await
@@ -95,7 +95,7 @@ async fn read_accounts(node: &Client, accounts: BTreeSet<String>) -> Result<Vec<
 /// The assets that the events create or book and that are not among the known ones, which they join.
 pub(super) async fn new_assets(
     node: &Client,
-    events: &[Event],
+    events: &[EventWithActions],
     known: &mut BTreeSet<String>,
 ) -> Result<Vec<Asset>, Error> {
     let used: BTreeSet<_> = events.iter().flat_map(|event| &event.bookings).map(|booking| booking.asset.0).collect();

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use syndic_client::api::account::{Account, Balances};
 use syndic_client::api::asset::Asset;
 use syndic_client::api::booking::Booking;
-use syndic_client::api::event::Event;
+use syndic_client::api::event::EventWithActions;
 use syndic_client::api::number::Whole;
 use tokio_postgres::types::ToSql;
 use tokio_postgres::{Error, GenericClient};
@@ -79,8 +79,12 @@ pub(super) async fn write_first_balances(
 }
 
 /// Writes transactions, postings and balances, and returns the number of postings.
-pub(super) async fn write_events(database: &(impl GenericClient + Sync), events: &[Event]) -> Result<u64, Error> {
-    let position = |event: &Event| event.cursor.split_once(':').and_then(|(_, position)| position.parse::<i32>().ok());
+pub(super) async fn write_events(
+    database: &(impl GenericClient + Sync),
+    events: &[EventWithActions],
+) -> Result<u64, Error> {
+    let position =
+        |event: &EventWithActions| event.cursor.split_once(':').and_then(|(_, position)| position.parse::<i32>().ok());
     let transactions: Vec<_> =
         events.iter().filter(|event| event.transaction.is_some()).map(|event| (event, position(event))).collect();
     insert!(database, TRANSACTIONS, transactions, |(event, position)| [
@@ -91,7 +95,7 @@ pub(super) async fn write_events(database: &(impl GenericClient + Sync), events:
         event.kinds.join(" "),
         &event.refusal,
     ])?;
-    let mut postings: Vec<(&Event, Option<i32>, i32, &Booking)> = Vec::new();
+    let mut postings: Vec<(&EventWithActions, Option<i32>, i32, &Booking)> = Vec::new();
     for (event, position) in &transactions {
         postings.extend((0..).zip(&event.bookings).map(|(line, booking)| (*event, *position, line, booking)));
     }

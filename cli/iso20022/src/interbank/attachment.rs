@@ -53,6 +53,11 @@ impl Attachment {
         self.0.leaves().iter().all(|(path, text)| text.is_empty() || is_plain(path))
     }
 
+    /// Whether it has instructions that only a core system can follow.
+    pub fn instructs_creditor_agent(&self) -> bool {
+        self.0.find("InstrForCdtrAgt").is_some()
+    }
+
     pub(super) fn has_settlement_date(&self) -> bool {
         self.0.find("IntrBkSttlmDt").is_some()
     }
@@ -136,8 +141,13 @@ pub(super) fn party_of_address_line(path: &str) -> Option<&str> {
 
 /// A pacs.008 with this content.
 pub(super) fn document(content: &str) -> String {
-    let namespace = format!("urn:iso:std:iso:20022:tech:xsd:{}", Kind::Transfer.name());
-    format!("<Document xmlns=\"{namespace}\"><FIToFICstmrCdtTrf>{content}</FIToFICstmrCdtTrf></Document>")
+    document_of(Kind::Transfer, content)
+}
+
+/// A message of any type with this content.
+pub(super) fn document_of(kind: Kind, content: &str) -> String {
+    let (name, root) = (kind.name(), kind.root());
+    format!("<Document xmlns=\"urn:iso:std:iso:20022:tech:xsd:{name}\"><{root}>{content}</{root}></Document>")
 }
 
 /// The one XML text of some `Strd` elements.

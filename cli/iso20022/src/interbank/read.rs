@@ -1,6 +1,7 @@
 //! Reading pacs.008, pacs.002, pacs.004, pacs.028, camt.056 and camt.029, in any version and envelope.
 
-use super::attachment::{Attachment, INHERITED, document, party_of_address_line};
+use super::attachment::{Attachment, INHERITED, document, document_of, party_of_address_line};
+use super::r_transaction::Collector;
 use super::tree::{Builder, Node, is_forbidden};
 use super::{Address, Fault, Kind, Message, NOT_PROVIDED, Original, Party, Refusal, Transaction};
 use super::{is_valid_amount, is_valid_country, is_valid_currency, is_valid_uetr};
@@ -210,6 +211,14 @@ impl Transaction {
             "OrgnlEndToEndId" => field.set(&mut self.end_to_end_id, 35),
             "OrgnlTxId" => field.set(&mut self.transaction_id, 35),
             "OrgnlUETR" => self.take_uetr(field),
+            "OrgnlGrpInf/OrgnlMsgId" if field.is_whole => {
+                field.element.text.clone_into(&mut self.original_message_id);
+                Ok(())
+            }
+            "OrgnlInstrId" if field.is_whole => {
+                field.element.text.clone_into(&mut self.original_instruction_id);
+                Ok(())
+            }
             "RtrdIntrBkSttlmAmt" => self.take_amount(field),
             "IntrBkSttlmDt" => field.set(&mut self.settlement_date, 16),
             "TxSts" | "TxCxlSts" => field.set(&mut self.status, 4),
@@ -244,14 +253,19 @@ impl Transaction {
     }
 
     /// The first element that this type of transaction requires and this one lacks.
-    fn missing(&self, kind: Kind) -> Option<&'static str> {
+    fn missing(&self, kind: Kind, is_whole: bool) -> Option<&'static str> {
         let lacks = |text: &str, name| text.is_empty().then_some(name);
+        let id = match is_whole {
+            true if self.has_other_id() => None,
+            true => lacks(&self.uetr, "OrgnlUETR, OrgnlTxId, OrgnlEndToEndId, OrgnlInstrId or OrgnlMsgId"),
+            false => lacks(&self.uetr, "OrgnlUETR"),
+        };
         match kind {
             Kind::Transfer => lacks(&self.end_to_end_id, "EndToEndId").or(lacks(&self.currency, "IntrBkSttlmAmt")),
-            Kind::Return => lacks(&self.uetr, "OrgnlUETR").or(lacks(&self.currency, "RtrdIntrBkSttlmAmt")),
-            Kind::Status => lacks(&self.uetr, "OrgnlUETR").or(lacks(&self.status, "TxSts")),
-            Kind::Resolution => lacks(&self.uetr, "OrgnlUETR").or(lacks(&self.status, "TxCxlSts")),
-            Kind::Recall => lacks(&self.uetr, "OrgnlUETR"),
+            Kind::Return => id.or(lacks(&self.currency, "RtrdIntrBkSttlmAmt")),
+            Kind::Status => id.or(lacks(&self.status, "TxSts")),
+            Kind::Resolution => id.or(lacks(&self.status, "TxCxlSts")),
+            Kind::Recall => id,
             Kind::StatusRequest if self.original.id.is_empty() || self.end_to_end_id.is_empty() => {
                 lacks(&self.uetr, "OrgnlUETR, nor OrgnlMsgId with OrgnlEndToEndId")
             }
@@ -260,12 +274,23 @@ impl Transaction {
     }
 }
 
+const fn has_r_transactions(kind: Kind) -> bool {
+    matches!(kind, Kind::Return | Kind::Recall | Kind::Resolution)
+}
+
+fn message_supplement() -> Fault {
+    Fault::new("CH17", "SplmtryData of a whole message is not carried: put it into the transaction")
+}
+
 #[derive(Default)]
 struct Reading {
     is_whole: bool,
     /// The open credit transfer, or the group header's elements that are [`INHERITED`].
     tree: Builder,
     inherited: Vec<Node>,
+    r_transactions: Collector,
+    /// The `OrgnlMsgId` of the open group of a status report, a return, a recall or its answer.
+    group_message_id: String,
     /// The `Sts/Conf` of a whole resolution.
     status: String,
     original: Original,
@@ -299,6 +324,9 @@ impl Reading {
             (Kind::Recall, Some(("Undrlyg", path))) | (Kind::Resolution, Some(("CxlDtls", path))) => path,
             _ => element.path,
         };
+        if self.is_whole && kind != Kind::Transfer {
+            self.keep_answer(kind, path, element);
+        }
         match (kind, path.split_once('/').unwrap_or((path, ""))) {
             (_, ("GrpHdr", path)) => self.take_from_header(path, &field),
             (Kind::StatusRequest, ("OrgnlGrpInf", path)) => self.asked_about.take(path, &field),
@@ -323,7 +351,7 @@ impl Reading {
             (Kind::Recall | Kind::Resolution, ("Assgnmt", "Id")) => field.set(&mut self.original.id, 35),
             (Kind::Resolution, ("Sts", "Conf")) => field.set(&mut self.status, 4),
             (Kind::Recall, ("OrgnlGrpInfAndCxl", "GrpCxl")) if matches!(element.text, "true" | "1") => {
-                Err(field.fault("CH17", "a group cannot be recalled as a whole: name each payment by its UETR"))
+                Err(field.fault("CH17", "a group cannot be recalled as a whole: name each payment"))
             }
             (Kind::Recall, ("Assgnmt" | "Case" | "CtrlData" | "Undrlyg" | "OrgnlGrpInfAndCxl", _))
             | (Kind::Resolution, ("Assgnmt" | "RslvdCase" | "Sts" | "CxlDtls" | "OrgnlGrpInfAndSts", _)) => Ok(()),
@@ -343,13 +371,31 @@ impl Reading {
             ("CdtTrfTxInf", _) => self.tree.take(element),
             ("SplmtryData", None) => {
                 for transaction in &mut self.transactions {
-                    let text = "SplmtryData of a whole message is not carried: put it into the transaction";
-                    transaction.fault.get_or_insert_with(|| Fault::new("CH17", text));
+                    transaction.fault.get_or_insert_with(message_supplement);
                 }
             }
             _ => {}
         }
         Ok(())
+    }
+
+    /// The same for any other message.
+    fn keep_answer(&mut self, kind: Kind, path: &str, element: &Element<'_>) {
+        match path {
+            "OrgnlGrpInf/OrgnlMsgId" | "OrgnlGrpInfAndCxl/OrgnlMsgId" | "OrgnlGrpInfAndSts/OrgnlMsgId" => {
+                element.text.clone_into(&mut self.group_message_id);
+            }
+            "Undrlyg" | "CxlDtls" => self.group_message_id.clear(),
+            "SplmtryData" => {
+                for own in self.transactions.iter_mut().filter_map(|own| own.r_transaction.as_mut()) {
+                    *own = Err(message_supplement());
+                }
+            }
+            _ => {}
+        }
+        if has_r_transactions(kind) {
+            self.r_transactions.take(path, element);
+        }
     }
 
     fn attach(&mut self, transaction: &mut Transaction) -> Result<(), Fault> {
@@ -387,7 +433,7 @@ impl Reading {
                 if self.sums.len() > 2 { Err(field.fault("CH17", "it occurs twice")) } else { Ok(()) }
             }
             "GrpRtr" if matches!(field.element.text, "true" | "1") => {
-                Err(field.fault("CH17", "a group cannot be returned as a whole: name each payment by its UETR"))
+                Err(field.fault("CH17", "a group cannot be returned as a whole: name each payment"))
             }
             _ => Ok(()),
         }
@@ -404,8 +450,15 @@ impl Reading {
         if transaction.status.is_empty() {
             transaction.status.clone_from(&self.status);
         }
+        if transaction.original_message_id.is_empty() {
+            transaction.original_message_id.clone_from(&self.group_message_id);
+        }
+        if self.is_whole && has_r_transactions(kind) {
+            let confirmation = if self.status.is_empty() { &transaction.status } else { &self.status };
+            transaction.r_transaction = Some(self.r_transactions.finish(kind, confirmation));
+        }
         let missing = |name| Fault::new("CH21", format!("line {line}: the transaction has no {name}"));
-        transaction.fault = transaction.fault.take().or_else(|| transaction.missing(kind).map(missing));
+        transaction.fault = transaction.fault.take().or_else(|| transaction.missing(kind, self.is_whole).map(missing));
         if self.is_whole && kind == Kind::Transfer {
             let attached = self.attach(&mut transaction);
             transaction.fault = transaction.fault.take().or(attached.err());
@@ -474,6 +527,19 @@ pub fn read_attachment(xml: &str) -> Option<Transaction> {
     let message = document(&format!("<GrpHdr><MsgId>1</MsgId><NbOfTxs>1</NbOfTxs></GrpHdr>{xml}"));
     let transaction = read_whole(message.as_bytes()).ok()?.transactions.pop()?;
     (transaction.fault.is_none() && transaction.attachment.as_ref()?.to_xml() == xml).then_some(transaction)
+}
+
+/// The return, recall or answer whose valid [`Transaction::r_transaction`] has exactly this text, if there is one.
+pub fn read_r_transaction(kind: Kind, xml: &str) -> Option<Transaction> {
+    let content = match kind {
+        Kind::Return => format!("<GrpHdr><MsgId>1</MsgId><NbOfTxs>1</NbOfTxs></GrpHdr>{xml}"),
+        Kind::Recall => format!("<Assgnmt><Id>1</Id></Assgnmt><Undrlyg>{xml}</Undrlyg>"),
+        _ => format!("<Assgnmt><Id>1</Id></Assgnmt>{}</CxlDtls>", xml.replacen("</Sts>", "</Sts><CxlDtls>", 1)),
+    };
+    let transaction = read_whole(document_of(kind, &content).as_bytes()).ok()?.transactions.pop()?;
+    // Its only id may have been that of its group, which the receiver does not need.
+    let is_valid = transaction.fault.as_ref().is_none_or(|fault| fault.code == "CH21");
+    (is_valid && transaction.r_transaction.as_ref()?.as_ref().ok()?.to_xml() == xml).then_some(transaction)
 }
 
 fn read_with(mut reading: Reading, input: &[u8]) -> Result<Message, Refusal> {

@@ -1,4 +1,4 @@
-//! Validating a credit transfer against pacs.008.001.08, so that no bank can hand another's core system an invalid one.
+//! Validating a transaction against its message's schema, so that no bank can hand another's core system an invalid one.
 
 use super::tree::Node;
 use super::{Fault, is_valid_amount, is_valid_bic, is_valid_country, is_valid_currency, is_valid_uetr};
@@ -28,7 +28,8 @@ struct Model {
 
 static MODELS: LazyLock<BTreeMap<&'static str, Model>> = LazyLock::new(|| {
     let (mut models, mut current) = (BTreeMap::<&str, Model>::new(), "");
-    for line in include_str!("transaction.txt").lines().filter(|line| !line.starts_with('#')) {
+    let lines = include_str!("transaction.txt").lines().chain(include_str!("answers.txt").lines());
+    for line in lines.filter(|line| !line.starts_with('#')) {
         match *line.split_whitespace().collect::<Vec<_>>().as_slice() {
             [name, kind] => (current, models.entry(name).or_default().is_choice) = (name, kind == "choice"),
             [name, least, most, content] => {
@@ -138,6 +139,8 @@ fn has_form(text: &str, form: &str) -> bool {
         "amount" => text.parse().is_ok_and(is_valid_amount),
         "rate" => is_decimal(text, 11, 10),
         "number" => is_decimal(text, 18, 0),
+        "decimal" => is_decimal(text, 18, 17),
+        "two-digits" => is_run(text.as_bytes(), 2..=2, u8::is_ascii_digit),
         "bic" => is_valid_bic(text),
         "country" => is_valid_country(text),
         "currency" => is_valid_currency(text),

@@ -156,7 +156,8 @@ fn what_the_schema_forbids_is_not_attached() {
         ("<Purp><CdtrAcct/></Purp>", "CH17"),
         ("<ChrgBr>DEBT</ChrgBr>", "CH17"),
         ("<ChrgsInf/>", "CH21"),
-        ("<InstrForCdtrAgt><Cd>HOLD</Cd></InstrForCdtrAgt>", "CH17"),
+        ("<InstrForCdtrAgt><Cd>HOLD</Cd></InstrForCdtrAgt>", ""),
+        ("<InstrForNxtAgt><Cd>PHOA</Cd></InstrForNxtAgt>", "CH17"),
         (long.as_str(), "CH15"),
     ] {
         let transaction = whole(&changed("<RmtInf>", &format!("{more}<RmtInf>")));
@@ -212,5 +213,37 @@ fn an_element_of_a_payment_file_arrives_or_is_rejected_or_is_reported_as_left_ou
         write_transfer(&mut bytes, &HEADER, &Transaction { further_elements: found.further, ..payment() }).unwrap();
         let arrived = read_whole(&bytes).unwrap().transactions.remove(0).attachment.unwrap().to_xml();
         assert!(arrived.contains(text), "{arrived}");
+    }
+}
+
+#[test]
+fn an_attached_recall_keeps_its_elements_but_cannot_name_other_accounts_or_ids() {
+    let case = "<Case><Id>CASE-77</Id><Cretr><Pty><Nm>Desk</Nm></Pty></Cretr></Case>";
+    let reason = "<CxlRsnInf><Orgtr><Nm>Fraud Desk</Nm></Orgtr><Rsn><Cd>FRAD</Cd></Rsn></CxlRsnInf>";
+    let forged = "<OrgnlTxRef><CdtrAcct><Id><Othr><Id>CD00-666</Id></Othr></Id></CdtrAcct></OrgnlTxRef>";
+    let recall = |more: &str| {
+        let group = "<OrgnlGrpInfAndCxl><OrgnlMsgId>THEIRS</OrgnlMsgId></OrgnlGrpInfAndCxl>";
+        let own = format!("<TxInf>{reason}<OrgnlTxId>T9</OrgnlTxId>{forged}{more}</TxInf>");
+        whole(&attachment::document_of(
+            Kind::Recall,
+            &format!("<Assgnmt><Id>A</Id></Assgnmt>{case}<Undrlyg>{group}{own}</Undrlyg>"),
+        ))
+    };
+    let sent = recall("");
+    assert_eq!((&sent.fault, sent.original_message_id.as_str()), (&None, "THEIRS"));
+    let attached = sent.r_transaction.unwrap().unwrap();
+    assert_eq!(attached.further_names(), ["Case", "CxlRsnInf/Orgtr"]);
+    let r_transaction = read_r_transaction(Kind::Recall, &attached.to_xml()).unwrap().r_transaction;
+    let original = Original { name: "pacs.008.001.08".to_owned(), id: "M0".to_owned() };
+    let arrived =
+        written(|output| write_recall(output, &HEADER, &original, &Transaction { r_transaction, ..payment() }));
+    for text in [case, reason, ">M0<", ">T1<", UETR, ">CD23-2002<"] {
+        assert!(arrived.contains(text), "{text} in {arrived}");
+    }
+    assert!(!arrived.contains("666") && !arrived.contains("T9"), "{arrived}");
+
+    for more in ["<Novel>1</Novel>", "<SplmtryData><Envlp><OrgnlUETR>1</OrgnlUETR></Envlp></SplmtryData>"] {
+        let sent = recall(more);
+        assert_eq!((sent.fault, sent.r_transaction.unwrap().unwrap_err().code.as_str()), (None, "CH17"));
     }
 }

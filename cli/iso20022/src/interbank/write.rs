@@ -1,6 +1,8 @@
 //! Writing pacs.008, pacs.002, pacs.004, camt.056 and camt.029. A message is valid against its schema, or it is not written.
 
-use super::{Address, Fault, FurtherElements, Kind, NOT_PROVIDED, Party, Transaction, structured_remittance};
+use super::{
+    Address, Fault, FurtherElements, Kind, NOT_PROVIDED, Party, Transaction, read_whole, structured_remittance,
+};
 use super::{is_valid_amount, is_valid_bic, is_valid_country, is_valid_currency, is_valid_uetr};
 use crate::status::write_reason;
 use crate::writing::Writer;
@@ -27,7 +29,7 @@ pub struct Original {
 /// The status of one transaction of an earlier message.
 #[derive(Debug, Clone)]
 pub struct TransactionStatus<'a> {
-    /// The transaction, of which only the references are written.
+    /// The transaction, of which the references are written, and any `original_amount` with the settlement date.
     pub transaction: &'a Transaction,
     /// An ISO 20022 transaction status code, such as `ACSC`.
     pub status: &'a str,
@@ -39,14 +41,8 @@ const fn or_not_provided(text: &str) -> &str {
     if text.is_empty() { NOT_PROVIDED } else { text }
 }
 
-fn begin<W: Write>(
-    output: W,
-    kind: Kind,
-    root: &'static str,
-    header: &Header<'_>,
-    date: &str,
-) -> io::Result<Writer<W>> {
-    let mut writer = Writer::begin(output, kind.name(), root)?;
+fn begin<W: Write>(output: W, kind: Kind, header: &Header<'_>, date: &str) -> io::Result<Writer<W>> {
+    let mut writer = Writer::begin(output, kind.name(), kind.root())?;
     writer.open("GrpHdr")?;
     writer.id("MsgId", header.id)?;
     writer.value("CreDtTm", header.created)?;
@@ -123,6 +119,19 @@ fn open_case<W: Write>(
     open_original(writer, "OrgnlGrpInf", original)?;
     writer.close()?;
     write_references(writer, payment)
+}
+
+/// The XML text of a payment's attached R-transaction, completed from the message that `write` makes without it.
+fn completed(
+    payment: &Transaction,
+    write: impl FnOnce(&mut Vec<u8>, &Transaction) -> io::Result<()>,
+) -> io::Result<Option<String>> {
+    let Some(Ok(attached)) = &payment.r_transaction else { return Ok(None) };
+    let mut bytes = Vec::new();
+    write(&mut bytes, &Transaction { r_transaction: None, ..payment.clone() })?;
+    let derived = read_whole(&bytes).map_err(io::Error::other)?.transactions.pop().and_then(|own| own.r_transaction);
+    let derived = derived.transpose().map_err(io::Error::other)?;
+    Ok(derived.map(|derived| attached.completed(derived, payment)))
 }
 
 /// Ends such a message with the original payment's text and parties.
@@ -219,7 +228,7 @@ pub fn write_transfer(output: impl Write, header: &Header<'_>, payment: &Transac
     check(payment)?;
     let is_undated = payment.attachment.as_ref().is_some_and(|own| !own.has_settlement_date());
     let date = if is_undated { payment.settlement_date.as_str() } else { "" };
-    let mut writer = begin(output, Kind::Transfer, "FIToFICstmrCdtTrf", header, date)?;
+    let mut writer = begin(output, Kind::Transfer, header, date)?;
     if let Some(attachment) = &payment.attachment {
         writer.elements(&attachment.with_uetr(&payment.uetr))?;
         return writer.end();
@@ -256,7 +265,10 @@ pub fn write_return(
     payment: &Transaction,
 ) -> io::Result<()> {
     check(payment)?;
-    let mut writer = begin(output, Kind::Return, "PmtRtr", header, "")?;
+    let mut writer = begin(output, Kind::Return, header, "")?;
+    if let Some(whole) = completed(payment, |bytes, plain| write_return(bytes, header, original, plain))? {
+        return writer.elements(&whole).and_then(|()| writer.end());
+    }
     open_case(&mut writer, ["TxInf", "RtrId"], original, payment)?;
     let whole = payment.original_amount.unwrap_or(payment.amount);
     writer.named_amount("OrgnlIntrBkSttlmAmt", &whole.to_string(), &payment.currency)?;
@@ -291,16 +303,20 @@ pub fn write_recall(
     payment: &Transaction,
 ) -> io::Result<()> {
     check(payment)?;
-    let mut writer = Writer::begin(output, Kind::Recall.name(), "FIToFIPmtCxlReq")?;
+    let mut writer = Writer::begin(output, Kind::Recall.name(), Kind::Recall.root())?;
     write_assignment(&mut writer, header, [&payment.debtor, &payment.creditor])?;
     writer.open("Undrlyg")?;
+    if let Some(whole) = completed(payment, |bytes, plain| write_recall(bytes, header, original, plain))? {
+        return writer.elements(&whole).and_then(|()| writer.end());
+    }
     open_case(&mut writer, ["TxInf", "CxlId"], original, payment)?;
     writer.named_amount("OrgnlIntrBkSttlmAmt", &payment.amount.to_string(), &payment.currency)?;
     write_explained(&mut writer, "CxlRsnInf", payment)?;
     end_case(writer, payment)
 }
 
-/// Writes a camt.029 that refuses the recall of one payment. `payment` has the answer's id and reason.
+/// Writes a camt.029 that answers the recall of one payment. `payment` has the answer's id and reason, and its status unless
+/// that is `RJCR`.
 ///
 /// # Errors
 /// The schema cannot hold the payment's amount, currency or UETR, or the output fails.
@@ -311,13 +327,20 @@ pub fn write_resolution(
     payment: &Transaction,
 ) -> io::Result<()> {
     check(payment)?;
-    let mut writer = Writer::begin(output, Kind::Resolution.name(), "RsltnOfInvstgtn")?;
+    let mut writer = Writer::begin(output, Kind::Resolution.name(), Kind::Resolution.root())?;
     write_assignment(&mut writer, header, [&payment.creditor, &payment.debtor])?;
-    writer.value("Sts/Conf", "RJCR")?;
+    let status = if payment.status.is_empty() { "RJCR" } else { &payment.status };
+    let attached = payment.r_transaction.iter().flatten().next();
+    writer.value("Sts/Conf", attached.map_or(status, |own| &own.confirmation))?;
     writer.open("CxlDtls")?;
+    if let Some(whole) = completed(payment, |bytes, plain| write_resolution(bytes, header, original, plain))? {
+        return writer.elements(&whole).and_then(|()| writer.end());
+    }
     open_case(&mut writer, ["TxInfAndSts", "CxlStsId"], original, payment)?;
-    writer.value("TxCxlSts", "RJCR")?;
-    write_explained(&mut writer, "CxlStsRsnInf", payment)?;
+    writer.value("TxCxlSts", if status == "CNCL" { "ACCR" } else { status })?;
+    if status == "RJCR" {
+        write_explained(&mut writer, "CxlStsRsnInf", payment)?;
+    }
     writer.named_amount("OrgnlIntrBkSttlmAmt", &payment.amount.to_string(), &payment.currency)?;
     end_case(writer, payment)
 }
@@ -332,7 +355,7 @@ pub fn write_statuses(
     original: &Original,
     statuses: &[TransactionStatus<'_>],
 ) -> io::Result<()> {
-    let mut writer = begin(output, Kind::Status, "FIToFIPmtStsRpt", header, "")?;
+    let mut writer = begin(output, Kind::Status, header, "")?;
     for TransactionStatus { transaction, status, reasons } in statuses {
         writer.open("TxInfAndSts")?;
         // The answer to a status request names the message that was asked about.
@@ -345,6 +368,12 @@ pub fn write_statuses(
         for reason in reasons {
             write_reason(&mut writer, &reason.code, &reason.text)?;
         }
+        if let Some(amount) = transaction.original_amount.filter(|amount| is_valid_amount(*amount)) {
+            writer.open("OrgnlTxRef")?;
+            writer.named_amount("IntrBkSttlmAmt", &amount.to_string(), &transaction.currency)?;
+            writer.value("IntrBkSttlmDt", &transaction.settlement_date)?;
+            writer.close()?;
+        }
         writer.close()?;
     }
     writer.end()
@@ -355,7 +384,7 @@ pub fn write_statuses(
 /// # Errors
 /// The output fails.
 pub fn write_refusal(output: impl Write, header: &Header<'_>, original: &Original, fault: &Fault) -> io::Result<()> {
-    let mut writer = begin(output, Kind::Status, "FIToFIPmtStsRpt", header, "")?;
+    let mut writer = begin(output, Kind::Status, header, "")?;
     open_original(&mut writer, "OrgnlGrpInfAndSts", original)?;
     writer.value("GrpSts", "RJCT")?;
     write_reason(&mut writer, &fault.code, &fault.text)?;

@@ -3,6 +3,7 @@
 use crate::commands::payment_return::await_notice;
 use crate::context::GlobalArguments;
 use crate::submission::acting::{SigningArguments, act, act_for_id};
+use crate::submission::words::with_note;
 use clap::Args;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::coverage::{missing_through, not_in_history};
@@ -14,6 +15,7 @@ use syndic_client::api::families::notice::{NOTICES, NoticeKind, NoticePage};
 use syndic_client::api::number::Whole;
 use syndic_client::api::text::{AccountText, DigestText};
 use syndic_client::interbank::Reason;
+use syndic_client::interbank::words::Words;
 use syndic_client::time_text;
 use syndic_rules::returns::uetr_of;
 use syndic_types::account::AccountId;
@@ -38,6 +40,9 @@ pub(crate) struct Refuse {
     /// ISO 20022 reason code, such as CUST (the payee's decision) or AM04 (insufficient funds)
     #[arg(long, default_value = "CUST")]
     code: Reason,
+    /// Reason in words, for the payer and its bank
+    #[arg(long, default_value = "", hide_default_value = true)]
+    reason: String,
     #[command(flatten)]
     signing: SigningArguments,
 }
@@ -95,10 +100,17 @@ pub(super) async fn refuse(global: &GlobalArguments, command: &Refuse) -> Result
     let (book, code) = (AssetBook::load(&client).await?, parse("--code", command.code.as_str())?);
     let Some(gateway) = client.gateway().await? else {
         let refusal = direct::Instruction::Refuse { credit: id, by: paid.payee, code };
-        return act(global, &client, &command.signing, &book, vec![refusal.into()]).await;
+        let words: Words = parse("--reason", &command.reason)?;
+        let instructions = if command.reason.is_empty() {
+            vec![refusal.into()]
+        } else {
+            let (_, readers) = client.deposit_address(paid.payer.institution, paid.asset).await?;
+            with_note(&client, &command.signing, refusal.into(), &words, &readers).await?
+        };
+        return act(global, &client, &command.signing, &book, instructions).await;
     };
     let original = uetr_of(&booked).filter(|_| gateway.is_proxy(paid.payer)).ok_or_else(unknown)?.0;
-    let (from, to, asset, reason) = (paid.payee, paid.payer, paid.asset, Default::default());
+    let (from, to, asset, reason) = (paid.payee, paid.payer, paid.asset, parse("--reason", &command.reason)?);
     let refusal = notice::Instruction::Refuse { from, to, asset, original, code, reason };
     let sent = act_for_id(global, &client, &command.signing, &book, vec![refusal.into()]).await?;
     await_notice(&client, &command.signing, &sent, (from, to)).await

@@ -10,6 +10,7 @@ use syndic_back_office::duplicates::refusal;
 use syndic_back_office::failure::{Exit, Failure};
 use syndic_back_office::pay_file::pulls::find_similar;
 use syndic_back_office::signing_key::secret_of;
+use syndic_client::api::location::ids_are_public;
 use syndic_client::client::Client;
 use syndic_client::routing::Route;
 use syndic_client::signer::Signer;
@@ -46,6 +47,9 @@ pub(super) async fn collect(
     if !client.takes_pulls(payer).await? {
         return Err(Failure::usage(format!("{payer} is on no private ledger, so it has no mandate here"))
             .hint("send it a payment request"));
+    }
+    if route.is_deposit() {
+        global.show_finding(&ids_are_public());
     }
     let keys = signing.keys()?;
     let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();

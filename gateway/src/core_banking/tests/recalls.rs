@@ -94,7 +94,7 @@ async fn partial_returns_never_add_up_to_more_than_the_payment_even_after_a_rest
 }
 
 #[tokio::test]
-async fn a_deposit_always_names_its_debtor_and_the_books_remember_its_route() {
+async fn a_deposit_without_a_name_says_so_and_the_books_remember_its_route() {
     let (database, payer) = (Database::new(), account("CD", 7));
     let gateway = database.gateway("first", "").await;
     for (lane, route) in [(0, Route::Bundle), (DEPOSIT_LANE, Route::Direct)] {
@@ -104,7 +104,7 @@ async fn a_deposit_always_names_its_debtor_and_the_books_remember_its_route() {
         assert_eq!(gateway.books.arrivals(line.uetr, payer).await.unwrap(), [route]);
         assert_eq!(gateway.books.arrivals(line.uetr, account("CD", 8)).await.unwrap(), []);
     }
-    assert_eq!(gateway.outbox().await[1].1.debtor.name, payer.to_string());
+    assert_eq!(gateway.outbox().await[1].1.debtor.name, "NOTPROVIDED");
 }
 
 #[tokio::test]

@@ -7,6 +7,7 @@ use reqwest::Method;
 use serde_json::Value;
 use std::os::unix::fs::PermissionsExt;
 use std::process::Command;
+use syndic_client::api::addressing::Banks;
 use syndic_client::interbank::{Line, LineKind, Party, Reason, Uetr};
 use syndic_iso20022::interbank::{self as iso, Header, Original};
 use syndic_types::account::AccountId;
@@ -32,6 +33,15 @@ pub(super) fn uetr(number: u8) -> Uetr {
 
 pub(super) fn channel(from: &str, to: &str) -> Channel {
     Channel { currency: "EUR".parse().unwrap(), from: from.parse().unwrap(), to: to.parse().unwrap(), lane: 0 }
+}
+
+/// Two core banks, of which some have line version 3. CD has these IBAN patterns.
+pub(super) fn banks(patterns: &[&str], version_3: &[&str]) -> Banks {
+    let ibans = patterns.iter().map(|text| text.parse().unwrap()).collect::<Vec<_>>().try_into().unwrap();
+    let core = Profile::new(BooksKind::Core, 2);
+    let profiles = [("AB", core.clone()), ("CD", Profile { ibans, ..core })];
+    let profiles: Directory = profiles.into_iter().map(|(code, own)| (code.parse().unwrap(), own)).collect();
+    Banks { version_3: version_3.iter().map(|code| code.parse().unwrap()).collect(), ..profiles.into() }
 }
 
 pub(super) fn closing(from: &str, to: &str, sequence: u8) -> Closing {
@@ -190,6 +200,15 @@ impl Database {
         (sender, receiver)
     }
 
+    /// The same with line version 3. CD has these IBAN patterns.
+    pub(super) async fn newest_pair(&self, name: &str, patterns: &[&str]) -> (Gateway, Gateway) {
+        let (sender, receiver) = self.pair(name, "").await;
+        for gateway in [&sender, &receiver] {
+            gateway.books.note_directory(&banks(patterns, &["AB", "CD"])).await.unwrap();
+        }
+        (sender, receiver)
+    }
+
     async fn of_bank(&self, bank: &str, schema: &str, keys: &str, other_bank: &str) -> Gateway {
         let config = format!(
             "listen = '127.0.0.1:0'\ntoken_file = 'token'\ncertificate = 'tls.crt'\ncertificate_key = 'tls.key'
@@ -288,7 +307,7 @@ impl Gateway {
 
     pub(super) async fn upgrade(&self) {
         let directory = Directory::from_iter([(self.channel().from, Profile::new(BooksKind::Core, 2))]);
-        self.books.note_directory(&directory).await.unwrap();
+        self.books.note_directory(&directory.into()).await.unwrap();
     }
 
     pub(super) async fn open(&self, account: AccountId) {

@@ -281,6 +281,22 @@ impl Ledger for Memory {
         Ok(crate::ibans::contested_in(|key| self.value(key), ibans))
     }
 
+    async fn holders(&self, ids: &[AccountId]) -> Result<Vec<Option<AccountId>>, Fault> {
+        use syndic_client::api::addressing::{is_iban_id_of, moved_alias};
+        use syndic_types::families::alias::{Key, State};
+        let holder = |id: &AccountId| {
+            self.history().sandbox.state().iter().find_map(|entry| {
+                let (StateKey::Alias(Key::Owner(Actor::Account(owner))), StateValue::Alias(state)) = entry else {
+                    return None;
+                };
+                let State::Owner(aliases) = &**state else { return None };
+                let is_its = |text: &str| text == moved_alias(*id).as_str() || is_iban_id_of(*id, text);
+                aliases.iter().any(|alias| is_its(alias.as_str())).then_some(*owner)
+            })
+        };
+        Ok(ids.iter().map(holder).collect())
+    }
+
     async fn first_account(&self, bank: InstitutionCode, range: NumberRange) -> Result<Option<AccountId>, Fault> {
         let [first, last] =
             [range.first, range.last].map(|number| StateKey::Account(AccountId { institution: bank, number }));

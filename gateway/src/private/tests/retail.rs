@@ -332,10 +332,11 @@ async fn a_recall_is_early_until_its_own_payment_has_an_outcome() {
     bank.made(payment_return::Instruction { original, action, code, reason: Text::default() });
     let queue = bank.queue().await;
     for payment in queue[..2].chunks(1) {
-        assert_eq!(Vec::from_iter(bank.books.early_recalls(&queue).await.unwrap()), [queue[2].mark.position]);
+        let waiting = (queue[2].mark.position, crate::books::Unsettled::Waiting(queue[1].mark.position));
+        assert_eq!(Vec::from_iter(bank.books.unsettled_recalls(&queue).await.unwrap()), [waiting]);
         bank.books.conclude(&bank.sent(), &with(payment, &[Outcome::Settled])).await.unwrap();
     }
-    assert!(bank.books.early_recalls(&queue).await.unwrap().is_empty());
+    assert!(bank.books.unsettled_recalls(&queue).await.unwrap().is_empty());
 }
 
 #[tokio::test]

@@ -152,7 +152,7 @@ async fn a_payers_own_text_does_not_make_its_payment_a_return() {
 async fn a_partial_return_is_a_return_line_if_its_payment_arrived_under_version_2() {
     let bank = Bank::new().await;
     let (_, earlier) = receive(&bank).await;
-    bank.books.note_directory(&super::directory::published("1-9", 2)).await.unwrap();
+    bank.books.note_directory(&super::directory::published("1-9", 2).into()).await.unwrap();
     let (index, line) = incoming(1, LineKind::Payment, 30, own(1));
     let (original, remittance) = (line.uetr, clean_text(&format!("return of {}: AC04", line.uetr)));
     bank.books.credit(&bank.received(2), &[(index, Line { remittance, ..line })]).await.unwrap();

@@ -167,6 +167,18 @@ pub const KEYS: &[Key] = &[
                   whose held payments the console shows",
     },
     Key {
+        name: "sealing_keys",
+        default: Some(""),
+        meaning: "on the shared ledger, the comma-separated paths of the bank's sealing key files, with earlier \
+                  ones; the node then shows the bank's own accounts the names and texts of their payments with other \
+                  ledgers",
+    },
+    Key {
+        name: "sealing_passphrase",
+        default: Some(""),
+        meaning: "path of the file that holds the passphrase for `sealing_keys`",
+    },
+    Key {
         name: "gateway_token",
         default: Some(""),
         meaning: "path of the file with the token that the gateways require",

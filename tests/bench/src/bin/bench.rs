@@ -50,6 +50,10 @@ enum Case {
     Bulk,
     /// Payments in bundles, and a lone payment between two private ledgers
     Interbank,
+    /// The rate between two private ledgers' gateways; only if it is named
+    Private,
+    /// The rate between two core systems' gateways, beside that between private ledgers
+    Core,
     /// 4, 7 and 10 nodes
     Nodes,
     /// A file of orders
@@ -164,7 +168,8 @@ fn main() -> ExitCode {
     for case in Case::value_variants() {
         // A short chain is not worth a snapshot, long links take long whatever the extent, and short files compare nothing.
         let is_slow = matches!(case, Case::Join | Case::Distance | Case::Declared | Case::Market);
-        let is_left_out = arguments.only.is_empty() && (*case == Case::Scale || arguments.quick && is_slow);
+        let must_be_named = matches!(case, Case::Scale | Case::Private);
+        let is_left_out = arguments.only.is_empty() && (must_be_named || arguments.quick && is_slow);
         if is_left_out || !arguments.only.is_empty() && !arguments.only.contains(case) {
             continue;
         }
@@ -187,6 +192,8 @@ fn main() -> ExitCode {
             Case::Contracts => contracts::contracts(&extent, &mut report),
             Case::Bulk => bulk::bulk(&extent, &mut report),
             Case::Interbank => interbank::interbank(&extent, &mut report),
+            Case::Private => _ = interbank::private_gateways(&extent, &mut report),
+            Case::Core => interbank::core_gateways(&extent, &mut report),
             Case::Nodes => cases::nodes(&extent, &mut report),
             Case::File => file::pay(&extent, &mut report),
             Case::Declared => file::declared(&extent, &mut report),

@@ -22,21 +22,22 @@ use syndic_types::transaction::SignedTransaction;
 /// The customers and the currency of `syndic testnet up --private AB,CD`.
 const ALICE: &str = "AB11-1001";
 const BOB: &str = "CD23-2002";
-const CURRENCY: &str = "DEM";
+pub(super) const CURRENCY: &str = "DEM";
 /// These are not timed: connections are still being opened.
 const WARM_UP: u32 = 5;
 /// Long enough for the payer's gateway to book the outcome, so that the next payment is alone.
 const PAUSE: Duration = Duration::from_millis(100);
-const PATIENCE: Duration = Duration::from_secs(30);
+pub(super) const PATIENCE: Duration = Duration::from_secs(30);
 /// The sustained load ends after this time, or before Alice's funds do.
-const LOAD_TIME: Duration = Duration::from_secs(15);
+pub(super) const LOAD_TIME: Duration = Duration::from_secs(15);
 const LOAD_PAYMENTS_MAX: u64 = 60_000;
 /// Enough payments in transit to fill several bundles.
-const IN_TRANSIT_MAX: u64 = 2_000;
+pub(super) const IN_TRANSIT_MAX: u64 = 2_000;
 const BATCH: u64 = 100;
 
 /// How long each lone payment took, ascending, in milliseconds; and the sustained payments per second.
-pub(super) fn payments(count: u32) -> (Vec<f64>, f64) {
+/// The load ends after [`LOAD_TIME`], or after `most` payments.
+pub(super) fn payments(count: u32, most: u64) -> (Vec<f64>, f64) {
     eprintln!("  starting a shared ledger and two private ledgers of four nodes each, and two gateways");
     let shell = Shell::installed();
     shell.run("syndic testnet up --private AB,CD --epoch 0").done();
@@ -46,13 +47,13 @@ pub(super) fn payments(count: u32) -> (Vec<f64>, f64) {
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();
     let mut latencies = runtime.block_on(measure(&payers, &payees, &SecretKey::from_seed(&seed), count));
     latencies.sort_by(f64::total_cmp);
-    (latencies, runtime.block_on(sustained(&payers, &payees, &SecretKey::from_seed(&seed))))
+    (latencies, runtime.block_on(sustained(&payers, &payees, &SecretKey::from_seed(&seed), most)))
 }
 
 /// The rate of one lane, from the first submission until Bob has every credit and Alice's bank has booked every outcome.
-async fn sustained(payers: &Client, payees: &Client, key: &SecretKey) -> f64 {
+async fn sustained(payers: &Client, payees: &Client, key: &SecretKey, most: u64) -> f64 {
     let (before, start, mut sent) = (balance(payees).await, Instant::now(), 0);
-    while start.elapsed() < LOAD_TIME && sent < LOAD_PAYMENTS_MAX {
+    while start.elapsed() < LOAD_TIME && sent < most.min(LOAD_PAYMENTS_MAX) {
         if before + sent >= balance(payees).await + IN_TRANSIT_MAX {
             tokio::time::sleep(PAUSE / 10).await;
             continue;
@@ -135,6 +136,10 @@ async fn next_transaction(stream: &mut Events<'_>, height: u64) {
 }
 
 async fn balance(client: &Client) -> u64 {
-    let balances = client.balances(BOB).await.unwrap().balances;
+    balance_of(client, BOB).await
+}
+
+pub(super) async fn balance_of(client: &Client, account: &str) -> u64 {
+    let balances = client.balances(account).await.unwrap().balances;
     balances.iter().find(|balance| balance.asset == CURRENCY).map_or(0, |balance| balance.available.0)
 }

@@ -29,7 +29,7 @@ fn a_quick_measurement_has_every_figure() {
     for name in ["final_p50_ms", "final_p99_ms", "lone_p50_ms", "stored_bytes_per_thousand"] {
         positive(&said, name);
     }
-    ["lean", "tls", "grpc", "mirror", "replica"]
+    ["lean", "tls", "grpc", "mirror", "replica", "core"]
         .iter()
         .for_each(|case| _ = positive(said.get(*case).unwrap(), "ratio"));
     check_rate(said.get("merchant").unwrap());

@@ -156,11 +156,52 @@ fn a_replacement_changes_the_dates_of_a_standing_order_only_on_request() {
 }
 
 #[test]
-fn a_payment_to_a_frozen_payee_is_an_exception_before_its_day() {
-    let chain = Chain::start();
+fn a_payment_to_a_frozen_payee_and_a_lapsing_customer_check_are_exceptions_before_their_day() {
+    let mut chain = Chain::start();
     chain.json("standing-order create LEASE 1 DEM $PARTIES $ALICE --first $(date -d '+9 days' +%F)");
     assert!(chain.run("syndic exceptions $A").done().out.contains("no exceptions"));
     chain.json("account freeze $B --grade hold-all --key net/keys/CD.key");
     let found = &chain.json("exceptions $A")["exceptions"][0];
     assert_eq!([text(found, "kind"), text(found, "counterparty")], ["payment-blocked", "CD23-2002"]);
+
+    check_reliances(&mut chain);
+}
+
+/// The bank CD adopts Alice's check for two accounts, and its work list follows what becomes of that check.
+fn check_reliances(chain: &mut Chain) {
+    const CD: &str = "--key net/keys/CD.key";
+    let attest = "syndic kyc attest $A --dossier alice.json $AB";
+    let listed = |chain: &Chain, options: &str| {
+        let list = chain.json(&format!("exceptions {options}"));
+        let checks =
+            list["exceptions"].as_array().unwrap().iter().filter(|each| text(each, "kind").starts_with("check"));
+        checks.map(|each| format!("{} {}", text(each, "account"), text(each, "reason_code"))).collect::<Vec<_>>()
+    };
+    let setup = format!(
+        "echo passport > passport.txt; {attest} passport.txt --level 2 --for 40d
+        for account in CD11-6001 CD81-6002; do
+            syndic account open $account --holder $(cat net/keys/alice.public) {CD}
+            syndic kyc consent $A --to $account --for 1d $ALICE
+            syndic kyc rely $account --on $A --dossier alice.json {CD}
+        done
+        syndic kyc consent $A --to CD81-6002 --withdraw $ALICE"
+    );
+    chain.run(&setup).done();
+    chain.advance("2d");
+    assert_eq!(listed(chain, "CD"), ["CD81-6002 consent-withdrawn"]);
+    chain.run("syndic kyc revoke $A $AB").done();
+    assert_eq!(listed(chain, "CD --only-checks"), ["CD11-6001 revoked", "CD81-6002 revoked"]);
+    assert_eq!(listed(chain, "CD11-6001 --sealing-key net/keys/CD.key"), ["CD11-6001 revoked"]);
+    assert!(listed(chain, "AB").is_empty());
+    chain.run(&format!("{attest} --level 2; syndic kyc revoke CD81-6002 {CD}")).done();
+    chain.advance("10d");
+    assert_eq!(listed(chain, "CD"), ["CD11-6001 expiring"]);
+
+    // The ledger deletes the expired check, so that only the history has it.
+    chain.advance("30d");
+    chain.run(&format!("{attest} --level 3")).done();
+    assert!(chain.json("kyc show CD11-6001")["check"].is_null());
+    assert_eq!(listed(chain, "CD"), ["CD11-6001 expired"]);
+    chain.run(&format!("syndic kyc attest CD11-6001 --level 1 --dossier alice.json {CD}")).done();
+    assert!(listed(chain, "CD").is_empty());
 }

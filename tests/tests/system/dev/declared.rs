@@ -155,4 +155,29 @@ fn an_obligation_with_an_invoice_is_queued_once_and_another_repeat_gets_a_warnin
     owe("--note batch-9").done();
     assert!(owe("--invoice batch-9").err.contains("is queued with the reference batch-9"));
     assert_eq!(queued(), 7);
+
+    check_limits(&office);
+}
+
+/// `--keep-other` changes one limit. Without it, the command removes the other and names it.
+fn check_limits(office: &Office) {
+    let limit = "syndic settlement limit EUR --by AB --counterparty CD $ALICE";
+    for (options, net_debit, credit_line, removed) in [
+        ("--net-debit 1234", Some("123400"), "0", None),
+        ("--credit-line 300 --keep-other", Some("123400"), "30000", None),
+        ("--net-debit 7 --keep-other", Some("700"), "30000", None),
+        ("--credit-line 2", None, "200", Some("net debit limit of 7.00 EUR")),
+        ("--net-debit 8", Some("800"), "0", Some("credit line of 2.00 EUR")),
+        ("--net-debit 9 --credit-line 1", Some("900"), "100", None),
+        ("--net-debit none --keep-other", None, "100", None),
+    ] {
+        let said = office.run(&format!("{limit} {options}")).done();
+        let warning = said.err.split_once("removes AB's ").and_then(|parts| parts.1.split(" towards CD").next());
+        let positions = office.json("syndic settlement positions EUR --json");
+        let own = &positions["members"][0]["bilaterals"][0];
+        let found = (own["net_debit"].as_str(), own["credit_line"].as_str(), warning);
+        assert_eq!(found, (net_debit, Some(credit_line), removed), "{options}");
+    }
+    office.refused(&format!("{limit} --keep-other"), "needs the limit to change");
+    office.refused(&format!("{} --credit-line 1 --keep-other", limit.replace("AB", "EF")), "cannot read the limit");
 }

@@ -170,4 +170,46 @@ async fn a_sealed_invoice_is_not_paid_again_under_another_secret() {
     assert_eq!(pay("the-first-long-secret").status, 4);
     assert_eq!(pay("the-first-long-secret").json()["code"], "identity_paid");
     assert_eq!(pay("another-long-secret").json()["code"], "identity_secret_differs");
+    declared_ids_are_blinded_and_earlier_payments_are_still_found(&bank);
+}
+
+fn declared_ids_are_blinded_and_earlier_payments_are_still_found(bank: &Bank) {
+    let row = |customer: u64, name: &str| format!("{},{name},{}.00,Salary {name}\n", account(customer), customer - 100);
+    let write = |name: &str, rows: &[(u64, &str)]| {
+        let rows: String = rows.iter().map(|(customer, name)| row(*customer, name)).collect();
+        std::fs::write(bank.shell.path(name), format!("Payee account,Payee name,Amount,Reference\n{rows}")).unwrap();
+    };
+    write("old.csv", &[(111, "Olga")]);
+    write("all.csv", &[(111, "Olga"), (112, "Erika")]);
+    bank.run("syndic file inspect old.csv --payer $BUYER --asset DEM --save-layout plain.toml").done();
+    let plain = std::fs::read_to_string(bank.shell.path("plain.toml")).unwrap();
+    let pays = "[pays]\nkind = 'periods'\nsource = 'wages'\nsecret = 'the-first-long-secret'\n";
+    std::fs::write(bank.shell.path("declared.toml"), format!("{plain}\n{pays}")).unwrap();
+    let pay =
+        |file: &str, options: &str| bank.run(&format!("syndic pay-file {file} {options} $BOB --timeout 1 --json"));
+    let (undeclared, declared) = ("--layout plain.toml", "--layout declared.toml --period 2099-01");
+    let public = || bank.run("syndic history $BUYER --json; syndic statement $BUYER --json").done().out;
+
+    let first = pay("old.csv", &format!("{undeclared} --run jan"));
+    assert!(first.status == 4 && first.out.contains("are public"), "{first:?}");
+    assert_eq!(pay("old.csv", &format!("{declared} --run other")).json()["code"], "similar_order");
+    let before = public().matches("Salary Olga").count();
+    for _ in 0..2 {
+        let said = pay("all.csv", &format!("{declared} --run jan"));
+        assert_eq!(said.json()["in_transit"], 2, "{said:?}");
+    }
+    let seen = public();
+    assert!(before > 0 && seen.matches("Salary Olga").count() == before, "{seen}");
+    assert!(seen.contains("sealed-") && !seen.contains("Erika"), "{seen}");
+    assert!(std::fs::read_to_string(bank.shell.path("all.csv.jan.result.csv")).unwrap().contains("Salary Erika"));
+    let again = pay("all.csv", &format!("{undeclared} --run jan --result again.csv"));
+    assert_eq!(again.json()["code"], "similar_order", "{again:?}");
+
+    let reconcile = |options: &str| {
+        let books = "echo 'Reference,Amount,Currency' > b.csv; echo 'Salary Erika,-12.00,DEM' >> b.csv";
+        bank.run(&format!("{books}; syndic reconcile b.csv --account $BUYER {options} --json"))
+    };
+    assert!(reconcile("").err.contains("blinded ids"));
+    let matched = reconcile("--identity-secret the-first-long-secret");
+    assert!(matched.out.contains("Salary Olga") && !matched.out.contains("Salary Erika"), "{matched:?}");
 }

@@ -12,6 +12,15 @@ fn a_gridlock_is_resolved_offline_as_far_as_the_liquidity_allows() {
         shell.run(&format!("syndic settlement simulate ring.csv --liquidity {liquidity} --json")).done().json()["settled"].clone()
     };
     assert_eq!([settled("A=1"), settled("A=2"), settled("A=7")], [json!([]), json!([1, 2, 3]), json!([1, 2, 3, 4])]);
+
+    let after = |liquidity: &str| {
+        let said = shell.run(&format!("syndic settlement simulate ring.csv --liquidity {liquidity} --json"));
+        said.done().json()["participants"][0]["balance"].clone()
+    };
+    assert_eq!([after("A=3"), after("A=3.5")], ["1", "1.50"]);
+    std::fs::write(shell.path("ring.csv"), "debtor,creditor,amount\nA,B,10.25\nB,C,9.5\nC,A,8\n").unwrap();
+    assert_eq!([settled("A=2.24"), settled("A=2.25")], [json!([]), json!([1, 2, 3])]);
+    assert_eq!(after("A=3"), "0.75");
 }
 
 #[test]

@@ -53,6 +53,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
             "network",
             "api-schema",
             "client",
+            "iso20022",
             "node-core",
             "bank-store",
             "api",

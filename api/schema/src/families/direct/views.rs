@@ -32,7 +32,8 @@ pub struct DepositAddressQuery {
 pub struct DepositAddress {
     /// The bank's settlement account.
     pub account: AccountText,
-    /// The sealing keys of the bank and its auditor.
+    /// The sealing keys of the bank and its auditor. A node that opens sealed lines adds its own bank's key for that
+    /// bank's customers and staff.
     pub readers: Vec<HexText>,
 }
 

@@ -26,6 +26,7 @@ use crate::signing_key::SigningKey;
 use crate::tables::excerpt;
 use jiff::tz::TimeZone;
 use std::collections::{BTreeMap, BTreeSet};
+use syndic_client::api::location::ids_are_public;
 use syndic_client::client::Client;
 use syndic_rules::quoting;
 use syndic_types::account::AccountId;
@@ -143,7 +144,7 @@ impl PayFile {
         self.check_proposal(&mut reading)?;
         let declaration = reading.layout.identities();
         self.check_declaration(&reading, protocol, &mut warnings)?;
-        let OrderFile { mut orders, mut faults, doubts, unused_columns, shared } =
+        let OrderFile { mut orders, mut faults, doubts, unused_columns, shared, ibans } =
             self.read(client, book, &reading, purpose).await?;
         let run = match (&self.run, input.message()) {
             (Some(label), _) => run_label(label)?,
@@ -170,14 +171,18 @@ impl PayFile {
             feedback::note(format_args!("note:  line {} is read as a title: {:?}", title.line, excerpt(&title.text())));
         }
         warnings.extend(doubts.warnings());
-        let findings = routes::review_transfers(client, &mut orders, &mut faults).await?;
+        let mut findings = routes::review_transfers(client, &mut orders, &mut faults).await?;
         warnings.extend(BTreeSet::from_iter(findings.iter().filter(|finding| !finding.stops()).map(review::text)));
-        self.findings.get_or_init(|| findings);
-        warnings.extend(routes::assign(client, input, (&mut orders, &mut faults), self.open_accounts).await?);
+        warnings.extend(routes::assign(client, input, (&mut orders, &mut faults), &ibans, self.open_accounts).await?);
         if let Some(declaration) = declaration {
             let is_enforced = ProtocolConfig::for_version(protocol).payments_have_identities;
             declared::identify(&mut orders, &mut faults, declaration, is_enforced);
         }
+        if orders.iter().any(super::sealed::has_public_ids) {
+            warnings.push(review::text(&ids_are_public()));
+            findings.push(ids_are_public());
+        }
+        self.findings.get_or_init(|| findings);
         if orders.is_empty() && faults.is_empty() {
             warnings.push(format!("{} has a header row but no orders", self.input.file.display()));
         }
@@ -196,6 +201,9 @@ impl PayFile {
         routes::seal_with(&mut orders, &signers)?;
         let payments = Payments { client, run: &run, noted: &Noted::default(), assets: book };
         keep_used_ids(&payments, &mut orders, &shared).await?;
+        if let Some(secret) = declaration.and_then(|own| own.secret.as_deref()) {
+            super::sealed::blind(&mut orders, secret, run.as_str());
+        }
         let able: BTreeSet<AccountId> = signers.into_keys().collect();
         orders.retain(|order| {
             let fault = self.fault_of(order, &accounts, &keys, &able);

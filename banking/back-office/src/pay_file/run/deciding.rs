@@ -30,7 +30,7 @@ use syndic_client::api::duplicates::{
 };
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_check::RECENT_PERIOD;
-use syndic_client::api::text::{AccountText, IdentityText};
+use syndic_client::api::text::{AccountText, IdText, IdentityText};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::codec::Text;
@@ -177,9 +177,28 @@ impl PayFile {
         if orders.iter().any(Order::is_deposit) {
             let untagged = |place: usize| {
                 let mut row = row(place)?;
-                row.remittance.take_if(|_| orders.get(place).is_some_and(Order::is_deposit));
+                if let Some(order) = orders.get(place).filter(|order| order.is_deposit()) {
+                    row.remittance = None;
+                    row.order = Some(IdText(order.id.clone()));
+                    row.end_to_end_id = order.end_to_end_id.as_ref().map(ToString::to_string);
+                }
                 Some(row)
             };
+            let is_open = |place: usize| {
+                let is_undeclared = |order: &Order| order.is_deposit() && order.identity().is_none();
+                orders.get(place).is_some_and(is_undeclared) && !findings.used.contains(&place)
+            };
+            if (0..orders.len()).any(is_open) && knows_identities(payments.client).await? {
+                let without_ids = |place: usize| {
+                    let mut row = row(place)?;
+                    if is_open(place) {
+                        super::sealed::remove_ids(&mut row);
+                    }
+                    Some(row)
+                };
+                let found = checker.check(&options, &without_ids).await?;
+                super::sealed::add_blinded_payments(orders, &mut findings, found);
+            }
             super::sealed::reconsider(orders, &mut findings, checker.check(&options, &untagged).await?);
         }
         for (place, check) in &mut findings.checks {
@@ -226,7 +245,8 @@ impl PayFile {
         }
         let taken =
             findings.checks.iter().filter(|(_, check)| check.free_order.is_some() && check.status != Status::New);
-        let taken: HashSet<String> = taken.filter_map(|(place, _)| Some(orders.get(*place)?.id.to_string())).collect();
+        let taken: HashSet<String> =
+            taken.filter_map(|(place, _)| Some(orders.get(*place)?.key_id().to_owned())).collect();
         let id_in_run =
             |check: &PaymentCheck| check.payment.as_ref().filter(|own| own.run.as_deref() == Some(run))?.order.clone();
         let has_moved = |check: &PaymentCheck| {
@@ -245,7 +265,7 @@ impl PayFile {
                 Status::New if check.reason.is_none() => {}
                 Status::KeyConflict if identities::is_changed(check) => {
                     let amount = assets.text(order.amount.get(), order.asset.as_str());
-                    let text = format!("{}; the row has {amount}, {}", text(), order.payee);
+                    let text = format!("{}; the row has {amount}, {}", text(), order.written(order.payee));
                     asked.push(Question {
                         place,
                         order: order.clone(),
@@ -336,7 +356,7 @@ impl PayFile {
             let resumes = is_line && plan.stores_any() && check.reason != Some(Reason::Identity);
             if let Some(id) = line.or(check.free_order.clone().filter(|_| is_renamed).map(|id| id.0)) {
                 outcomes.remove(&place);
-                order.id = id;
+                order.rename(id, is_paid_anew);
             }
             if is_paid_anew || (is_own_key && (outcomes.contains_key(&place) || resumes || is_interrupted)) {
                 continue;

@@ -28,7 +28,7 @@ pub(super) fn adopt(order: &mut Order, check: &PaymentCheck) {
     let Some(own) = &mut order.declared else { return };
     own.identity = check.identity.as_ref().map(|identity| identity.0).or(own.identity);
     if let Some(id) = check.free_order.as_ref().filter(|_| check.status == Status::New) {
-        order.id = id.0.clone();
+        order.rename(id.0.clone(), true);
     }
 }
 

@@ -349,7 +349,7 @@ async fn check_nothing_open(
         .filter(|(place, order)| !outcomes.contains_key(place) && !payments.noted.has_sent(order));
     // Of two such rows, at least one has another key than any given order.
     let unsent: BTreeSet<(&str, String)> =
-        unsent.take(2).map(|(_, order)| (order.id.as_str(), order.payer.to_string())).collect();
+        unsent.take(2).map(|(_, order)| (order.key_id(), order.payer.to_string())).collect();
     if unsent.is_empty() {
         return Ok(());
     }

@@ -16,6 +16,7 @@ use std::collections::BTreeMap;
 use syndic_client::api::duplicates::IntendedPayment;
 use syndic_client::api::families::payout::stored::StoredLineStatus;
 use syndic_client::api::file_review::{FileReview, Reviewer, RowState};
+use syndic_client::api::text::IdText;
 use syndic_types::families::payout::PayoutId;
 use syndic_types::intended::Intended;
 
@@ -76,6 +77,10 @@ impl PayFile {
             }
             let mut row = row_of(order, payments.run);
             row.identity.take_if(|_| order.identity().is_none());
+            if order.blinding().is_some() {
+                row.order = Some(IdText(order.id.clone()));
+                row.end_to_end_id = order.end_to_end_id.as_ref().map(ToString::to_string);
+            }
             reviewer.add(index, &(row, order.debit.as_ref().map(|debit| debit.mandate.to_string())), state, check);
         }
         let review = reviewer.finish(None);

@@ -1,20 +1,97 @@
-//! The duplicate check of deposits. The node cannot read their payees, and compares tags that depend on the signing key.
+//! The duplicate check of deposits. The node cannot read their payees, and compares tags that depend on a secret: the
+//! account's for a declared source, which also blinds its ids, and otherwise the signing key's.
 //!
-//! - another key continues a run only if the journal has each of its deposits unchanged;
+//! - a row whose order key was used without blinding keeps that key;
+//! - without the account's secret, another key continues a run only if the journal has each of its deposits unchanged;
 //! - where tags differ, only a person decides that a row is an earlier payment, or a new one.
 
 use crate::duplicates::rows::Findings;
 use crate::failure::Failure;
 use crate::feedback;
-use crate::pay_file::orders::Order;
+use crate::pay_file::orders::{Blinding, Order};
 use crate::pay_file::outcome::Outcome;
 use crate::pay_file::paid::{Found, Payments};
 use crate::sending::instructions_of;
 use crate::statuses::Unreceived;
 use std::collections::BTreeMap;
-use syndic_client::api::duplicates::{PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status};
+use syndic_client::api::duplicates::{
+    IntendedPayment, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status,
+};
 use syndic_client::api::payment_details::SEALED_TEXT;
+use syndic_client::api::text::IdText;
+use syndic_client::routing::{PayerSecret, Route, is_blinded};
 use syndic_types::instruction::Instruction;
+use syndic_types::numbers::Timestamp;
+
+/// Blinds the ids of the deposits that claim identities. Nothing else would find their payments in another run.
+pub(super) fn blind(orders: &mut [Order], secret: &str, run: &str) {
+    let secret = PayerSecret::of_account(secret);
+    for order in orders.iter_mut().filter(|order| order.is_deposit() && order.identity().is_some()) {
+        let id = secret.blind(order.payer, run, order.id.as_str());
+        if let Some(routed) = &mut order.routed {
+            routed.blinding = Some(Box::new(Blinding { secret, id, is_waived: false }));
+        }
+    }
+    if orders.iter().any(|order| order.blinding().is_some()) {
+        feedback::note(format_args!("note:  the ids of new deposits are blinded; the run label {run:?} is public"));
+    }
+}
+
+/// Gives their own ids back to the rows that were paid under them, or that the journal says may still be.
+pub(super) async fn keep_public_keys(payments: &Payments<'_>, orders: &mut [Order]) -> Result<(), Failure> {
+    let blinded = orders.iter().enumerate().filter(|(_, order)| order.blinding().is_some());
+    let mut plain: Vec<(usize, Order)> = blinded.map(|(place, order)| (place, order.clone())).collect();
+    plain.iter_mut().for_each(|(_, order)| order.waive_blinding());
+    let used = payments.find(&Vec::from_iter(plain.iter().map(|(place, order)| (*place, order)))).await?.outcomes;
+    plain.retain(|(place, order)| used.contains_key(place) || payments.noted.open_until(order) > Timestamp::ZERO);
+    let both: Vec<(usize, &Order)> =
+        plain.iter().filter_map(|(place, _)| Some((*place, orders.get(*place)?))).collect();
+    let used_blinded = payments.find(&both).await?.outcomes;
+    for (place, _) in plain.iter().filter(|(place, _)| !used_blinded.contains_key(place)) {
+        orders.get_mut(*place).into_iter().for_each(Order::waive_blinding);
+    }
+    Ok(())
+}
+
+/// Whether every member can read the ids of an order whose other party is sealed.
+pub(super) fn has_public_ids(order: &Order) -> bool {
+    let is_pull = order.debit.as_ref().and_then(|debit| debit.pull.as_ref()).is_some_and(Route::is_deposit);
+    is_pull || (order.is_deposit() && order.identity().is_none())
+}
+
+/// Takes from a deposit's row the ids that would tell it apart from a blinded payment of the same invoice or salary.
+pub(super) fn remove_ids(row: &mut IntendedPayment) {
+    let run = row.run.as_ref().map(|run| run.0.to_string()).unwrap_or_default();
+    let id = row.order.take().map(|id| PayerSecret([0; 32]).blind(row.payer.0, &run, id.0.as_str()));
+    (row.order, row.end_to_end_id, row.remittance) = (id.map(IdText), None, None);
+}
+
+/// Adds the questions and decisions about blinded payments, from a check that was made without ids.
+pub(super) fn add_blinded_payments(orders: &[Order], findings: &mut Findings, mut without_ids: Findings) {
+    without_ids.checks.retain(|_, check| {
+        let Some(other) = check.payment.as_ref() else { return check.reason == Some(Reason::Decision) };
+        other.order.iter().chain(&other.end_to_end_id).any(|id| is_blinded(id.as_str()))
+    });
+    add_questions(orders, findings, without_ids);
+}
+
+/// Adds what a check of the deposits in another form has found about those that seem new.
+fn add_questions(orders: &[Order], findings: &mut Findings, other_form: Findings) {
+    for (place, mut check) in other_form.checks {
+        let own = findings.checks.get(&place);
+        let is_new = !findings.used.contains(&place) && own.is_none_or(|own| own.status == Status::New);
+        let is_question = check.status == Status::Resembles && check.payment.is_some();
+        let is_decided = check.reason == Some(Reason::Decision);
+        if is_new && orders.get(place).is_some_and(Order::is_deposit) && (is_question || is_decided) {
+            if !is_decided {
+                check.reason = Some(Reason::Amount);
+            }
+            // An id that is offered must follow from the one that the ledger is to see.
+            check.free_order = own.and_then(|own| own.free_order.clone());
+            findings.checks.insert(place, check);
+        }
+    }
+}
 
 fn has_other_tag(check: &PaymentCheck) -> bool {
     check.differs.iter().any(|name| name == "remittance")
@@ -33,7 +110,7 @@ pub(super) async fn check_key(
         let (Some(order), Outcome::PaidOtherwise { transaction, height, .. }) = (orders.get(*place), &*outcome) else {
             continue;
         };
-        let Some(secret) = order.routed.as_ref().and_then(|routed| routed.secret) else { continue };
+        let Some(secret) = order.secret() else { continue };
         if !has_new && payments.noted.is_unchanged(order, transaction) == Some(true) {
             *outcome = Outcome::PaidBefore { transaction: transaction.clone(), height: *height };
             found.payments.extend(found.otherwise.remove(place).map(|id| (*place, id)));
@@ -58,7 +135,7 @@ pub(super) async fn check_key(
     Ok(unchanged)
 }
 
-/// Corrects the findings, and adds the questions of a check that was made without tags.
+/// Corrects the findings, and adds the questions of a check that was made without tags and without blinding.
 pub(super) fn reconsider(orders: &[Order], findings: &mut Findings, untagged: Findings) {
     let deposit = |place: &usize| orders.get(*place).filter(|order| order.is_deposit());
     let mut counts = BTreeMap::new();
@@ -73,14 +150,7 @@ pub(super) fn reconsider(orders: &[Order], findings: &mut Findings, untagged: Fi
         let is_only_one = counts.get(&(order.payer, order.payee, order.amount)) == Some(&1);
         !(check.reason == Some(Reason::RepeatedRow) && check.free_order.is_none() && is_only_one)
     });
-    for (place, mut check) in untagged.checks {
-        let is_new =
-            !findings.used.contains(&place) && findings.checks.get(&place).is_none_or(|own| own.status == Status::New);
-        if is_new && deposit(&place).is_some() && check.status == Status::Resembles && check.payment.is_some() {
-            check.reason = Some(Reason::Amount);
-            findings.checks.insert(place, check);
-        }
-    }
+    add_questions(orders, findings, untagged);
     if findings.checks.iter().any(|(place, check)| check.status == Status::Resembles && deposit(place).is_some()) {
         feedback::note(
             "note:  a payment to a bank's settlement account may have been for any of its customers: check your own records",

@@ -17,6 +17,7 @@ const BOB: &str = "CD23-2002";
 const AB_API: u16 = 120;
 const CD_API: u16 = 130;
 const AB_GATEWAY_METRICS: u16 = 125;
+const SHARED_API: u16 = 100;
 const STOP_AB: &str = "syndic testnet gateway stop AB && syndic testnet down --dir testnet/private-AB";
 const START_AB: &str = "syndic testnet up --no-payment --dir testnet/private-AB && syndic testnet gateway start AB";
 
@@ -46,6 +47,33 @@ impl Banks {
         };
         until(PATIENCE, || (read() == expected.map(Some)).then_some(()));
         assert_eq!(read(), expected.map(Some));
+    }
+
+    /// Waits until an account has this balance, in cents.
+    #[track_caller]
+    fn await_balance(&self, api: u16, account: &str, expected: u64) {
+        let read =
+            || number(&self.at(api, &format!("balance {account} DEM")).done().json()["balances"][0], "available");
+        until(PATIENCE, || (read() == Some(expected)).then_some(()));
+        assert_eq!(read(), Some(expected));
+    }
+
+    /// Moves a shared account of AB that has Bob's key.
+    fn move_account(&self, from: &str, to: &str, options: &str) -> Said {
+        let keys = "--holder-key testnet/keys/bob.key --key testnet/keys/AB.key \
+                    --private-operator-key testnet/private-AB/keys/AB.key";
+        self.at(
+            SHARED_API,
+            &format!("account move {from} --to {to} --private-node {} {keys} {options}", self.url(AB_API)),
+        )
+    }
+
+    /// Bob pays from CD's private ledger.
+    fn pay_from_cd(&self, amount: &str, payee: &str) -> Said {
+        self.at(
+            CD_API,
+            &format!("transfer {amount} DEM --from {BOB} --to {payee} --key testnet/keys/bob.key --timeout 120"),
+        )
     }
 
     /// The task `pay`, as the SDKs have it.
@@ -143,6 +171,8 @@ fn a_customer_sees_each_outcome_and_a_restored_private_ledger_stops_its_gateway_
     banks.await_balances([97_900, 2_400]);
     check_key_replacement(&banks);
     check_directory(&banks);
+    check_move(&banks);
+    check_wallet(&banks);
 }
 
 /// `SYNDIC_RECORD=1` writes the manual's table.
@@ -210,4 +240,69 @@ fn check_directory(banks: &Banks) {
         .at(shared, &format!("transfer 2 DEM --from {shop} --to {ALICE} --key testnet/keys/bob.key --timeout 120"))
         .done();
     banks.await_balances([96_900, 3_400]);
+}
+
+fn at_ab(number: u64) -> String {
+    AccountId { institution: "AB".parse().unwrap(), number: number.into() }.to_string()
+}
+
+/// The shop of `check_directory` moves to AB's private ledger, although the gateway is down at first.
+fn check_move(banks: &Banks) {
+    let (old, new, ibans) = (at_ab(4321), at_ab(3321), ["DE39100000010000004321", "IT60X0542811101000000123456"]);
+    let shared = |arguments: &str| banks.at(SHARED_API, arguments).done();
+    let fund = |amount: &str| shared(&format!("asset mint DEM {amount} --to {old} --key testnet/keys/AB.key"));
+    shared(&format!("alias add {old} {} --key testnet/keys/AB.key", ibans[1]));
+    shared(&format!("request create DEM 1 --to {old} --key testnet/keys/bob.key"));
+    fund("30");
+    let listed = banks.move_account(&old, &new, "");
+    let (moves, ends) = (&listed.json()["moves"][0], listed.json()["ends"][0].to_string());
+    assert!(listed.status == 1 && *moves == "30.00 DEM" && ends.contains("payment request"), "{listed:?}");
+    let taken = banks.move_account(&old, ALICE, "--allow-unpaid");
+    assert!(taken.status == 2 && taken.out.contains("was not opened for the move"), "{taken:?}");
+    assert_ne!(banks.at(AB_API, &format!("account show {new}")).status, 0);
+
+    banks.0.run("syndic testnet gateway stop AB").done();
+    let interrupted = banks.move_account(&old, &new, "--allow-unpaid --timeout 8");
+    assert!(interrupted.status == 4 && interrupted.out.contains("resumes the move"), "{interrupted:?}");
+    fund("5");
+    let elsewhere = banks.move_account(&old, &at_ab(3322), "--allow-unpaid");
+    assert!(elsewhere.out.contains("alias_taken"), "{elsewhere:?}");
+    banks.0.run("syndic testnet gateway start AB").done();
+    for state in ["moved", "already-moved"] {
+        assert_eq!(banks.move_account(&old, &new, "--allow-unpaid --timeout 120").done().json()["state"], state);
+    }
+    banks.await_balance(AB_API, &new, 3_500);
+
+    banks.pay_from_cd("1", &old).done();
+    banks.pay_from_cd("2", ibans[0]).done();
+    banks.transfer("3", ibans[0], 120).done();
+    banks.transfer("4", ibans[1], 120).done();
+    let payer = at_ab(4322);
+    let holder = banks.0.run("syndic keys show testnet/keys/bob.key --json").done().json();
+    shared(&format!("account open {payer} --holder {} --key testnet/keys/AB.key", holder["public"]));
+    shared(&format!("asset mint DEM 20 --to {payer} --key testnet/keys/AB.key"));
+    shared(&format!("transfer 5 DEM --from {payer} --to {} --key testnet/keys/bob.key --timeout 120", ibans[1]));
+    std::fs::write(banks.0.path("old.csv"), format!("id,from,to,amount,currency\n1,{payer},{old},6,DEM\n")).unwrap();
+    shared("pay-file old.csv --run moved --key testnet/keys/bob.key");
+    banks.await_balance(AB_API, &new, 5_600);
+}
+
+/// A shared wallet is paid from another ledger once its bank has checked it, and after it has moved.
+fn check_wallet(banks: &Banks) {
+    let shared = |arguments: &str| banks.at(SHARED_API, arguments).done();
+    let (wallet, new) = (at_ab(100_000_000_000_000_007), at_ab(3323));
+    let holder = banks.0.run("syndic keys show testnet/keys/bob.key --json").done().json();
+    shared(&format!("account open {wallet} --holder {} --key testnet/keys/AB.key", holder["public"]));
+    let publish = "directory publish AB --key testnet/keys/AB.key";
+    let unchecked = shared(&format!("{publish} --bank-codes DE-50010517"));
+    assert!(unchecked.err.contains("cannot be paid from other ledgers, because"), "{unchecked:?}");
+    let foreign = banks.at(SHARED_API, "directory publish CD --bank-codes DE-50010517 --key testnet/keys/CD.key");
+    assert!(foreign.out.contains("belongs to AB"), "{foreign:?}");
+    shared(&format!("{publish} --bank-codes DE-50010517 --keep-shared-wallets --private-node {}", banks.url(AB_API)));
+    // CD's gateway may not have read the record yet.
+    until(PATIENCE, || (banks.pay_from_cd("7", &format!("{wallet} --allow-similar")).status == 0).then_some(()));
+    banks.await_balance(SHARED_API, &wallet, 700);
+    banks.move_account(&wallet, &new, "--timeout 120").done();
+    banks.pay_from_cd("8", &wallet).done();
+    banks.await_balance(AB_API, &new, 1_500);
 }
