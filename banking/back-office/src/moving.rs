@@ -18,7 +18,7 @@ use crate::signing_key::{SigningKey, random};
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 use syndic_client::api::account::{Account, AccountStatus};
-use syndic_client::api::addressing::{MOVED_LABEL, SharedAccount, moved_alias};
+use syndic_client::api::addressing::{Banks, MOVED_LABEL, SharedAccount, moved_alias};
 use syndic_client::api::families::alias::{ALIASES, Aliases, AliasesQuery};
 use syndic_client::api::families::direct::views::{DEPOSITS, DepositPage, DepositState, DepositsQuery};
 use syndic_client::api::payment_details::PaymentDetails;
@@ -28,7 +28,7 @@ use syndic_client::routing::PayerSecret;
 use syndic_types::account::{AccountId, AccountNumber, KeySet, Label};
 use syndic_types::asset::AssetCode;
 use syndic_types::families::alias::{self, ALIASES_MAX, Action, Alias};
-use syndic_types::families::directory::{BooksKind, Profile, contains, is_on_any_ledger};
+use syndic_types::families::directory::{BooksKind, Location, Profile, contains, is_on_any_ledger};
 use syndic_types::families::policy;
 use syndic_types::instruction::{Actor, Instruction, PaymentId, Transfer, TransferAmount};
 use syndic_types::numbers::Amount;
@@ -78,7 +78,8 @@ impl Move<'_> {
     /// Checks both accounts, and changes nothing. None if the move is complete.
     pub async fn remaining(&self) -> Result<Option<Remaining>, Failure> {
         let (from, to, bank) = (self.from, self.to, self.from.institution);
-        let (profile, has_proxy) = self.check_ledgers().await?;
+        let banks = self.shared.addressing().await?;
+        let (profile, has_proxy) = self.check_ledgers(&banks).await?;
         let old = self.shared.account(&from.to_string()).await?;
         let new = find(self.private, to).await?;
         let present = aliases_of(self.private, to).await?;
@@ -95,6 +96,9 @@ impl Move<'_> {
                 (false, _) => Err(Failure::usage(format!("{from} is closed"))),
             };
         }
+        if banks.locate(from, Some(SharedAccount::from(&old))) != Location::Shared {
+            return Err(ambiguous(from));
+        }
         let keys = key_set(&old)?;
         if let Some(new) = &new {
             check_holder(new, &keys, from)?;
@@ -110,7 +114,7 @@ impl Move<'_> {
     }
 
     /// Gives the bank's profile, and whether its private ledger can have a proxy account for the old id.
-    async fn check_ledgers(&self) -> Result<(Profile, bool), Failure> {
+    async fn check_ledgers(&self, banks: &Banks) -> Result<(Profile, bool), Failure> {
         let (from, to, bank) = (self.from, self.to, self.from.institution);
         if self.shared.gateway().await?.is_some() {
             return Err(Failure::usage("--node is a private ledger").hint("name a node of the shared ledger"));
@@ -119,7 +123,6 @@ impl Move<'_> {
             Failure::usage(format!("{} is not a node of the private ledger of {bank}", self.private.node()))
                 .hint("correct --private-node or --private-profile, or run `syndic-gateway setup` first")
         })?;
-        let banks = self.shared.addressing().await?;
         let profile = banks.profiles.get(bank).filter(|profile| profile.books == BooksKind::PrivateLedger);
         let has_ranges = gateway.shared_numbers.as_ref().is_some_and(|ranges| !ranges.is_empty());
         let Some(profile) = profile.filter(|_| has_ranges && banks.reads_v3(bank)) else {
@@ -330,6 +333,17 @@ async fn find(client: &Client, account: AccountId) -> Result<Option<Account>, Fa
 async fn aliases_of(client: &Client, account: AccountId) -> Result<Vec<Alias>, Failure> {
     let listed: Aliases = client.fetch(ALIASES, &AliasesQuery { owner: account.to_string() }).await?;
     listed.aliases.iter().map(|text| parse("alias", text)).collect()
+}
+
+/// The failure for an id that other ledgers cannot pay, before a move or after it.
+fn ambiguous(account: AccountId) -> Failure {
+    let bank = account.institution;
+    if is_on_any_ledger(account.number) {
+        return Failure::usage(format!("{bank} has not recorded that only the shared ledger has the wallet {account}"))
+            .hint(format!("first run `syndic directory publish {bank} --keep-shared-wallets --private-node URL`"));
+    }
+    Failure::usage(format!("{account} is among the private numbers of {bank}, so payments to it could not follow"))
+        .hint("open a new account for this customer, and close the shared one with `syndic account close`")
 }
 
 /// Refuses an account that the old account's holder does not control.

@@ -283,7 +283,8 @@ fn check_move(banks: &Banks) {
     shared(&format!("asset mint DEM 20 --to {payer} --key testnet/keys/AB.key"));
     shared(&format!("transfer 5 DEM --from {payer} --to {} --key testnet/keys/bob.key --timeout 120", ibans[1]));
     std::fs::write(banks.0.path("old.csv"), format!("id,from,to,amount,currency\n1,{payer},{old},6,DEM\n")).unwrap();
-    shared("pay-file old.csv --run moved --key testnet/keys/bob.key");
+    shared("file inspect old.csv --save-layout old.toml");
+    shared("pay-file old.csv --layout old.toml --run moved --key testnet/keys/bob.key");
     banks.await_balance(AB_API, &new, 5_600);
 }
 
@@ -293,6 +294,8 @@ fn check_wallet(banks: &Banks) {
     let (wallet, new) = (at_ab(100_000_000_000_000_007), at_ab(3323));
     let holder = banks.0.run("syndic keys show testnet/keys/bob.key --json").done().json();
     shared(&format!("account open {wallet} --holder {} --key testnet/keys/AB.key", holder["public"]));
+    let early = banks.move_account(&wallet, &new, "");
+    assert!(early.status == 2 && early.out.contains("--keep-shared-wallets"), "{early:?}");
     let publish = "directory publish AB --key testnet/keys/AB.key";
     let unchecked = shared(&format!("{publish} --bank-codes DE-50010517"));
     assert!(unchecked.err.contains("cannot be paid from other ledgers, because"), "{unchecked:?}");
