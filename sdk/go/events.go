@@ -57,6 +57,8 @@ type Event struct {
 	Events   []ReceiptEvent `json:"events"`
 	// Actions is set in the stream of one account.
 	Actions []AccountAction `json:"actions"`
+	// Unsealed has the sealed lines that the node opens for this credential.
+	Unsealed []UnsealedLine `json:"unsealed,omitempty"`
 
 	// The fields of a block event.
 	Block            wire.Digest `json:"block"`

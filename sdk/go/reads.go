@@ -133,6 +133,23 @@ type Booking struct {
 	// Returns is the payment that this booking gives back, and ReasonCode the ISO 20022 reason.
 	Returns    *PaymentID `json:"returns"`
 	ReasonCode string     `json:"reason_code"`
+	// Unsealed is set in a list of bookings. An event has its lines in [Event.Unsealed].
+	Unsealed *UnsealedLine `json:"unsealed,omitempty"`
+}
+
+// UnsealedLine names the customer behind a bank's settlement account, from a sealed line that the node opens. No proof
+// covers it.
+type UnsealedLine struct {
+	Payment PaymentID      `json:"payment"`
+	Account wire.AccountID `json:"account"`
+	// Kind is "payment", "return", "recall" or "refusal"; or "original" if the line is that of a returned payment.
+	Kind         string         `json:"kind"`
+	Counterparty wire.AccountID `json:"counterparty"`
+	// IBAN is set if Counterparty is derived from it.
+	IBAN       string `json:"iban"`
+	Name       string `json:"name"`
+	EndToEndID string `json:"end_to_end_id"`
+	Remittance string `json:"remittance"`
 }
 
 // BookingQuery selects bookings. Fields with the zero value do not filter.

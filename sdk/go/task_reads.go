@@ -24,6 +24,8 @@ type Entry struct {
 	EndToEndID, Remittance string
 	// Returns is the payment that it returns or refunds.
 	Returns *PaymentID
+	// Unsealed is the customer behind the settlement account in Counterparty, if the node opens the sealed line.
+	Unsealed *UnsealedLine
 }
 
 func entryOf(b Booking, decimals uint8) Entry {
@@ -35,7 +37,7 @@ func entryOf(b Booking, decimals uint8) Entry {
 		Payment: b.Payment, Transaction: b.Payment.Transaction, Time: b.Time.Time(), Asset: b.Asset,
 		Amount: amount, Balance: b.Balance.Decimal(decimals),
 		Kind: b.Kind, Counterparty: b.Counterparty, EndToEndID: b.EndToEndID, Remittance: b.Remittance,
-		Returns: b.Returns,
+		Returns: b.Returns, Unsealed: b.Unsealed,
 	}
 }
 
@@ -149,6 +151,8 @@ type AccountEvent struct {
 	Entries []Entry
 	// Actions says what happened. A node of release 0.3.0 gives only each Kind.
 	Actions []AccountAction
+	// Unsealed has the sealed lines that the node has opened, also those of recalls and refusals, which have no entry.
+	Unsealed []UnsealedLine
 }
 
 // FollowAccount iterates over the applied transactions of an account, in order and each once, and waits for new ones.
@@ -176,6 +180,7 @@ func (c *Client) FollowAccount(ctx context.Context, r FollowAccountRequest) iter
 
 func (c *Client) accountEventOf(ctx context.Context, event Event, account wire.AccountID) (AccountEvent, error) {
 	converted := AccountEvent{Cursor: event.Cursor, Transaction: event.Transaction, Height: event.Height, Time: event.Time.Time()}
+	converted.Unsealed = event.Unsealed
 	if converted.Actions = event.Actions; event.Actions == nil {
 		for _, kind := range event.Kinds {
 			if kind != "idempotency-key" {
@@ -188,6 +193,11 @@ func (c *Client) accountEventOf(ctx context.Context, event Event, account wire.A
 	for _, booking := range event.Bookings {
 		if booking.Account != account {
 			continue
+		}
+		for index, line := range event.Unsealed {
+			if line.Payment == booking.Payment {
+				booking.Unsealed = &event.Unsealed[index]
+			}
 		}
 		decimals, err := c.decimalsOf(ctx, booking.Asset)
 		if err != nil {

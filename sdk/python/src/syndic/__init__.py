@@ -31,6 +31,7 @@ from syndic.models import (
     Refusal,
     Status,
     TransactionEvent,
+    UnsealedLine,
 )
 from syndic.outcomes import Applied, Expired, Outcome, Refused, Unknown
 from syndic.reviews import (
@@ -123,6 +124,7 @@ __all__ = [
     "TaskResult",
     "TransactionEvent",
     "Unknown",
+    "UnsealedLine",
     "build_transaction",
     "from_minor_units",
     "idempotency_key",

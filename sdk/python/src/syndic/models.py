@@ -85,6 +85,22 @@ class Posting:
 
 
 @dataclass(frozen=True, kw_only=True)
+class UnsealedLine:
+    """The customer behind a bank's settlement account, from a sealed line that the node opens. No proof covers it."""
+
+    payment: str
+    account: AccountId
+    #: `payment`, `return`, `recall` or `refusal`; `original` if it is taken from the payment that a return gives back.
+    kind: str
+    counterparty: AccountId
+    #: Set if `counterparty` is derived from it.
+    iban: str | None = None
+    name: str | None = None
+    end_to_end_id: str | None = None
+    remittance: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
 class Booking:
     """One line of an account's statement."""
 
@@ -108,6 +124,8 @@ class Booking:
     #: For a return or refund: the original payment, and the ISO 20022 reason code.
     returns: str | None = None
     reason_code: str | None = None
+    #: In a list of bookings. An event has its lines beside its bookings.
+    unsealed: UnsealedLine | None = None
 
     @property
     def transaction(self) -> str:
@@ -170,6 +188,7 @@ class TransactionEvent:
     bookings: tuple[Booking, ...] = ()
     kinds: tuple[str, ...] = ()
     actions: tuple[AccountAction, ...] | None = None
+    unsealed: tuple[UnsealedLine, ...] = ()
 
 
 Event = BlockEvent | TransactionEvent

@@ -9,7 +9,7 @@ from typing import Literal
 
 from syndic._identifiers import AccountId
 from syndic.errors import SyndicError
-from syndic.models import AccountAction
+from syndic.models import AccountAction, UnsealedLine
 from syndic.reviews import Finding
 
 
@@ -236,6 +236,8 @@ class Entry:
     remittance: str | None = None
     #: The `payment` that it returns or refunds.
     returns: str | None = None
+    #: The customer behind the settlement account in `counterparty`, if the node opens the payment's sealed line.
+    unsealed: UnsealedLine | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -259,6 +261,8 @@ class AccountEvent:
     entries: tuple[Entry, ...]
     #: What happened. A node of release 0.3.0 or older gives only the kinds.
     actions: tuple[AccountAction, ...] = ()
+    #: The sealed lines that the node has opened, also those of recalls and refusals, which have no entry.
+    unsealed: tuple[UnsealedLine, ...] = ()
 
 
 def new_voucher_code() -> str:

@@ -28,6 +28,8 @@ export interface Entry {
   remittance: string | undefined;
   /** The `payment` that it returns or refunds. */
   returns?: string | undefined;
+  /** The customer behind the settlement account in `counterparty`, if the node opens the payment's sealed line. */
+  unsealed?: Api['UnsealedLine'];
 }
 
 export interface AccountStatement {
@@ -47,6 +49,8 @@ export interface AccountEvent {
   entries: Entry[];
   /** What happened, such as `mandate-grant`. The client always sets it; a node of 0.3.0 gives only each `kind`. */
   actions?: readonly Api['AccountAction'][];
+  /** The sealed lines that the node has opened, also those of recalls and refusals, which have no entry. */
+  unsealed?: readonly Api['UnsealedLine'][];
 }
 
 export interface AccountEvents extends AsyncIterable<AccountEvent> {
@@ -57,11 +61,12 @@ export interface AccountEvents extends AsyncIterable<AccountEvent> {
 const signedAmount = ({ amount, direction }: Api['Booking']): bigint =>
   direction === 'debit' ? -BigInt(amount) : BigInt(amount);
 
-function entryOf(booking: Api['Booking'], decimals: number): Entry {
+function entryOf(booking: Api['Booking'], decimals: number, unsealed = booking.unsealed): Entry {
   const { payment, asset, kind, counterparty, end_to_end_id: endToEndId, remittance, returns } = booking;
   const [amount, balance] = [formatAmount(signedAmount(booking), decimals), formatAmount(booking.balance, decimals)];
   const [transaction, time] = [payment.replace(/:.*/, ''), new Date(Number(booking.time))];
-  return { payment, transaction, time, asset, amount, balance, kind, counterparty, endToEndId, remittance, returns };
+  const references = { counterparty, endToEndId, remittance, returns };
+  return { payment, transaction, time, asset, amount, balance, kind, ...references, ...(unsealed && { unsealed }) };
 }
 
 function timeOf(place: string, time: Date | undefined): string | undefined {
@@ -139,15 +144,17 @@ export function followAccount(ledger: Ledger, request: FollowAccountRequest): Ac
         details: true,
         signal,
       })) {
-        const { cursor, transaction, height, bookings = [], kinds = [] } = event;
+        const { cursor, transaction, height, bookings = [], kinds = [], unsealed } = event;
         if (event.kind !== 'transaction' || event.state !== 'applied' || !transaction) continue;
         const entries = [];
         for (const booking of bookings) {
-          if (booking.account === account)
-            entries.push(entryOf(booking, await decimalsOf(ledger, booking.asset, signal)));
+          if (booking.account !== account) continue;
+          const line = unsealed?.find(({ payment }) => payment === booking.payment);
+          entries.push(entryOf(booking, await decimalsOf(ledger, booking.asset, signal), line));
         }
         const actions = event.actions ?? kinds.filter((kind) => kind !== 'idempotency-key').map((kind) => ({ kind }));
-        yield { cursor, transaction, height, time: new Date(Number(event.time)), entries, actions };
+        const time = new Date(Number(event.time));
+        yield { cursor, transaction, height, time, entries, actions, ...(unsealed && { unsealed }) };
       }
     } catch (error) {
       if (!signal.aborted) throw error;

@@ -425,13 +425,15 @@ class Tasks(CheckoutTasks, MandateTasks):
                 return None
             own = [each for each in event.bookings if each.account == owner]
             kinds = (AccountAction(kind=kind) for kind in event.kinds if kind != "idempotency-key")
+            entries = [values.entry(each, await self._decimals_of(each.asset), event.unsealed) for each in own]
             return AccountEvent(
                 cursor=event.cursor,
                 transaction=event.transaction,
                 height=event.height,
                 time=values.time_of(event.time),
-                entries=tuple([values.entry(each, await self._decimals_of(each.asset)) for each in own]),
+                entries=tuple(entries),
                 actions=tuple(kinds) if event.actions is None else event.actions,
+                unsealed=event.unsealed,
             )
 
         query = {"account": owner, "details": True}

@@ -10,7 +10,7 @@ from syndic._crypto import digest
 from syndic._identifiers import AccountId
 from syndic.amounts import from_minor_units, to_minor_units
 from syndic.keys import Key, Signer
-from syndic.models import Booking
+from syndic.models import Booking, UnsealedLine
 from syndic.tasks import Entry
 
 Account = AccountId | str
@@ -105,7 +105,7 @@ def signed_units(booking: Booking) -> int:
     return -booking.amount if booking.direction == "debit" else booking.amount
 
 
-def entry(booking: Booking, decimals: int) -> Entry:
+def entry(booking: Booking, decimals: int, lines: Sequence[UnsealedLine] = ()) -> Entry:
     return Entry(
         payment=booking.payment,
         transaction=booking.transaction,
@@ -118,4 +118,5 @@ def entry(booking: Booking, decimals: int) -> Entry:
         end_to_end_id=booking.end_to_end_id,
         remittance=booking.remittance,
         returns=booking.returns,
+        unsealed=next((line for line in lines if line.payment == booking.payment), booking.unsealed),
     )
