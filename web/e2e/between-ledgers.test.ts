@@ -290,6 +290,8 @@ browserTest('a private firm’s file carries its payees’ names, also to its ba
     Buffer.from(bookings[0]?.sealed?.envelopes[0]?.ciphertext ?? '', 'hex').toString(),
     /"payee_name":"Bob Brown"/,
   );
+  const { page: sam } = await open(`${banks.shared.url}/wallet#/activity`, { identity: own, origins: origins() });
+  await shows(sam, 'Example Firm');
 });
 
 browserTest('the pages give the findings of the table of situations', ({ open }) => followSituations(open, banks));

@@ -8,6 +8,7 @@ import { defineMessages } from '../shared/i18n.ts';
 import { accountText, internalName } from '../shared/internal-accounts.ts';
 import { withUnits } from '../shared/ledger.ts';
 import { Button, Empty, ErrorNotice, Facts, Field, Form, Loaded, Row, Select, Stat, Text } from '../shared/ui/index.ts';
+import { unsealedParty } from '../shared/unsealed.ts';
 import { AccountStatus, useKeyFields } from './accounts.tsx';
 import { Cases } from './cases.tsx';
 import { type Planner, usePlanner } from './confirm.tsx';
@@ -289,8 +290,10 @@ function Summary({ of: { details, recovery } }: { of: AccountState }) {
 
 function Holdings({ of: { balances, bookings } }: { of: AccountState }) {
   const { bank } = useStaff();
-  const nameOf = (other: string, direction: string): string =>
-    other === bank.cash_account ? (direction === 'debit' ? w.cashOut : w.cashIn) : accountText(other);
+  const nameOf = ({ counterparty: other, direction, kind }: Api['Booking']): string => {
+    if (!other) return kind === 'issuance' ? t.bank : t.otherEntry;
+    return other === bank.cash_account ? (direction === 'debit' ? w.cashOut : w.cashIn) : accountText(other);
+  };
   return (
     <>
       <Section title={t.balances}>
@@ -309,14 +312,21 @@ function Holdings({ of: { balances, bookings } }: { of: AccountState }) {
       <Section title={t.recent}>
         {bookings.length === 0 && <p class="muted">{t.noEntries}</p>}
         <ul class="list">
-          {bookings.map(({ counterparty, direction, amount, asset, time, kind }, index) => (
-            <Row
-              key={index}
-              title={counterparty ? nameOf(counterparty, direction) : kind === 'issuance' ? t.bank : t.otherEntry}
-              detail={dateTime(time)}
-              value={<Money units={direction === 'debit' ? -BigInt(amount) : amount} asset={asset} />}
-            />
-          ))}
+          {bookings.map((booking, index) => {
+            const { direction, amount, asset, time, unsealed } = booking;
+            return (
+              <Row
+                key={index}
+                title={unsealed ? <Text>{unsealedParty(booking)}</Text> : nameOf(booking)}
+                detail={
+                  <>
+                    {dateTime(time)} {unsealed?.remittance && <Text>{unsealed.remittance}</Text>}
+                  </>
+                }
+                value={<Money units={direction === 'debit' ? -BigInt(amount) : amount} asset={asset} />}
+              />
+            );
+          })}
         </ul>
       </Section>
     </>

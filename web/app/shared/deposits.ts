@@ -9,13 +9,15 @@ type Address = Api['DepositAddress'];
 /** How long the bank has to answer, in milliseconds: while somebody waits at a till, and otherwise. */
 const LASTS_AT_TILL = 120_000n;
 export const LASTS = 6n * 86_400_000n;
+const READERS_MAX = 4;
 
 /** The payer's own bank and its auditor can read the line too. */
 async function sealed(address: Address, line: Line) {
   const { sealLine } = await import('./sealed-line.ts');
   const { institutions } = await ledger.get('/v1/sealing-keys');
   const own = institutions.find(({ institution }) => institution === bankOf(line.payer));
-  const readers = [...address.readers, own?.key, own?.auditor].filter((key) => key !== undefined);
+  const keys = [...address.readers, own?.key, own?.auditor].filter((key) => key !== undefined);
+  const readers = [...new Set(keys)].slice(0, READERS_MAX);
   return { payer: line.payer, payee: address.account, line: sealLine(await chainId(), line, readers) };
 }
 

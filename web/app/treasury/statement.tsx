@@ -1,4 +1,5 @@
 // The account's entries of a period, between its opening and closing balances.
+import type { Api } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import {
@@ -17,6 +18,7 @@ import { useLoad } from '../shared/hooks.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { kindName } from '../shared/sentences/kinds.ts';
 import { Button, Field, Form, Loaded, Notice, Stat, Text } from '../shared/ui/index.ts';
+import { unsealedParty } from '../shared/unsealed.ts';
 import { type Labels, loadLabels } from './labels.ts';
 import { PagedTable } from './paged-table.tsx';
 import { useTreasury } from './session.ts';
@@ -24,6 +26,8 @@ import { words } from './words.ts';
 
 function Section({ section, labels }: { section: StatementSection; labels: Labels }): JSX.Element {
   const { unit, bookings } = section;
+  const partyOf = (booking: Api['Booking']): string | undefined =>
+    unsealedParty(booking) ?? (booking.counterparty && labels.party(booking.counterparty));
   return (
     <section class="card stack">
       <h3>
@@ -49,9 +53,7 @@ function Section({ section, labels }: { section: StatementSection; labels: Label
             },
             {
               heading: words.entry,
-              cell: ({ kind, counterparty: other }) => (
-                <Text>{[kindName(kind), other && labels.party(other)].filter(Boolean).join(' · ')}</Text>
-              ),
+              cell: (each) => <Text>{[kindName(each.kind), partyOf(each)].filter(Boolean).join(' · ')}</Text>,
             },
             { heading: words.reference, cell: (each) => <Text>{each.end_to_end_id ?? each.order}</Text> },
             { heading: words.message, cell: ({ remittance }) => <Text>{remittance}</Text> },
@@ -67,7 +69,8 @@ function Entries({ period }: { period: Period }): JSX.Element {
   const { client, account } = useTreasury();
   const loaded = useLoad(async () => {
     const statement = await loadStatement(client, account, period);
-    const others = statement.sections.flatMap(({ bookings }) => bookings.flatMap((each) => each.counterparty ?? []));
+    const bookings = statement.sections.flatMap((section) => section.bookings);
+    const others = bookings.flatMap((each) => (each.unsealed ? [] : (each.counterparty ?? [])));
     return { statement, labels: await loadLabels([], others) };
   }, [period]);
   return (

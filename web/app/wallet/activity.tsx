@@ -9,11 +9,12 @@ import { instructionsOf } from '../shared/instructions.ts';
 import { accountText, isCashAccount } from '../shared/internal-accounts.ts';
 import { cached, ledger } from '../shared/ledger.ts';
 import { bankOf, proxiesAmong } from '../shared/other-banks.ts';
-import { nameInNote } from '../shared/payment-details.ts';
+import { ibanInNote, nameInNote } from '../shared/payment-details.ts';
 import { loadParts, type Purchase, purchaseAt, type Step } from '../shared/payment-parts.ts';
 import { shopNames } from '../shared/shops.ts';
 import { Button, Empty, Facts, Loaded, Row, Sheet, Text } from '../shared/ui/index.ts';
 import { partFacts } from '../shared/ui/payment-parts.tsx';
+import { withUnsealed } from '../shared/unsealed.ts';
 import { loadAsset, loadSum, shortSumText, type Sum, sumText } from './assets.ts';
 import { DAY, useWallet } from './context.ts';
 import type { Fact } from './flow.tsx';
@@ -32,6 +33,7 @@ const t = defineMessages(
     otherAccount: 'Other account',
     name: 'Name',
     customerOf: (bank: string) => `A customer of bank ${bank}`,
+    sealed: 'The name and note are sealed. Ask your bank to show them here.',
     balance: 'Balance afterwards',
     partOf: (sum: string) => `Part of a purchase of ${sum}`,
     purchase: 'Purchase',
@@ -45,6 +47,7 @@ const t = defineMessages(
     otherAccount: '对方账号',
     name: '对方户名',
     customerOf: (bank) => `${bank} 银行的客户`,
+    sealed: '对方户名和附言已加密。如需在此查看，请联系您的开户银行。',
     balance: '交易后余额',
     partOf: (sum) => `组合支付，消费金额 ${sum}`,
     purchase: '消费金额',
@@ -119,6 +122,8 @@ interface Entry {
   shop?: string | undefined;
   /** The name of a counterparty on another ledger. */
   name?: string | undefined;
+  /** The IBAN of such a counterparty, if its account id is derived from it. */
+  iban?: string | undefined;
   /** The bank of a counterparty whose account is sealed. */
   bank?: string | undefined;
   /** How a debit went to another ledger. */
@@ -164,6 +169,11 @@ async function describe(client: Client, booking: Api['Booking'], proxies: Set<st
   const entry = { booking, sum: await loadSum(booking), kind, gift: instruction?.gift, purchase };
   const { counterparty, direction } = booking;
   if (counterparty === undefined) return entry;
+  if (booking.unsealed) {
+    const { kind: line, counterparty: customer, name, iban } = booking.unsealed;
+    const leaves = direction === 'debit' && line === 'payment' ? 'deposit' : undefined;
+    return { ...entry, booking: { ...withUnsealed(booking), counterparty: customer }, name, iban, leaves };
+  }
   if (next?.kind === 'direct-deposit') return { ...entry, ...(await describeDeposit(booking, counterparty)) };
   if (!proxies.has(counterparty)) {
     // A payee cannot read the transaction of a direct credit.
@@ -179,6 +189,7 @@ async function describe(client: Client, booking: Api['Booking'], proxies: Set<st
     ...entry,
     booking: { ...booking, remittance },
     name: nameInNote(booking),
+    iban: ibanInNote(booking),
     leaves: direction === 'debit' ? 'proxy' : undefined,
   };
 }
@@ -206,8 +217,8 @@ function titleOf({ kind: general, booking, sum }: Entry): string {
   return pair?.[booking.direction === 'credit' ? 0 : 1] ?? kind;
 }
 
-const partyOf = ({ bank, booking }: Entry): string =>
-  bank ? t.customerOf(bank) : accountText(booking.counterparty ?? '');
+const partyOf = ({ bank, iban, booking }: Entry): string =>
+  bank ? t.customerOf(bank) : (iban ?? accountText(booking.counterparty ?? ''));
 
 const signOf = ({ booking }: Entry) => (booking.direction === 'credit' ? '+' : '−');
 
@@ -324,6 +335,7 @@ function Details({ entry, onClose }: { entry: Entry; onClose: () => void }): JSX
             [words.transaction, <Text key="payment">{booking.payment}</Text>],
           ]}
         />
+        {entry.bank && <p class="muted small">{t.sealed}</p>}
         {gift && (
           <Button kind="secondary" block onClick={() => go(`gift/${gift}`)}>
             {t.claims}

@@ -73,6 +73,9 @@ export type Bank = Awaited<ReturnType<typeof bankAt>>;
 export async function startConsortium() {
   const base = await basePort();
   await syndic('testnet', 'up', `--dir=${directory}`, '--private=AB,CD', `--base-port=${base}`, '--no-payment');
+  // The first node is AB's. With that bank's key, it opens the lines of AB's own accounts, and still none of EF's.
+  await appendFile(join(directory, 'node-1', 'node.toml'), '\nsealing_keys = "../keys/AB-sealing.key"\n');
+  for (const command of ['stop', 'start']) await syndic('testnet', command, '1', `--dir=${directory}`);
   const local = (offset: number): string => `http://127.0.0.1:${base + offset}`;
   const [ab, cd, shared, sharedAb] = await Promise.all([
     bankAt('AB', join(directory, 'private-AB'), base + 120, local(124)),

@@ -5,6 +5,7 @@ import { csv, download } from '../../shared/files.ts';
 import { decimalText, type Unit } from '../../shared/format.ts';
 import { defineMessages } from '../../shared/i18n.ts';
 import { unitOf } from '../../shared/ledger.ts';
+import { withUnsealed } from '../../shared/unsealed.ts';
 import { statementWords } from '../statement-words.ts';
 import { collect } from './cache.ts';
 
@@ -108,7 +109,7 @@ export async function loadStatement(client: Client, account: string, period: Per
     for (const booking of page.bookings) {
       const bookings = within.get(booking.asset) ?? [];
       within.set(booking.asset, bookings);
-      if (Number(booking.time) < until) bookings.push(booking);
+      if (Number(booking.time) < until) bookings.push(withUnsealed(booking));
       else if (!later.has(booking.asset)) later.set(booking.asset, booking);
     }
     after = page.next;

@@ -4,6 +4,7 @@ import { count, date, dateTime, money, unitName } from '../../shared/format.ts';
 import { useLoad } from '../../shared/hooks.ts';
 import { common } from '../../shared/i18n.ts';
 import { Button, Field, Form, Notice, Stat, Text } from '../../shared/ui/index.ts';
+import { unsealedParty } from '../../shared/unsealed.ts';
 import { accountLabel } from '../data/names.ts';
 import {
   downloadStatement,
@@ -104,7 +105,12 @@ function Section({ section, isComplete, onComplete }: SectionProps): VNode {
           { head: w.kind, cell: ({ kind }) => kindName(kind) },
           {
             head: w.counterparty,
-            cell: ({ counterparty: other }) => other !== undefined && <AccountLink account={other} />,
+            cell: (booking) =>
+              booking.unsealed ? (
+                <Text>{unsealedParty(booking)}</Text>
+              ) : (
+                booking.counterparty !== undefined && <AccountLink account={booking.counterparty} />
+              ),
           },
           { head: w.reference, cell: referencesOf },
           {
