@@ -294,6 +294,24 @@ browserTest('cash, recovery and votes happen once, and only with a second office
     assert.equal(votes?.find(({ institution }) => institution === network.institution)?.approves, false);
   });
 
+  const [own, { account: on, signer }] = await Promise.all([
+    newAccount(),
+    newAccount({ institution: network.otherInstitution }),
+  ]);
+  const [expires, documents] = [BigInt(Date.now() + 90 * 86_400_000), 'a1'.repeat(32)];
+  const changes: sdk.KycInstruction[] = [
+    { type: 'Attest', account: on, level: 2, expires, documents },
+    { type: 'Consent', account: on, to: own.account, expires },
+    { type: 'Rely', account: own.account, on, documents },
+    { type: 'Revoke', account: on },
+  ];
+  await send(
+    changes.map((value) => ({ type: 'Kyc', value })),
+    [bankKey, signer, await operator(network.otherInstitution)],
+  );
+  await visit(page, '#/exceptions');
+  await see(page, `Adopted from ${on}. The other bank has revoked it.`);
+
   const screens = {
     overview: '待审批的申请',
     requests: '待处理',

@@ -1,4 +1,4 @@
-// Payments that need attention: money in the gateway's suspense account, open bundles, returns and refusals.
+// What needs attention: money in the gateway's suspense account, open bundles, returns, refusals and customer checks.
 import type { Api } from '@syndic/sdk';
 import { refusalText } from '../shared/errors.ts';
 import { dateTime, money } from '../shared/format.ts';
@@ -6,6 +6,7 @@ import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { Badge, Loaded, Notice, Row, Text } from '../shared/ui/index.ts';
+import { AdoptedChecks } from './adopted-checks.tsx';
 import { Money, NodeText, Section } from './parts.tsx';
 import { collect, DAY, useStaff } from './session.ts';
 
@@ -198,6 +199,7 @@ export function Exceptions() {
       <Bundles />
       <Payments title={t.returned} path="/v1/returned-payments" />
       <Payments title={t.refused} path="/v1/refused-payments" />
+      <AdoptedChecks />
     </>
   );
 }

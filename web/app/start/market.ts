@@ -52,12 +52,13 @@ async function conversion(cast: Cast, partner: Partner, { asset: currency, decim
   const present = lines.find((each) => each.currency === currency && each.counterparty === cast.bank);
   if (Number(present?.granted)) return [tariff];
   const [line, amount] = [{ currency, by: partner.bank, counterparty: cast.bank }, parseAmount('1000', decimals)];
-  return [
-    tariff,
-    settlement(
-      cast.protocol >= 6 ? { type: 'CreditLine', ...line, amount } : { type: 'Limit', ...line, creditLine: amount },
-    ),
-  ];
+  if (cast.protocol >= 6) return [tariff, settlement({ type: 'CreditLine', ...line, amount })];
+  // This instruction sets the net debit limit too, so it repeats the present one.
+  const { members } = present ? await ledger.get('/v1/settlement', { query: { currency } }) : { members: [] };
+  const own = members.find(({ institution }) => institution === partner.bank);
+  const limit = own?.bilaterals.find(({ counterparty }) => counterparty === cast.bank)?.net_debit;
+  const kept = limit === undefined ? {} : { netDebit: BigInt(limit) };
+  return [tariff, settlement({ type: 'Limit', ...line, ...kept, creditLine: amount })];
 }
 
 /** The tariff comes with the account, so one that the officers have ended does not come back. */

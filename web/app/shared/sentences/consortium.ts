@@ -53,9 +53,9 @@ export const CONSORTIUM: Templates = {
   ],
   'settlement-limit': [
     '{by} grants {counterparty} a credit line of {money credit_line currency}[, and pays it at most ' +
-      '{money net_debit currency} net in a cycle]',
+      '{money net_debit currency} net in a cycle]. This replaces both its credit line and its net debit limit',
     '{by} 给予 {counterparty} 授信额度 {money credit_line currency}[，每场对其净付款不超过 ' +
-      '{money net_debit currency}]',
+      '{money net_debit currency}]。原有的授信额度和净借记限额同时失效',
   ],
   'settlement-credit-line': [
     '{by} grants {counterparty} a credit line of {money amount currency}',
