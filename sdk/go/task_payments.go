@@ -118,11 +118,12 @@ func (c *Client) Pay(ctx context.Context, r PayRequest) (TaskResult, error) {
 			return verdict, verdict.RequireDone()
 		}
 	}
-	if !result.IsDone() || !routes.isOutbound(r.Payee) {
-		return result, result.RequireDone()
+	if result.IsDone() && routes.isOutbound(r.Payee) {
+		// The transfer follows the claim of the key. The error is that of the result.
+		result, _ = c.delivered(ctx, result, 1, routes.credited(r.Payee))
 	}
-	// The transfer follows the claim of the key.
-	return c.delivered(ctx, result, 1, routes.credited(r.Payee))
+	result.warn(routes.located[r.Payee])
+	return result, result.RequireDone()
 }
 
 const maxSplitParts = 32
@@ -222,6 +223,10 @@ func (c *Client) ReturnPayment(ctx context.Context, r ReturnPaymentRequest) (Tas
 	original := wire.PaymentReturnOriginal{
 		ID: id, Payer: record.Originator, Payee: r.Payee, Asset: record.Asset, Amount: record.Amount, Time: record.Time,
 	}
+	note, err := c.noteOfReason(ctx, r, original)
+	if err != nil {
+		return TaskResult{}, err
+	}
 	numbered := func(amount wire.Amount, sequence uint32) func(ledgerTime) []wire.Instruction {
 		return func(at ledgerTime) []wire.Instruction {
 			var action wire.PaymentReturnAction = wire.PaymentReturnActionReturn{Amount: amount, Sequence: sequence}
@@ -233,7 +238,15 @@ func (c *Client) ReturnPayment(ctx context.Context, r ReturnPaymentRequest) (Tas
 			if sequence > 0 && len(record.EndToEndID) <= maxLineIDSize {
 				named.EndToEndID = optional(record.EndToEndID)
 			}
-			return only(wire.InstructionPaymentReturn{Original: named, Action: action, Code: r.ReasonCode, Reason: r.Reason})
+			returned := wire.InstructionPaymentReturn{Original: named, Action: action, Code: r.ReasonCode}
+			if note == nil {
+				returned.Reason = r.Reason
+			}
+			// A fingerprint is public, so it has nothing of sealed words.
+			if note == nil || sequence == 0 {
+				return only(returned)
+			}
+			return []wire.Instruction{returned, note}
 		}
 	}
 	banks, err := c.readOtherBanks(ctx)

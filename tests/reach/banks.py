@@ -175,19 +175,23 @@ class Account:
     kind: str
     bank: str
     number: int
+    #: An Italian bank code, under which only its own bank can tell whose IBAN it has.
+    bank_code: str = ""
 
     @staticmethod
-    def unused(kind: str, bank: str) -> "Account":
-        return Account(kind, bank, (4000 if kind == SHARED else 3000) + next(NUMBERS))
+    def unused(kind: str, bank: str, bank_code: str = "") -> "Account":
+        return Account(kind, bank, (4000 if kind == SHARED else 3000) + next(NUMBERS), bank_code)
 
     def open(self, options: str = "") -> "Account":
         if self.kind == CORE:
-            record = {"account": str(self), "status": "open", "names": [self.name]}
+            record = {"account": self.iban if self.bank_code else str(self), "status": "open", "names": [self.name]}
             self.core.request("PUT", "accounts", json={"accounts": [record]}).raise_for_status()
             return self
         self.sign(f"account open {self} --holder {public_key(KEY)} {options}", key=self.operator)
         issuer = self.operator if self.kind == PRIVATE else "testnet/keys/AB.key"
         self.sign(f"asset mint DEM {FUNDS} --to {self}", key=issuer)
+        if self.bank_code:
+            self.sign(f"alias add {self} {self.iban}", key=self.operator)
         return self
 
     def __str__(self) -> str:
@@ -199,8 +203,10 @@ class Account:
 
     @property
     def iban(self) -> str:
-        rest = f"1{BANKS.index(self.bank) + 1:07}{self.number:010}"
-        return f"DE{check_digits(rest + 'DE')}{rest}"
+        country, rest = "DE", f"1{BANKS.index(self.bank) + 1:07}{self.number:010}"
+        if self.bank_code:
+            country, rest = "IT", f"X{self.bank_code.removeprefix('IT-')}11101CC{self.number * 7:010}"
+        return f"{country}{check_digits(rest + country)}{rest}"
 
     @property
     def core(self) -> Core:
@@ -246,8 +252,14 @@ class Account:
         return until(f"a payment of {amount} DEM at {self}", find)[0]
 
     def statement(self, form: str = "camt.053") -> str:
-        options = f"--from 2020-01-01 --format {form} --sealing-key testnet/keys/auditor.key"
+        options = f"--from 2020-01-01 --format {form}{f' --sealing-key {KEY}' if self.kind == SHARED else ''}"
         return compact(self.ask(f"statement {self} {options}"))
+
+
+def claim_bank_code(bank: str, code: str) -> None:
+    """A bank whose gateway resolves IBANs has them sent to it by their bank code."""
+    options = f"--key testnet/keys/{bank}.key --timeout {PATIENCE_SECONDS}"
+    run(f"syndic --node {url(100)} directory publish {bank} --bank-codes {code} {options}")
 
 
 @contextmanager

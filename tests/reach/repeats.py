@@ -1,12 +1,16 @@
 """What the table's cells leave out: stored files, files to several banks, and repeats whose payee is sealed."""
 
 import time
+from datetime import timedelta
 from pathlib import Path
 
 from banks import KEY, PRIVATE, SHARED, Account, public_key, run, until
 from demokit.accounts import account_id
-from demokit.steps import concurrently, require
+from demokit.steps import PATIENCE_SECONDS, concurrently, require
+from markers import plant
 from uses import STRUCTURED, TAX, UNSIGNED, mandate_commands, pain_001, pay, require_texts
+
+from syndic import Client, Key, TaskOutcome
 
 
 def customers(second_key: str) -> list[Account]:
@@ -49,8 +53,10 @@ def a_deposit_is_paid_once_and_only_to_its_first_payee() -> None:
     shop.await_gain(-5)
     bob.await_gain(2)
     require_texts(bob.statement(), "Corner Shop", "secret text")
-    require_texts(shop.statement("csv"), bob, "secret text")
-    require_texts(shop.ask(f"statement {shop} --from 2020-01-01 --format csv"), "to a customer of CD")
+    # A deposit is not sealed to its payer's key.
+    statement = f"statement {shop} --from 2020-01-01 --format csv"
+    require_texts(shop.ask(f"{statement} --sealing-key testnet/keys/auditor.key"), bob, "secret text")
+    require_texts(shop.ask(statement), "to a customer of CD")
     require_sealed(shop, "secret text", alice, bob, carol)
 
 
@@ -119,9 +125,27 @@ def a_declined_recall_leaves_nothing_to_do() -> None:
     sent, received = pay(alice, shop)
     alice.sign(f"recall {sent} --code DUPL")
     until("the recall", lambda: "from a customer of AB" in shop.ask(f"exceptions {shop}"))
-    shop.ask(f"exceptions {shop} --sealing-key testnet/keys/auditor.key", 0, f"from {alice}")
+    shop.ask(f"exceptions {shop} --sealing-key {KEY}", 0, f"from {alice}")
     shop.sign(f"interbank refuse {received}")
     shop.ask(f"exceptions {shop}", 0, "no exceptions")
+
+
+def a_reason_that_cannot_be_sealed_is_not_published_in_silence() -> None:
+    """A key that may only refund cannot attach a note. The same return with the account's key is a repeat."""
+    shop, alice = Account.unused(SHARED, "IJ").open(), Account.unused(PRIVATE, "AB").open()
+    shop.sign(f"restricted-key grant {shop} {public_key('refunds.key')} --allow refund --daily-limit '5 DEM' --for 1d")
+    payment = pay(alice, shop)[1]
+    options = {"payee": str(shop), "payment": payment, "amount": "1", "reason": "too much", "idempotency_key": "back"}
+    command = f"return {payment} 1 --reason 'too much' --idempotency-key {shop}/back"
+    shop.sign(command, 0, "every member can read it", "refunds.key")
+    with Client(shop.node) as client:
+        result = client.return_payment(**options, signers=Key.load(KEY), timeout=timedelta(seconds=PATIENCE_SECONDS))
+    require(result.outcome is TaskOutcome.ALREADY_DONE, str(result))
+    words = plant("return", shop, alice)
+    for saying in ("done:", "already done"):
+        shop.sign(f"return {payment} 2 --reason {words} --idempotency-key {shop}/more", 0, saying)
+    alice.await_gain(-5)
+    require_texts(alice.statement(), "too much", words)
 
 
 def an_open_deposit_is_pending() -> None:
@@ -148,5 +172,6 @@ CASES = [
     a_returned_order_is_not_called_paid,
     another_key_of_a_private_creditor_finds_its_collection,
     a_declined_recall_leaves_nothing_to_do,
+    a_reason_that_cannot_be_sealed_is_not_published_in_silence,
     a_pattern_cannot_take_over_an_alias_on_either_ledger,
 ]

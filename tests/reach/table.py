@@ -9,19 +9,24 @@ from functools import partial
 from itertools import product
 from typing import NamedTuple
 
+import markers
 import repeats
 import uses
-from banks import CHECKOUT, CORE, PRIVATE, SHARED, Account, running
+from banks import CHECKOUT, CORE, PRIVATE, SHARED, Account, claim_bank_code, running
 from demokit.steps import concurrently, require, say
 
 Action = Callable[[Account, Account], int]
-Place = tuple[str, str]
+#: A kind of account, its bank, and perhaps the bank code of its IBAN.
+Place = tuple[str, ...]
 
 PAYERS = [(SHARED, "IJ"), (PRIVATE, "AB"), (CORE, "EF")]
 PAYEES = [(SHARED, "IJ"), (PRIVATE, "CD"), (CORE, "GH")]
 PAIRS = list(product(PAYERS, PAYEES))
 #: Shared accounts at banks with gateways, including the other party's own. They pay and return in both directions.
 NEIGHBOURS = [((PRIVATE, "AB"), (SHARED, "AB")), ((PRIVATE, "AB"), (SHARED, "CD")), ((CORE, "EF"), (SHARED, "EF"))]
+
+#: Payees whose IBAN follows no published pattern.
+ITALIANS = [(PRIVATE, "CD", "IT-05428"), (CORE, "GH", "IT-03069")]
 
 
 class Use(NamedTuple):
@@ -73,6 +78,7 @@ def run_cell(action: Action, pair: tuple[Place, Place], gains: dict[Account, int
     for account, gain in ((payee, amount), (payer, 0 if action is uses.voucher else -amount)):
         account.await_gain(gain)
         gains[account] = gain
+        markers.await_arrival(account)
 
 
 def run_cases(wanted: str) -> None:
@@ -81,6 +87,7 @@ def run_cases(wanted: str) -> None:
         actions = {"yes": use.action} | ({"no": use.refusal} if use.refusal else {})
         cells += [(actions[cell], pair) for pair, cell in zip(PAIRS, use.cells.split(), strict=True) if cell != "-"]
     cells += [(uses.partial_return, pair) for one, other in NEIGHBOURS for pair in ((one, other), (other, one))]
+    cells += [(uses.by_foreign_iban, pair) for pair in product(PAYERS, ITALIANS)]
     gains: dict[Account, int] = {}
     cases: dict[str, Callable[[], None]] = {case.__name__: case for case in repeats.CASES}
     for action, pair in cells:
@@ -99,6 +106,7 @@ def run_cases(wanted: str) -> None:
     # Anything that was booked twice, or for another case's account, shows now.
     for account, gain in gains.items():
         require(account.gain() == gain, f"{account} has gained {account.gain()} DEM instead of {gain}")
+    markers.check_third_members()
     if not wanted:
         repeats.an_open_deposit_is_pending()
     say(f"{len(results)} cases passed")
@@ -108,4 +116,5 @@ if __name__ == "__main__":
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     check_manual()
     with running():
+        concurrently(lambda place: claim_bank_code(*place[1:]), ITALIANS)
         run_cases(" ".join(sys.argv[1:]))

@@ -12,6 +12,7 @@ from blake3 import blake3
 from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey, X25519PublicKey
 from cryptography.hazmat.primitives.ciphers.aead import ChaCha20Poly1305
 from demokit.steps import PATIENCE_SECONDS, Json, require
+from markers import plant
 
 from syndic import AccountId, Key, codec, wire
 from syndic._crypto import digest
@@ -91,15 +92,17 @@ def sealed_pull(shop: Account, customer: Account, amount: int, request: str, tra
     return {"kind": "direct-message", "payer": str(shop), "payee": address["account"], **terms}
 
 
-def pull(shop: Account, customer: Account, code: Key, amount: int) -> tuple[str, Json]:
+def pull(shop: Account, customer: Account, code: Key, amount: int, is_paid: bool = False) -> tuple[str, Json]:
     """Makes a request, and returns it with the instruction that asks the customer's bank to pay it."""
     terms = {"asset": "DEM", "amount": str(amount * 100), "time_until": str(int(time.time() * 1000) + LASTS)}
     request = act(shop, {"kind": "request-create", "to": str(shop), "count": "1", **terms})
-    content = {"reader": "00" * 32, "ciphertext": json.dumps({"request": request}).encode().hex()}
+    details = {"request": request, "payee_name": plant("shop", shop, customer, is_paid)}
+    content = {"reader": "00" * 32, "ciphertext": json.dumps(details).encode().hex()}
     note = {"commitment": "00" * 32, "envelopes": [content]}
     attach = {"kind": "sealed-attach", "payer": str(customer), "payee": str(shop), "note": note}
     notes = [attach] if customer.kind == PRIVATE else []
-    transfer = sign(customer, code, movement("transfer", customer, shop, amount), *notes)
+    sale = {"remittance": plant("sale", shop, customer, is_paid)}
+    transfer = sign(customer, code, movement("transfer", customer, shop, amount) | sale, *notes)
     if shop.kind != PRIVATE:
         return request, sealed_pull(shop, customer, amount, request, transfer)
     shop.ask(f"payee add {customer} --from {shop} --timeout {PATIENCE_SECONDS}")

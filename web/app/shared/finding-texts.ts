@@ -86,6 +86,10 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
       `${value('account')} is the settlement account of bank ${value('bank')}. The money goes to the bank, not to any of its customers.`,
       'To pay a customer, refund their payment or ask for their account number.',
     ],
+    public_words: (value) => [
+      `The reason concerns a customer of bank ${value('bank')}, and every member bank can read it.`,
+      'Leave names and other personal details out of it.',
+    ],
     condition_on_settlement_account: (value) => [
       `These terms wait for a payment to or from ${value('account')}, the settlement account of bank ${value('bank')}. On this network, a payment of one of that bank’s customers counts too, even if it is returned.`,
       'Ask for terms with another account.',
@@ -113,7 +117,8 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
     ],
     payee_unknown: (value) => [
       `${value('payee')} does not name one account of this network.`,
-      'Check it, or ask for the account number.',
+      'Check it, or ask for the account number. A correct IBAN is not found if its bank has not claimed its bank ' +
+        'code, if that bank’s gateway is older and cannot tell its branches apart, or while your bank’s gateway is down.',
     ],
     return_of_pay_out: (value) => [
       `This payment is the debit of the pay-out ${value('case')}, which the bank’s staff have begun to handle.`,
@@ -186,6 +191,10 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
       `${value('account')} 是 ${value('bank')} 银行的结算账户，款项归该银行所有，不会转给其客户。`,
       '如需付给客户，请对原付款退款或索取其账号。',
     ],
+    public_words: (value) => [
+      `该原因涉及 ${value('bank')} 银行的客户，所有成员银行都能看到。`,
+      '请勿填写姓名等个人信息。',
+    ],
     condition_on_settlement_account: (value) => [
       `该条款等待的付款涉及 ${value('bank')} 银行的结算账户 ${value('account')}。在本网络上，该行客户的收付款也会被计入，即使随后被退回。`,
       '请改用其他账户。',
@@ -211,7 +220,10 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
       `${value('account')} 不在本账本上，且 ${value('bank')} 银行不接收他行转入的 ${value('asset')}。`,
       '请核对账号，或改用其他币种。',
     ],
-    payee_unknown: (value) => [`无法通过 ${value('payee')} 确定本网络中的账户。`, '请核对，或改用账号。'],
+    payee_unknown: (value) => [
+      `无法通过 ${value('payee')} 确定本网络中的账户。`,
+      '请核对，或改用账号。IBAN 无误时，可能是对方银行尚未登记其银行代码、其网关版本较旧而无法区分分行，或本行网关暂无响应。',
+    ],
     return_of_pay_out: (value) => [
       `这笔款项是提现 ${value('case')} 的扣款，银行员工已着手处理。`,
       '如仍未付给客户，请在工作台的“工单”中退回。',

@@ -20,6 +20,8 @@ const (
 	// minBodySize is the shortest body, whose length says nothing about most names and texts.
 	minBodySize = 512
 	lengthSize  = 2
+	// wordsSize is the longest reason of a return.
+	wordsSize = 140
 )
 
 // Key is a public X25519 key, or a symmetric secret.
@@ -50,16 +52,39 @@ func Seal(chain wire.ChainID, sender wire.AccountID, line []byte, readers []Key,
 	if err != nil {
 		return wire.DirectSealedLine{}, err
 	}
-	note := wire.SealedNote{Commitment: wire.Hash("syndic 2026 interbank note v1", key[:])}
+	note, err := sealNote(context, key, nil, readers)
+	return wire.DirectSealedLine{Note: note, Body: body}, err
+}
+
+// Words returns the note that follows a return, with its reason for the customer's bank. The key must be random.
+func Words(chain wire.ChainID, author wire.AccountID, words string, readers []Key, key Key) (wire.Instruction, error) {
+	if len(words) > wordsSize {
+		return nil, fmt.Errorf("the reason is longer than %d bytes", wordsSize)
+	}
+	account, err := wire.Encode(author)
+	if err != nil {
+		return nil, err
+	}
+	payload := make([]byte, lengthSize+wordsSize)
+	binary.LittleEndian.PutUint16(payload, uint16(len(words)))
+	copy(payload[lengthSize:], words)
+	note, err := sealNote(slices.Concat(Blob("direct words"), chain[:], account), key, payload, readers)
+	return wire.InstructionSealed{Value: wire.SealedInstructionAttach{Payer: author, Payee: author, Note: note}}, err
+}
+
+// sealNote seals a key and a payload for each reader.
+func sealNote(context []byte, key Key, payload []byte, readers []Key) (wire.SealedNote, error) {
+	plaintext := slices.Concat(key[:], payload)
+	note := wire.SealedNote{Commitment: wire.Hash("syndic 2026 interbank note v1", plaintext)}
 	sorted := slices.SortedFunc(slices.Values(readers), func(a, b Key) int { return bytes.Compare(a[:], b[:]) })
 	for _, reader := range slices.Compact(sorted) {
-		ciphertext, err := sealTo(reader, Hash(key, reader[:], Blob(context), key[:]), context, key[:])
+		ciphertext, err := sealTo(reader, Hash(key, reader[:], Blob(context), plaintext), context, plaintext)
 		if err != nil {
-			return wire.DirectSealedLine{}, fmt.Errorf("cannot seal to the key %x: %w", reader, err)
+			return wire.SealedNote{}, fmt.Errorf("cannot seal to the key %x: %w", reader, err)
 		}
 		note.Envelopes = append(note.Envelopes, wire.SealedEnvelope{Reader: reader, Ciphertext: ciphertext})
 	}
-	return wire.DirectSealedLine{Note: note, Body: body}, nil
+	return note, nil
 }
 
 // pad returns the content's length, the content and zeros, so that the size of the ciphertext is a power of two.

@@ -11,12 +11,13 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes as join } from '@noble/hashes/utils.js';
 import { fromHex, hash, randomBytes, toHex, utf8 } from '../bytes.js';
 import { bytes, encode, invalid, text } from '../codec.js';
-import type { DirectSealedLine, SealedEnvelope } from '../generated/types.js';
+import type { DirectSealedLine, Instruction, SealedEnvelope } from '../generated/types.js';
 import { account, digest, publicKey } from '../well-known.js';
 import { type InterbankLine, encodeLine } from './line.js';
 
 const BODY_BYTES_MIN = 512;
 const TAG_BYTES = 16;
+const WORDS_BYTES_MAX = 140;
 const NOTHING = /* @__PURE__ */ new Uint8Array();
 
 export interface SealOptions {
@@ -58,10 +59,10 @@ function sharedSecret(ephemeral: Uint8Array, reader: Uint8Array): Uint8Array {
   }
 }
 
-function envelope(reader: Uint8Array, lineKey: Uint8Array, context: Uint8Array): SealedEnvelope {
+function envelope(reader: Uint8Array, lineKey: Uint8Array, context: Uint8Array, plaintext = lineKey): SealedEnvelope {
   const kem = labeled('KEM', 0x20);
   const hpke = labeled('HPKE', 0x20, 1, 3);
-  const material = blake3(join(reader, withLength(context), lineKey), { key: lineKey });
+  const material = blake3(join(reader, withLength(context), plaintext), { key: lineKey });
   const ephemeral = kem.expand(kem.extract('dkp_prk', material), 'sk', NOTHING);
   const encapsulated = x25519.getPublicKey(ephemeral);
   const agreed = kem.extract('eae_prk', sharedSecret(ephemeral, reader));
@@ -70,7 +71,29 @@ function envelope(reader: Uint8Array, lineKey: Uint8Array, context: Uint8Array):
   const schedule = join(Uint8Array.of(0), hpke.extract('psk_id_hash', NOTHING), info);
   const nonce = hpke.expand(key, 'base_nonce', schedule, 12);
   const cipher = chacha20poly1305(hpke.expand(key, 'key', schedule), nonce, context);
-  return { reader, ciphertext: join(encapsulated, cipher.encrypt(lineKey)) };
+  return { reader, ciphertext: join(encapsulated, cipher.encrypt(plaintext)) };
+}
+
+/** The note that follows a return, with its reason for the customer's bank. */
+export function sealWords(
+  chain: string,
+  author: string,
+  words: string,
+  readers: readonly string[],
+  key: Uint8Array = randomBytes(32),
+): Instruction {
+  encode(text(WORDS_BYTES_MAX), words);
+  const context = join(encode(text(16), 'direct words'), encode(digest, chain), encode(account, author));
+  const content = utf8(words);
+  const plaintext = join(
+    key,
+    Uint8Array.of(content.length, 0),
+    content,
+    new Uint8Array(WORDS_BYTES_MAX - content.length),
+  );
+  const envelopes = [...new Set(readers)].sort().map((reader) => envelope(fromHex(reader), key, context, plaintext));
+  const note = { commitment: toHex(hash('syndic 2026 interbank note v1', plaintext)), envelopes };
+  return { type: 'Sealed', value: { type: 'Attach', payer: author, payee: author, note } };
 }
 
 /** `readers` are sealing keys in hexadecimal, such as those of a payee's `deposit` address. */

@@ -3,11 +3,13 @@
 import type { Api } from '../api.js';
 import { invalid } from '../codec.js';
 import { MissingHistoryError } from '../errors.js';
-import type { PaymentReturnAction } from '../generated/types.js';
+import type { Instruction, PaymentReturnAction, PaymentReturnOriginal } from '../generated/types.js';
+import { sealWords } from '../interbank/sealing.js';
 import { delivered, proxiesOf } from './other-banks.js';
 import { pages } from './pages.js';
 import type { ReturnPaymentRequest } from './requests.js';
 import type { TaskResult } from './result.js';
+import { findingsOf } from './review.js';
 import { type Build, type Ledger, Task } from './task.js';
 
 /** How many partial returns of one payment the task can follow. */
@@ -53,6 +55,17 @@ async function restOf(
   return [rest, count];
 }
 
+/** The note that has the reason under seal, if the review asks for one. The node does not see the words. */
+async function noteOf(task: Task, original: PaymentReturnOriginal, reason: string): Promise<Instruction[]> {
+  if (!reason) return [];
+  const action = { type: 'Return', amount: original.amount, sequence: 1 } as const;
+  const findings = await findingsOf(task, {
+    instructions: [{ type: 'PaymentReturn', original, action, code: '', reason: '-' }],
+  });
+  const readers = findings.find(({ code }) => code === 'public_words')?.values['readers'];
+  return readers ? [sealWords((await task.status()).chain, original.payee, reason, readers.split(','))] : [];
+}
+
 export async function returnPayment(ledger: Ledger, request: ReturnPaymentRequest): Promise<TaskResult> {
   const task = new Task(ledger, 'returnPayment', request, 'payee payment amount? reasonCode? reason?');
   const { payee, reasonCode: code = '', reason = '' } = request;
@@ -66,6 +79,7 @@ export async function returnPayment(ledger: Ledger, request: ReturnPaymentReques
   const [left, count] = await restOf(ledger, record, request.signal).catch(() => [0n, 0] as const);
   const { end_to_end_id: endToEndId } = record;
   const fits = endToEndId && new TextEncoder().encode(endToEndId).length <= END_TO_END_ID_BYTES_MAX;
+  const note = await noteOf(task, original, reason);
   let units = stated ?? (left > 0n ? left : original.amount);
   for (let attempt = count + 1; ;) {
     const build: Build = ({ protocol }, isFingerprint) => {
@@ -76,7 +90,9 @@ export async function returnPayment(ledger: Ledger, request: ReturnPaymentReques
           : { type: 'Return', amount, sequence };
       // Fingerprints are stored, and have never had the end-to-end id.
       const named = fits && !isFingerprint ? { ...original, endToEndId } : original;
-      return [{ type: 'PaymentReturn', original: named, action, code, reason }];
+      const returned = { type: 'PaymentReturn', original: named, action, code } as const;
+      // A fingerprint is public, so it has nothing of sealed words.
+      return [{ ...returned, reason: note.length > 0 ? '' : reason }, ...(isFingerprint ? [] : note)];
     };
     const result = await task.claimWithFingerprint(payee, build, 'before');
     if (result.code === 'return_repeated' && attempt < SEQUENCE_MAX) {

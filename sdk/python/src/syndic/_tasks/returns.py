@@ -1,6 +1,7 @@
 """Finds a payment that an account received, and returns it."""
 
 import re
+import secrets
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from decimal import Decimal
@@ -12,6 +13,7 @@ from syndic._identifiers import AccountId
 from syndic._session import Moment, Pages, Session
 from syndic._tasks import other_banks, values
 from syndic._tasks.call import Call
+from syndic._tasks.sealing import sealed_words
 from syndic.errors import IncompleteHistoryError, SyndicError
 from syndic.tasks import TaskResult
 
@@ -75,6 +77,19 @@ async def _rest(session: Session, payee: AccountId, record: _Record) -> tuple[in
     return max(rest, 0), count
 
 
+async def _note_of(call: Call, original: wire.PaymentReturnOriginal, reason: str) -> list[wire.Instruction]:
+    """The note that has the reason under seal, if the review asks for one. The node does not see the words."""
+    if not reason:
+        return []
+    action = wire.PaymentReturnActionReturn(amount=original.amount, sequence=1)
+    probe = wire.PaymentReturnInstruction(original=original, action=action, code="", reason="-")
+    for finding in await call.findings([wire.InstructionPaymentReturn(probe)]):
+        if finding.code == "public_words" and (readers := finding.values.get("readers")):
+            chain = bytes.fromhex(await call.session.chain())
+            return [sealed_words(chain, original.payee, reason, readers.split(","), secrets.token_bytes(32))]
+    return []
+
+
 async def return_payment(
     call: Call, payee: AccountId, payment: str, amount: str | Decimal | None, code: str, reason: str
 ) -> TaskResult:
@@ -93,6 +108,7 @@ async def return_payment(
         time=record.time,
     )
     reference = record.end_to_end_id if len((record.end_to_end_id or "").encode()) <= END_TO_END_ID_BYTES_MAX else None
+    note = await _note_of(call, original, reason)
 
     def build(units: int, sequence: int, moment: Moment) -> list[wire.Instruction]:
         action: wire.PaymentReturnAction = wire.PaymentReturnActionReturn(amount=units, sequence=sequence)
@@ -100,8 +116,9 @@ async def return_payment(
             action = wire.PaymentReturnActionReturnPart(part=int(part), amount=units, sequence=sequence)
         # Fingerprints, whose number is 0, are stored and have never had the end-to-end id.
         named = replace(original, end_to_end_id=reference) if sequence else original
-        fields = wire.PaymentReturnInstruction(original=named, action=action, code=code, reason=reason)
-        return [wire.InstructionPaymentReturn(fields)]
+        fields = wire.PaymentReturnInstruction(original=named, action=action, code=code, reason="" if note else reason)
+        # A fingerprint is public, so it has nothing of sealed words.
+        return [wire.InstructionPaymentReturn(fields), *(note if sequence else [])]
 
     is_proxy = await other_banks.proxies(call.session, [original.payer])
     rest, count = record.amount, 0

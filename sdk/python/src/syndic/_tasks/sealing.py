@@ -27,6 +27,7 @@ PULL_LASTS_MS = DAY_MS
 #: The shortest body, whose length says nothing about most names and texts.
 BODY_BYTES_MIN = 512
 TAG_BYTES = 16
+WORDS_BYTES_MAX = 140
 
 _TEXT = codec.Text(560)
 _BLOB = codec.Bytes(8192)
@@ -109,13 +110,23 @@ def _padded(line: bytes) -> bytes:
     return framed.ljust(size - TAG_BYTES, b"\0")
 
 
-def _envelope(reader: bytes, key: bytes, context: bytes) -> wire.SealedEnvelope:
-    seed = _keyed(key, reader, _BLOB.encode(context), key)
+def _envelope(reader: bytes, key: bytes, context: bytes, payload: bytes = b"") -> wire.SealedEnvelope:
+    seed = _keyed(key, reader, _BLOB.encode(context), key, payload)
     try:
-        ciphertext = _hpke.seal(reader, key, info=b"syndic sealed 1", aad=context, seed=seed)
+        ciphertext = _hpke.seal(reader, key + payload, info=b"syndic sealed 1", aad=context, seed=seed)
     except ValueError:
         raise ValueError(f"nothing can be sealed to the key {reader.hex()}, which the bank has published") from None
     return wire.SealedEnvelope(reader=reader, ciphertext=ciphertext)
+
+
+def sealed_words(chain: bytes, author: AccountId, words: str, readers: Sequence[str], key: bytes) -> wire.Instruction:
+    """The note that follows a return, with its reason for the customer's bank. `key` is 32 random bytes."""
+    codec.Text(WORDS_BYTES_MAX).encode(words)
+    context = _TEXT.encode("direct words") + chain + ACCOUNT_ID.encode(author)
+    payload = len(words.encode()).to_bytes(2, "little") + words.encode().ljust(WORDS_BYTES_MAX, b"\0")
+    envelopes = tuple(_envelope(bytes.fromhex(reader), key, context, payload) for reader in sorted(set(readers)))
+    note = wire.SealedNote(commitment=digest("interbank note", key + payload), envelopes=envelopes)
+    return wire.InstructionSealed(wire.SealedInstructionAttach(payer=author, payee=author, note=note))
 
 
 @dataclass(frozen=True)

@@ -2,16 +2,19 @@ package org.syndic;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.syndic.task.TaskResult;
 import org.syndic.wire.AccountId;
 import org.syndic.wire.Amount;
 import org.syndic.wire.AssetCode;
+import org.syndic.wire.Bytes;
 import org.syndic.wire.Digest;
 import org.syndic.wire.Wire;
 
@@ -88,23 +91,25 @@ public final class ReturnPaymentRequest extends TaskRequest<ReturnPaymentRequest
                         .filter(own -> own.getBytes(StandardCharsets.UTF_8).length <= END_TO_END_ID_BYTES_MAX));
         Amount stated = amount == null ? Amount.ZERO : task.amount("amount", amount, found.asset());
         boolean namesPart = found.isRepeat() && id.group(3) != null && task.protocol() >= 4;
+        Optional<Wire.Instruction> note = reason.flatMap(words -> note(task, original, words));
         BiFunction<Amount, Integer, List<Wire.Instruction>> instructions = (returned, sequence) -> {
             Wire.PaymentReturnAction action = namesPart
                     ? new Wire.PaymentReturnAction.ReturnPart(Integer.parseInt(id.group(3)), returned, sequence)
                     : new Wire.PaymentReturnAction.Return(returned, sequence);
-            return List.of(new Wire.Instruction.PaymentReturn(new Wire.PaymentReturnInstruction(
-                    sequence == 0 ? original : named, action, reasonCode.orElse(""), reason.orElse(""))));
+            Wire.Instruction own = new Wire.Instruction.PaymentReturn(new Wire.PaymentReturnInstruction(
+                    sequence == 0 ? original : named, action, reasonCode.orElse(""),
+                    note.isPresent() ? "" : reason.orElse("")));
+            // A fingerprint is public, so it has nothing of sealed words.
+            return sequence == 0 || note.isEmpty() ? List.of(own) : List.of(own, note.get());
         };
         boolean isProxy = task.otherBanks().isProxy(original.payer());
-        List<Wire.Instruction> unvarying = instructions.apply(stated, 0);
+        List<Wire.Instruction> fixed = instructions.apply(stated, 0);
         List<PaymentRecord> earlier = knownReturns(task.context(), found);
         Amount left = rest(found, earlier);
-        Amount all = left.equals(Amount.ZERO) ? found.amount() : left;
-        Amount units = amount == null ? all : stated;
+        Amount units = amount != null ? stated : left.equals(Amount.ZERO) ? found.amount() : left;
         int sequence = earlier.size() + 1;
         while (true) {
-            List<Wire.Instruction> attempt = instructions.apply(units, sequence);
-            var result = task.runReviewedAs(new Wire.Actor.Account(payee), unvarying, attempt);
+            var result = task.runReviewedAs(new Wire.Actor.Account(payee), fixed, instructions.apply(units, sequence));
             String code = result.code().orElse("");
             // Another return has taken the number.
             if ("return_repeated".equals(code) && sequence < SEQUENCE_MAX) {
@@ -120,6 +125,25 @@ public final class ReturnPaymentRequest extends TaskRequest<ReturnPaymentRequest
                 return isProxy ? task.otherBanks().delivered(result, 2, original.payer()) : result;
             }
         }
+    }
+
+    /** Returns the note that has the reason under seal, if the review asks for one. The node does not see the words. */
+    private static Optional<Wire.Instruction> note(Task task, Wire.PaymentReturnOriginal original, String words) {
+        var action = new Wire.PaymentReturnAction.Return(original.amount(), 1);
+        // Encoding refuses a reason that no return can have.
+        new Wire.PaymentReturnInstruction(original, action, "", words).encode();
+        Wire.Instruction probe =
+                new Wire.Instruction.PaymentReturn(new Wire.PaymentReturnInstruction(original, action, "", "-"));
+        return task.reviews().findings(task.reviewRequest(false).instructions(List.of(probe))).stream()
+                .filter(finding -> "public_words".equals(finding.code()) && finding.values().containsKey("readers"))
+                .findFirst().map(finding -> {
+                    List<Bytes> readers =
+                            Stream.of(finding.values().get("readers").split(",")).map(Bytes::fromHex).toList();
+                    byte[] key = new byte[32];
+                    new SecureRandom().nextBytes(key);
+                    Digest chain = task.context().clock().read(task.context().transport()).chain();
+                    return Sealing.words(chain, original.payee(), words, readers, Bytes.of(key));
+                });
     }
 
     /** Returns the returns and refunds of a payment in the node's history. */

@@ -13,6 +13,7 @@ import org.bouncycastle.crypto.params.AEADParameters;
 import org.bouncycastle.crypto.params.Blake3Parameters;
 import org.bouncycastle.crypto.params.KeyParameter;
 import org.bouncycastle.util.Arrays;
+import org.syndic.wire.AccountId;
 import org.syndic.wire.Bytes;
 import org.syndic.wire.Digest;
 import org.syndic.wire.Encodable;
@@ -28,6 +29,7 @@ final class Sealing {
     private static final int KEY_BYTES = 32;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 16;
+    private static final int WORDS_BYTES_MAX = 140;
     /** The shortest body, whose length says nothing about most names and texts. */
     private static final int BODY_BYTES_MIN = 512;
 
@@ -35,19 +37,32 @@ final class Sealing {
 
     /** Seals a line for each reader. It opens only with the same context, and only the sender may know the seed. */
     static Wire.DirectSealedLine seal(Bytes context, Bytes line, List<Bytes> readers, Bytes seed) {
-        if (readers.isEmpty() || readers.stream().anyMatch(reader -> reader.length() != KEY_BYTES)) {
-            throw new NoResponseException("the response has no valid sealing key of the payee's bank");
-        }
         // The nonce is fixed, so the key must depend on everything that it encrypts.
         Bytes key = keyedHash(seed, blob(context), blob(line));
         try {
-            List<Wire.SealedEnvelope> envelopes =
-                    readers.stream().distinct().sorted().map(reader -> envelope(reader, key, context)).toList();
-            var note = new Wire.SealedNote(new Digest(deriveKey("interbank note", Hash.raw(key))), envelopes);
-            return new Wire.DirectSealedLine(note, encrypt(key, context, pad(line)));
+            return new Wire.DirectSealedLine(note(context, key, key, readers), encrypt(key, context, pad(line)));
         } catch (InvalidCipherTextException e) {
             throw new SyndicException("cannot encrypt the payment", e);
         }
+    }
+
+    /** Returns the note that follows a return, with its reason for the customer's bank. The key must be random. */
+    static Wire.Instruction words(Digest chain, AccountId author, String words, List<Bytes> readers, Bytes key) {
+        byte[] text = words.getBytes(StandardCharsets.UTF_8);
+        byte[] plaintext = ByteBuffer.allocate(KEY_BYTES + Short.BYTES + WORDS_BYTES_MAX).order(ByteOrder.LITTLE_ENDIAN)
+                .put(key.toByteArray()).putShort((short) text.length).put(text).array();
+        var note = note(encode(Hash.text("direct words"), chain, author), key, Bytes.of(plaintext), readers);
+        return new Wire.Instruction.Sealed(new Wire.SealedInstruction.Attach(author, author, note));
+    }
+
+    /** The plaintext begins with the key. */
+    private static Wire.SealedNote note(Bytes context, Bytes key, Bytes plaintext, List<Bytes> readers) {
+        if (readers.isEmpty() || readers.stream().anyMatch(reader -> reader.length() != KEY_BYTES)) {
+            throw new NoResponseException("the response has no valid sealing key of the payee's bank");
+        }
+        List<Wire.SealedEnvelope> envelopes =
+                readers.stream().distinct().sorted().map(reader -> envelope(reader, key, plaintext, context)).toList();
+        return new Wire.SealedNote(new Digest(deriveKey("interbank note", Hash.raw(plaintext))), envelopes);
     }
 
     /** Returns BLAKE3 in keyed mode of the concatenated encodings. */
@@ -79,13 +94,13 @@ final class Sealing {
     }
 
     /** The ephemeral key follows from the content key, so that each reader can check the envelopes of the others. */
-    private static Wire.SealedEnvelope envelope(Bytes reader, Bytes key, Bytes context) {
+    private static Wire.SealedEnvelope envelope(Bytes reader, Bytes key, Bytes plaintext, Bytes context) {
         var hpke = new HPKE(HPKE.mode_base, HPKE.kem_X25519_SHA256, HPKE.kdf_HKDF_SHA256, HPKE.aead_CHACHA20_POLY1305);
-        Bytes material = keyedHash(key, Hash.raw(reader), blob(context), Hash.raw(key));
+        Bytes material = keyedHash(key, Hash.raw(reader), blob(context), Hash.raw(plaintext));
         try {
             var sender = hpke.setupBaseS(
                     hpke.deserializePublicKey(reader.toByteArray()), INFO, hpke.deriveKeyPair(material.toByteArray()));
-            byte[] ciphertext = sender.seal(context.toByteArray(), key.toByteArray());
+            byte[] ciphertext = sender.seal(context.toByteArray(), plaintext.toByteArray());
             return new Wire.SealedEnvelope(reader, Bytes.of(Arrays.concatenate(sender.getEncapsulation(), ciphertext)));
         } catch (InvalidCipherTextException | IllegalStateException e) {
             // For example, a point of low order.
