@@ -60,7 +60,7 @@ type PayeeLocation struct {
 	TakesDetails bool `json:"takes_details"`
 	// TakesPulls says whether its mandates are on its bank's private ledger, from which [Client.Collect] pulls.
 	TakesPulls bool `json:"takes_pulls"`
-	// Finding has the reason for RouteUnreachable.
+	// Finding has the reason for RouteUnreachable, and for RouteDeposit the warning that a payment's ids are public.
 	Finding *Finding `json:"finding"`
 }
 

@@ -171,11 +171,12 @@ func TestADepositHasTheOutcomeThatItsBankGives(t *testing.T) {
 		answers       answers
 		want, message string
 	}{
-		{answers{receipt(nil, appliedFields), outbound(t, settlement, "settled")}, "done/", "applied"},
-		{answers{dryRun(codeKeyRepeated, ""), first, returned}, "returned/AC01 payment_returned", "ask for the number"},
+		{answers{receipt(nil, appliedFields), outbound(t, settlement, "settled")}, "done/ ids_are_public", "applied"},
+		{answers{dryRun(codeKeyRepeated, ""), first, returned}, "returned/AC01 ids_are_public payment_returned", "ask for the number"},
 		{answers{dryRun(codeKeyConflict, "")}, "key_conflict/idempotency_key_conflict", "other signers"},
 	} {
-		start := answers{dem, located(location(bob, RouteDeposit, depositFields)), statusAt(testNow), reviewed()}
+		warned := depositFields + `,"finding":{"code":"ids_are_public","severity":"warning"}`
+		start := answers{dem, located(location(bob, RouteDeposit, warned)), statusAt(testNow), reviewed()}
 		result, _ := reviewing(t, append(start, c.answers...)...).Pay(t.Context(), payRequest())
 		if got := describeResult(result); got != c.want || !strings.Contains(result.Message, c.message) {
 			t.Errorf("got %s: %s", got, result.Message)

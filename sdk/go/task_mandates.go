@@ -109,6 +109,7 @@ func (c *Client) Collect(ctx context.Context, r CollectRequest) (TaskResult, err
 		if err != nil {
 			return TaskResult{}, err
 		}
+		result.warn(located[0])
 		return result, result.RequireDone()
 	}
 	build := func(ledgerTime) []wire.Instruction { return onMandate(r.Payer, r.Creditor, r.Reference, collect) }

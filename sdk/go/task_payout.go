@@ -121,6 +121,11 @@ func (c *Client) PayOut(ctx context.Context, r PayOutRequest) (PayoutResult, err
 		}
 	}
 	c.deliverLines(ctx, r, filter(items, func(item payoutItem) bool { return routes.isOutbound(item.payee) }))
+	for _, item := range items {
+		if item.result.warn(routes.located[item.payee]) {
+			break
+		}
+	}
 	result.Outcome = outcomeOfLines(result.Lines)
 	return result, result.RequireDone()
 }

@@ -70,6 +70,16 @@ func (r routes) credited(payee wire.AccountID) wire.AccountID {
 	return payee
 }
 
+// warn puts the node's warning about public ids first among the findings of a deposit or a pull, unless it was not
+// made. It reports whether it did.
+func (r *TaskResult) warn(location PayeeLocation) bool {
+	if location.Route != RouteDeposit || location.Finding == nil || r.Outcome == TaskRefused || r.Outcome == TaskKeyConflict {
+		return false
+	}
+	r.Findings = append([]Finding{*location.Finding}, r.Findings...)
+	return true
+}
+
 // partyNames are the optional names of a payment between banks.
 type partyNames struct{ payer, payee string }
 

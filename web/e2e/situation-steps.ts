@@ -186,7 +186,7 @@ const STEPS: Record<string, (cast: Cast, amount: string) => Promise<Observation[
   'payment-to-settlement-account': async (cast, amount) => [
     await pay(cast, 'settlement-account', { payer: cast.firm, payee: cast.settlement, amount }),
   ],
-  'pay-private-customer': async (cast, amount) => {
+  'wallet-pays-private-customer': async (cast, amount) => {
     const { account: payee, label: name } = cast.customer;
     return [await pay(cast, 'private-customer', { payer: cast.shop, payee, amount, name })];
   },

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { accountId, type Client } from '@syndic/sdk';
 import { setLanguage } from '../app/shared/i18n.ts';
+import { carriedIban } from '../app/shared/ibans.ts';
 import { accountOf } from '../app/treasury/file/accounts.ts';
 import { identifiedOrders } from '../app/treasury/file/identities.ts';
 import { ordersOf } from '../app/treasury/file/orders.ts';
@@ -191,6 +192,13 @@ test('an alias names an account only if that is certain', () => {
   assert.throws(() => accountOf(directory, 'AB', iban), /does not hold/);
   assert.throws(() => accountOf(directory, '12345', '77'), /unknown/);
   assert.throws(() => accountOf(directory, 'AB', '6222021234567890000'), /not a valid account/);
+});
+
+test('an IBAN travels only with the id that the node derives from it', () => {
+  const [iban, id] = ['GB28TEST60161412345678', 'GH14-13507148755866928706'];
+  assert.equal(carriedIban(id, 'gb28 test 6016 1412 3456 78'), iban);
+  assert.deepEqual([carriedIban(BEN, iban), carriedIban(id, id)], [undefined, undefined]);
+  assert.throws(() => accountOf(new Map(), '', iban), /cannot tell its branches apart/);
 });
 
 test('a signer code is refused if it is damaged or for another account', () => {

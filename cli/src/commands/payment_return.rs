@@ -3,7 +3,7 @@
 use super::payments::records;
 use crate::context::{GlobalArguments, amount_text};
 use crate::submission::acting::{SigningArguments, act_for_id};
-use crate::submission::recalling::await_cancellation;
+use crate::submission::recalling::note_cancelled;
 use crate::submission::retrying::first_request;
 use crate::submission::words::with_sealed_reason;
 use crate::terminal::output;
@@ -337,10 +337,9 @@ impl Reasoned {
         let instructions = with_sealed_reason(&client, &signing, instruction).await?;
         let failure = match act_for_id(global, &client, &signing, &book, instructions).await {
             Ok(sent) if returning.is_none() => {
-                let left = await_cancellation(&client, (&chosen.original, chosen.part), signing.timeout).await?;
-                let Some(timeout) = left else { return Ok(()) };
-                let signing = SigningArguments { timeout, ..signing };
-                return await_notice(&client, &signing, &sent, (chosen.original.payer, chosen.original.payee)).await;
+                let payment = PaymentRecordId { instruction: chosen.original.id, part: chosen.part.unwrap_or(0) };
+                let parties = (chosen.original.payer, chosen.original.payee);
+                return await_notice(&client, &signing, &sent, parties, Some(OutboundId(payment))).await;
             }
             Ok(_) => return Ok(()),
             Err(failure) => failure,
@@ -364,12 +363,13 @@ impl Reasoned {
     }
 }
 
-/// Waits until a recall or a refusal that a private ledger has applied reaches the other bank.
+/// Waits until a recall or a refusal that a private ledger has applied reaches the other bank, or cancels its payment.
 pub(super) async fn await_notice(
     client: &Client,
     signing: &SigningArguments,
     sent: &str,
     (from, to): (AccountId, AccountId),
+    recalled: Option<OutboundId>,
 ) -> Result<(), Failure> {
     use syndic_types::instruction::Instruction::{Notice, PaymentReturn};
     let Some(transaction) = sent.parse().ok().filter(|_| signing.unsigned.is_none()) else { return Ok(()) };
@@ -381,6 +381,11 @@ pub(super) async fn await_notice(
     let id = |instruction| OutboundId(PaymentRecordId { instruction: PaymentId { transaction, instruction }, part: 0 });
     let mut deliveries: Vec<Delivery> = notices.map(|(index, _)| Delivery::new(id(index), to)).collect();
     client.await_deliveries(&mut deliveries, Duration::from_secs(signing.timeout)).await;
+    if let Some(payment) = recalled
+        && note_cancelled(client, payment, (from, to)).await
+    {
+        return Ok(());
+    }
     let Some(delivery) = deliveries.first() else { return Ok(()) };
     if delivery.is_settled() {
         output::note(format_args!(

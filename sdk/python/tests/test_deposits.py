@@ -67,6 +67,13 @@ def test_a_deposit_has_the_bytes_of_the_command(node: ScriptedNode, client: Clie
     assert json.loads(node.requests[-1].body)["payments"] == [f"{result.transaction}:1.0"]
 
 
+def test_a_deposit_that_is_made_has_the_nodes_warning(node: ScriptedNode, client: Client, shop: dict[str, Any]) -> None:
+    warning = {"code": "ids_are_public", "severity": "warning", "values": {}, "message": "public"}
+    node.locations = located(LOCATION | {"finding": warning})
+    node.responses = [ASSET, STATUS, STATUS, executed(), SETTLED]
+    assert [each.code for each in client.pay(payee=CUSTOMER, amount="1", **shop).findings] == ["ids_are_public"]
+
+
 def test_a_p256_key_file_seals_with_its_derivation_secret(node: ScriptedNode, client: Client, tmp_path: Path) -> None:
     node.locations, node.responses = located(LOCATION), [ASSET, STATUS, STATUS, executed(), SETTLED]
     recorded = RECORDED["p256"]

@@ -64,6 +64,14 @@ test('a payment is the recorded deposit, whatever the order of its signers', asy
   );
 });
 
+test('a deposit that is made has the node’s warning about its ids', async () => {
+  const finding = { code: 'ids_are_public', severity: 'warning', values: {}, message: 'public' };
+  const location = locatedAs({ route: 'deposit', deposit: recorded.address, takes_details: true, finding });
+  assert.deepEqual((await sharedLedger(location).client.pay(payment)).findings, [finding]);
+  const refused = await sharedLedger(location, () => problem(422, 'refused', { code: 'short' })).client.pay(payment);
+  assert.deepEqual([refused.outcome, refused.findings], ['refused', []]);
+});
+
 test('a P-256 key file seals with its derivation secret, and a device with random signatures cannot seal', async () => {
   const { client, submitted } = sharedLedger();
   const key = await sdk.signerFromSecret('p256', new Uint8Array(64).fill(7));

@@ -22,7 +22,9 @@ const t = defineMessages(
     unchecked: 'The account holder’s name has not been checked.',
     toShared: 'The payee and the amount are visible to all banks of the network. Your name and account are not.',
     perhapsShared: 'If the payee is on the shared ledger, the amount is visible to all banks of the network.',
-    fromShared: 'Your account and the amount are visible to all banks of the network. The payee and the note are not.',
+    fromShared:
+      'Your account and the amount are visible to all banks of the network. ' +
+      'The payee, the note and the reference are not.',
     final: 'The payment goes to another bank. Once that bank has accepted it, you cannot take it back.',
     waiting: 'The payment is being processed…',
     waitingHint: 'The amount has left your account. Do not pay again: your activity will show the result.',
@@ -41,7 +43,7 @@ const t = defineMessages(
     unchecked: '户名未经核实。',
     toShared: '收款方和金额对本网络的所有银行可见，你的姓名和账号不会公开。',
     perhapsShared: '如果收款方在共享账本上，金额将对本网络的所有银行可见。',
-    fromShared: '你的账号和金额对本网络的所有银行可见，收款方和备注不会公开。',
+    fromShared: '你的账号和金额对本网络的所有银行可见，收款方、备注和参考号不会公开。',
     final: '这是跨行付款，对方银行接收后无法撤回。',
     waiting: '付款处理中…',
     waitingHint: '款项已扣除，请勿重复付款。结果可在账单中查看。',

@@ -6,6 +6,7 @@ import { UserError } from '../shared/errors.ts';
 import { time } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { carriedIban, ibanIn } from '../shared/ibans.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { locatePayee, reachableAccount } from '../shared/payees.ts';
 import { type Route, routeTo, shopNameBy } from '../shared/routing.ts';
@@ -65,7 +66,6 @@ const SIMILAR_WITHIN = 10 * MINUTE;
 export const NOTE_BYTES = 560;
 /** In characters. */
 const NAME_MAX = 140;
-const IBAN = /^[A-Z]{2}\d\d[A-Z\d]{11,30}$/;
 /** The answers to a name check after which a payment would only come back. */
 const UNPAYABLE = ['AC01', 'AC04'];
 
@@ -87,7 +87,7 @@ function SimilarPayment({ to, sum }: { to: string; sum: Sum }): JSX.Element | nu
 
 /** `toName` is the name in the payee's code. */
 export async function paymentIntent(wallet: Wallet, route: Route, payment: Payment, toName?: string): Promise<Intent> {
-  const { to, sum, name = '', note, reference } = payment;
+  const { to, iban, sum, name = '', note, reference } = payment;
   const [toShop, check] = await Promise.all([
     shopNameBy(route, to),
     route.kind === 'local' ? undefined : checkName(wallet, route, payment),
@@ -100,7 +100,10 @@ export async function paymentIntent(wallet: Wallet, route: Route, payment: Payme
     title: t.confirmTitle,
     confirm: isDangerous ? t.confirmAnyway : t.confirm,
     isDangerous,
-    facts: [...payeeFacts(to, toName, toShop), note !== undefined && [words.note, <Text key="note">{note}</Text>]],
+    facts: [
+      ...payeeFacts(iban ?? to, toName, toShop),
+      note !== undefined && [words.note, <Text key="note">{note}</Text>],
+    ],
     details: (
       <>
         {check && <NameNotice name={name} match={check.match} />}
@@ -123,9 +126,10 @@ export function Pay({ asset, to }: { asset?: string; to?: string }): JSX.Element
   const [payee, amount, note, holder] = [useInput(to), useInput(), useInput(), useInput()];
   const [asksName, setAsksName] = useState(false);
   const prepare = useAction(async (typed: string, sum: Sum, text: string) => {
-    const recipient = IBAN.test(typed) ? reachableAccount(await locatePayee(client, typed, sum.of.asset)) : typed;
+    const recipient = ibanIn(typed) ? reachableAccount(await locatePayee(client, typed, sum.of.asset)) : typed;
     const route = await routeTo(recipient, sum.of.asset);
-    const payment = { to: recipient, sum, name: holder.text.trim() || undefined, note: text || undefined };
+    const iban = carriedIban(recipient, typed);
+    const payment = { to: recipient, iban, sum, name: holder.text.trim() || undefined, note: text || undefined };
     setAsksName(route.kind !== 'local');
     if (route.kind === 'local' || asksName) review(await paymentIntent(wallet, route, payment));
   });
@@ -137,7 +141,7 @@ export function Pay({ asset, to }: { asset?: string; to?: string }): JSX.Element
     );
   }
   const submit = () => {
-    const recipient = IBAN.exec(payee.text.replace(/\s/g, '').toUpperCase())?.[0] ?? readAccount(payee);
+    const recipient = ibanIn(payee.text) ?? readAccount(payee);
     const units = readAmount(amount, holding, holding.available);
     const text = readText(note, NOTE_BYTES);
     if (recipient === account) payee.fail(t.self);

@@ -13,6 +13,8 @@ import type { Intent } from './flow.tsx';
 
 export interface Payment {
   to: string;
+  /** The IBAN from which `to` is derived. The payee's bank finds the account by it. */
+  iban?: string | undefined;
   sum: Sum;
   /** The payee's name, which both banks screen. */
   name?: string | undefined;
@@ -31,7 +33,8 @@ const MATCHES: Record<string, Api['NameMatch']> = { MTCH: 'match', CMTC: 'close-
 const UNCHECKED: NameCheck = { match: 'not-available' };
 
 async function enquire({ account, identity }: Wallet, address: Api['DepositAddress'], payment: Payment) {
-  const line = { kind: 'enquiry', payer: account, payee: payment.to, payeeName: payment.name } as const;
+  const { to: payee, name: payeeName, iban: payeeIban } = payment;
+  const line = { kind: 'enquiry', payer: account, payee, payeeName, payeeIban } as const;
   const enquiry = await message(address, payment.sum.of.asset, line);
   const outcome = await ledger.send([enquiry], [identity.signer], { patience: GATEWAY_WAIT });
   for (const end = Date.now() + GATEWAY_WAIT; outcome.state === 'applied' && Date.now() < end;) {
@@ -71,7 +74,7 @@ function byDeposit(
   address: Api['DepositAddress'],
   payment: Payment,
 ): Signed {
-  const { to, sum, name, note, reference, request } = payment;
+  const { to, iban, sum, name, note, reference, request } = payment;
   const tag = (...parts: string[]) => toHex(deriveSecret(identity.seed, 'wallet deposit', ...parts).subarray(0, 16));
   // The transfer's texts are public. Keyed hashes in their place still let the duplicate check compare payments.
   const endToEndId = reference && tag(to, reference);
@@ -79,7 +82,7 @@ function byDeposit(
   const instructions = async () => {
     const remittance = `sealed ${tag().slice(0, 8)} ${tag(JSON.stringify([to, name, note, reference, request]))}`;
     await store.set(sealedName(from, remittance), { to, name, note, reference } satisfies SealedPart);
-    const parties = { payer: from, payerName: label, payee: to, payeeName: name };
+    const parties = { payer: from, payerName: label, payee: to, payeeName: name, payeeIban: iban };
     const line = { ...parties, amount: sum.amount, endToEndId: reference, remittance: note, request };
     return [transfer({ ...pays, remittance }), await deposit(address, line)];
   };
@@ -89,9 +92,9 @@ function byDeposit(
 /** The transfer is the first instruction on either route. */
 export function remotePayment(wallet: Wallet, route: RemoteRoute, payment: Payment): Signed {
   if (route.kind === 'deposit') return byDeposit(wallet, route.address, payment);
-  const [from, { to, sum, name, note, reference, request }] = [wallet.account, payment];
+  const [from, { to, iban, sum, name, note, reference, request }] = [wallet.account, payment];
   const pays = { from, to, asset: sum.of.asset, amount: sum.amount, endToEndId: reference };
-  const details = route.takesDetails ? openNotes(from, to, { payee_name: name, request }) : [];
+  const details = route.takesDetails ? openNotes(from, to, { payee_name: name, payee_iban: iban, request }) : [];
   const instructions = async () => {
     await openProxy(wallet.client, from, to);
     return [transfer({ ...pays, remittance: note }), ...details];

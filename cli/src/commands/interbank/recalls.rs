@@ -113,5 +113,5 @@ pub(super) async fn refuse(global: &GlobalArguments, command: &Refuse) -> Result
     let (from, to, asset, reason) = (paid.payee, paid.payer, paid.asset, parse("--reason", &command.reason)?);
     let refusal = notice::Instruction::Refuse { from, to, asset, original, code, reason };
     let sent = act_for_id(global, &client, &command.signing, &book, vec![refusal.into()]).await?;
-    await_notice(&client, &command.signing, &sent, (from, to)).await
+    await_notice(&client, &command.signing, &sent, (from, to), None).await
 }

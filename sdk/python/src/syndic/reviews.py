@@ -82,7 +82,7 @@ class PayeeLocation:
     takes_details: bool
     #: Whether its mandates are on its bank's private ledger, from which `collect` pulls.
     takes_pulls: bool
-    #: Why it is `unreachable`.
+    #: Why it is `unreachable`; for a `deposit`, the warning that its ids are public.
     finding: Finding | None = None
 
 

@@ -7,6 +7,7 @@ import { account, payment } from '../well-known.js';
 
 const KINDS = { payment: 0, enquiry: 2, pull: 3 };
 const DETAILS_VERSION = 2;
+const IBAN_VERSION = 3;
 const OBJECT_BYTES_MAX = 8192;
 
 export interface InterbankLine {
@@ -16,6 +17,8 @@ export interface InterbankLine {
   payerName?: string | undefined;
   payee: string;
   payeeName?: string | undefined;
+  /** Only if `payee` is derived from it. */
+  payeeIban?: string | undefined;
   endToEndId?: string | undefined;
   remittance?: string | undefined;
   /** The payment request that it pays, on the payee's ledger. */
@@ -46,10 +49,13 @@ const words = (value = ''): Uint8Array => encode(text(560), value.replace(/[\uff
 const party = (id: string, name: string | undefined): Uint8Array =>
   concatBytes(encode(account, id), words(name), absent(6));
 
-function details({ request, object }: InterbankLine): Uint8Array {
-  if (!request && !object) return absent(0);
+function details({ request, object, payeeIban }: InterbankLine): Uint8Array {
+  if (!request && !object && !payeeIban) return absent(0);
   const content = encode(bytes(OBJECT_BYTES_MAX), object ?? absent(0));
-  return concatBytes(Uint8Array.of(DETAILS_VERSION), absent(5), encode(option(payment), request), absent(1), content);
+  const fields = concatBytes(absent(5), encode(option(payment), request), absent(1), content);
+  return payeeIban
+    ? concatBytes(Uint8Array.of(IBAN_VERSION), fields, encode(text(34), payeeIban))
+    : concatBytes(Uint8Array.of(DETAILS_VERSION), fields);
 }
 
 export const encodeLine = (line: InterbankLine): Uint8Array =>

@@ -11,7 +11,7 @@ import { collectionOrder, skipUnavailable } from './earlier.js';
 import { referencesOf } from './payments.js';
 import { pull } from './pull.js';
 import type * as requests from './requests.js';
-import type { TaskResult } from './result.js';
+import { type TaskResult, warned } from './result.js';
 import { type Ledger, Task, decimalsOf } from './task.js';
 import { checkFields, millisecondsOf } from './values.js';
 
@@ -70,7 +70,9 @@ export async function collect(ledger: Ledger, request: requests.CollectRequest):
   const terms = { payee, asset, amount, order, ...referencesOf(request) };
   parseAccount(payer);
   const [location] = (await ledger.client.locatePayees(asset, [payer], request.signal)) ?? [];
-  if (location?.route === 'deposit' || location?.route === 'proxy') return pull(task, mandate, terms, location);
+  if (location?.route === 'deposit' || location?.route === 'proxy') {
+    return warned(await pull(task, mandate, terms, location), location);
+  }
   return (await task.submit(() => [mandateInstruction(mandate, { type: 'Collect', ...terms })]))[0];
 }
 

@@ -10,7 +10,7 @@ import { openNotes } from '../interbank/open-notes.js';
 import { checkInvoice, recheckInvoice } from './invoices.js';
 import { delivered, explained, lacksAccount, openPayee, proxiesOf } from './other-banks.js';
 import type * as requests from './requests.js';
-import { TaskResult, withDetails } from './result.js';
+import { TaskResult, warned, withDetails } from './result.js';
 import { OTHER_SIGNER, type Routes, routesOf } from './routes.js';
 import { type Ledger, Task } from './task.js';
 import { checkFields, millisecondsOf, optional } from './values.js';
@@ -81,7 +81,7 @@ export async function pay(ledger: Ledger, request: requests.PayRequest): Promise
   }
   if (result.code === 'identity_paid') return recheckInvoice(task, request, payment, routes, result);
   // The transfer follows the claim of the key.
-  return delivered(task, result, 1, depositor?.account ?? payee);
+  return warned(await delivered(task, result, 1, depositor?.account ?? payee), routes.locations?.[0]);
 }
 
 export async function split(ledger: Ledger, request: requests.SplitRequest): Promise<TaskResult> {

@@ -18,7 +18,7 @@ import { PAYMENTS_MAX, awaitDeliveries, explained, lacksAccount, openPayee, outb
 import { referencesOf } from './payments.js';
 import { CHUNK_LINES, payoutTree, slices } from './payout-tree.js';
 import type { PayOutRequest } from './requests.js';
-import { PayoutResult, TaskResult, withDetails } from './result.js';
+import { PayoutResult, TaskResult, warned, withDetails } from './result.js';
 import { findingsOf, stoppedBy } from './review.js';
 import { routesOf } from './routes.js';
 import { type Clock, type Ledger, Task, decimalsOf, shortKey } from './task.js';
@@ -343,6 +343,12 @@ export async function payOut(ledger: Ledger, request: PayOutRequest): Promise<Pa
   const toNewPayees = outbound.filter(({ result, deposit }) => !deposit && lacksAccount(result));
   await payNewPayees(task, request, toNewPayees);
   await deliver(task, outbound);
+  const sealed = locations?.find(({ route }) => route === 'deposit');
+  for (const line of outbound) {
+    const before = line.result;
+    line.result = before && warned(before, sealed);
+    if (line.result !== before) break;
+  }
   for (const line of !locations && proxies.size === 0 ? lines : []) {
     const result = line.result && (await explained(ledger.client, line.result, line.wire.payee, signal));
     if (!result) break;

@@ -1,5 +1,6 @@
 /** The results of the tasks that change the ledger. */
 
+import type { Api } from '../api.js';
 import type { Finding } from '../reviews.js';
 import { type SubmitOutcome, earlierPayment } from '../submission.js';
 
@@ -88,6 +89,13 @@ export class TaskResult {
 export function withDetails(result: TaskResult, details: ResultDetails): TaskResult {
   const { outcome, transaction, height, code, message, detailsKnown, differs, findings } = result;
   return new TaskResult(outcome, { transaction, height, code, message, detailsKnown, differs, findings, ...details });
+}
+
+/** Puts the node's warning about public ids first among the findings of a deposit or a pull, unless it was not made. */
+export function warned(result: TaskResult, location: Api['PayeeLocation'] | undefined): TaskResult {
+  const isMade = result.outcome !== 'refused' && result.outcome !== 'key_conflict';
+  const warning = isMade && location?.route === 'deposit' ? location.finding : undefined;
+  return warning ? withDetails(result, { findings: [warning, ...result.findings] }) : result;
 }
 
 export type PayoutLineResult = TaskResult & { readonly id: string };

@@ -101,6 +101,7 @@ export function accountOf(directory: Directory, bank: string, cell: string): str
   if (second) throw new UserError(faults.ambiguousAccount(shown));
   if (first) return first;
   if (isLikeIban(text) && registered.length > 0) throw wrongBank();
+  if (isLikeIban(text)) throw new UserError(faults.iban(shown));
   const isNumber = /^\d{1,20}$/.test(alias) && !isRounded(alias);
   const account = isId(text) ? parsedId(text) : institution && isNumber && accountId(institution, BigInt(alias));
   if (!account) throw new UserError(faults.account(shown));

@@ -1,6 +1,7 @@
 // From entries to orders. Every entry is either one order or a fault, and no two orders keep the same id.
 import type { Api, PayoutLine } from '@syndic/sdk';
 import { parseAmount } from '../../shared/format.ts';
+import { carriedIban } from '../../shared/ibans.ts';
 import { UserError } from '../../shared/user-error.ts';
 import { fits, lineOf } from '../wire.ts';
 import { accountOf, type Directory } from './accounts.ts';
@@ -37,6 +38,8 @@ export interface Order extends Payment, Pick<Entry, 'carried'> {
   id: string;
   /** Shown and checked. Only a private ledger stores it, for a payee elsewhere. */
   payeeName: string;
+  /** The IBAN in its row, if `payee` is derived from it. */
+  payeeIban?: string;
   /** When it is to be paid, in milliseconds; 0 for as soon as it is approved. */
   due: number;
   /** The invoice number or the period that its row names, and whose it is. */
@@ -85,12 +88,13 @@ function orderOf(entry: Entry, { payer, decimals, directory, now, pays, derivesI
   if (from !== payer) throw new UserError(faults.otherPayer(from));
   const payee = accountOf(directory, entry.payeeBank, entry.payee);
   if (payee === payer) throw new UserError(faults.self);
-  const due = timeOf(entry.date);
+  const [due, payeeIban] = [timeOf(entry.date), carriedIban(payee, entry.payee.replace(/^'+/, ''))];
   return {
     line,
     id: checked(entry.id, 36),
     payee,
     payeeName: entry.payeeName,
+    ...(payeeIban && { payeeIban }),
     ...(entry.carried && { carried: entry.carried }),
     ...(subject !== undefined && { declared: { subject, party, part: Number(part) } }),
     asset,

@@ -16,7 +16,8 @@ const t = defineMessages(
   {
     sealed: (account: string) =>
       `${account} is not on the shared ledger. A payment to it hides the payee, so your signers could not check it ` +
-      'here. Pay it with “syndic transfer” or “syndic pay-file”.',
+      'here. Pay it with “syndic transfer” or “syndic pay-file”. Its order id and end-to-end id are then public, ' +
+      'unless the source declares its invoices or periods.',
     isPublic: 'What you pay to an account on the shared ledger is visible to all banks of the network.',
     noDetails: 'Until your bank upgrades its ledger, other banks get no addresses or structured data from a file.',
     partial: (row: number) =>
@@ -28,7 +29,8 @@ const t = defineMessages(
   },
   {
     sealed: (account) =>
-      `${account} 不在共享账本上。向其付款时收款方会被加密，审批人无法在此核对。请使用“syndic transfer”或“syndic pay-file”付款。`,
+      `${account} 不在共享账本上。向其付款时收款方会被加密，审批人无法在此核对。请使用“syndic transfer”或“syndic pay-file”付款。` +
+      '除非文件来源已声明发票或期间，否则其订单号和端到端标识对所有银行公开。',
     isPublic: '向共享账本上的账户付款时，金额对本网络的所有银行可见。',
     noDetails: '在您的银行升级账本之前，他行不会收到文件中的地址和结构化数据。',
     partial: (row) =>
@@ -68,10 +70,11 @@ export async function detailsOf(
     return profile?.books === 'none' || (profile?.line_version ?? 1) >= 2;
   };
   const notices: string[] = [];
-  const lines = orders.map(({ line, payee, payeeName, carried, location }) => {
+  const lines = orders.map(({ line, payee, payeeName, payeeIban, carried, location }) => {
     if (location.route !== 'proxy') return {};
     const { details, isPartial, fault } = carried?.[readsV2(account) && readsV2(payee) ? 1 : 0] ?? {};
-    const all = { ...details, ...(payeeName ? { payee_name: payeeName.replace(/\p{Cc}+/gu, ' ') } : {}) };
+    const name = payeeName ? { payee_name: payeeName.replace(/\p{Cc}+/gu, ' ') } : {};
+    const all = { ...details, ...name, ...(payeeIban && { payee_iban: payeeIban }) };
     const isLong = Array.from(payeeName).length > 140 || sizeOf(all) > NOTE_BYTES;
     if (fault !== undefined || isLong) throw new UserError(t.notWhole(line, fault ?? t.tooLong));
     if (isPartial) notices[0] ??= t.partial(line);

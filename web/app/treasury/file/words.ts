@@ -82,6 +82,9 @@ export const faults = defineMessages(
     text: (cell: string) => `“${cell}” is too long or contains a control character.`,
     repeatedId: (line: number) => `The order id is already used on line ${line}.`,
     account: (cell: string) => `“${cell}” is not a valid account, or a registered IBAN or account number.`,
+    iban: (cell: string) =>
+      `“${cell}” is not a valid account here. If this IBAN is correct, its bank has not claimed its bank code, or ` +
+      'that bank’s gateway is older and cannot tell its branches apart, or your bank’s gateway does not answer.',
     ambiguousAccount: (cell: string) => `“${cell}” can mean several accounts. Write the full account id.`,
     bank: (cell: string) => `The bank “${cell}” is unknown, or does not hold this account.`,
     otherPayer: (account: string) => `The row is paid from ${account}, not from your account.`,
@@ -158,6 +161,8 @@ export const faults = defineMessages(
     text: (cell) => `“${cell}”过长或含有控制字符。`,
     repeatedId: (line) => `订单号与第 ${line} 行重复。`,
     account: (cell) => `“${cell}”不是有效账号，也不是已登记的 IBAN 或卡号。`,
+    iban: (cell) =>
+      `“${cell}”不是有效账号。如该 IBAN 无误，可能是对方银行尚未登记其银行代码、其网关版本较旧而无法区分分行，或本行网关暂无响应。`,
     ambiguousAccount: (cell) => `“${cell}”对应多个账户，请填写完整账号。`,
     bank: (cell) => `无法识别银行“${cell}”，或该账户不属于这家银行。`,
     otherPayer: (account) => `该行的付款账户是 ${account}，不是本账户。`,

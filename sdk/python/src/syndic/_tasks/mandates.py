@@ -9,7 +9,7 @@ from typing import Any
 from syndic import _json, wire
 from syndic._identifiers import AccountId
 from syndic._session import Moment
-from syndic._tasks import earlier, pulls, values
+from syndic._tasks import earlier, other_banks, pulls, values
 from syndic._tasks.call import TIMEOUT, Call, TaskGroup, timed
 from syndic._tasks.values import Account, Amount, Signers
 from syndic._transport import require_subject
@@ -126,7 +126,8 @@ class MandateTasks(TaskGroup):
         name = wire.MandateId(payer=AccountId.parse(payer), creditor=AccountId.parse(creditor), reference=reference)
         locations = await self.locate_payees(asset, [name.payer])
         if locations and locations[0].route in ("deposit", "proxy"):
-            return await pulls.collect(call, locations[0], name, debit)
+            result = await pulls.collect(call, locations[0], name, debit)
+            return other_banks.warned(result, other_banks.warning_of(locations[0]))
         collection = _mandate(payer, creditor, reference, wire.MandateActionCollect(debit))
         return await call.execute(lambda _: [collection])
 

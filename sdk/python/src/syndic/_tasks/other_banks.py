@@ -14,7 +14,7 @@ from syndic._session import Session
 from syndic._tasks.call import CALL_AGAIN, Call
 from syndic._transport import TRANSIENT_CODES, require_subject
 from syndic.errors import ApiError, NodeError
-from syndic.reviews import DepositAddress, Finding
+from syndic.reviews import DepositAddress, Finding, PayeeLocation
 from syndic.tasks import PayeeCheck, TaskOutcome, TaskResult
 
 PAYMENTS_PER_REQUEST = 1000
@@ -41,6 +41,8 @@ class Routes:
     deposits: dict[AccountId, DepositAddress] = field(default_factory=dict)
     #: The payees whose payments can carry names.
     with_details: set[AccountId] = field(default_factory=set)
+    #: The node's warning that the ids of deposits are public.
+    warning: Finding | None = None
     #: A node of release 0.4.0 or older names only the proxies.
     is_from_older_node: bool = False
 
@@ -97,6 +99,17 @@ def sealed_result(result: TaskResult) -> TaskResult:
     return replace(result, message=OTHER_SIGNER) if result.outcome is TaskOutcome.KEY_CONFLICT else result
 
 
+def warning_of(location: PayeeLocation) -> Finding | None:
+    return location.finding if location.route == "deposit" else None
+
+
+def warned(result: TaskResult, warning: Finding | None) -> TaskResult:
+    """Puts the warning about public ids first among the findings of a deposit or a pull, unless it was not made."""
+    if warning is None or result.outcome in (TaskOutcome.REFUSED, TaskOutcome.KEY_CONFLICT):
+        return result
+    return replace(result, findings=(warning, *result.findings))
+
+
 def _returned(result: TaskResult, answer: _Outbound) -> TaskResult:
     code = answer.reason_code
     # An older node gives no advice.
@@ -117,6 +130,7 @@ async def routes(session: Banking, asset: str, payees: Iterable[AccountId]) -> R
         proxies={payee for payee, location in located.items() if location.route == "proxy"},
         deposits={payee: location.deposit for payee, location in located.items() if location.deposit},
         with_details={payee for payee, location in located.items() if location.takes_details},
+        warning=next(filter(None, map(warning_of, locations)), None),
     )
 
 

@@ -240,6 +240,7 @@ class Payout:
             await self._pay_unpaid(proxied)
         if outbound := proxied + [self._lines[name] for name in self._deposits]:
             self._results |= await other_banks.delivered_lines(self._call, outbound, self._results)
+            self._warn(routes.warning)
         elif routes.is_from_older_node:
             results = [(line.payee, self._results[name]) for name, line in self._lines.items()]
             self._results |= zip(self._lines, await other_banks.explained(session, results), strict=True)
@@ -247,6 +248,14 @@ class Payout:
 
     def _unpaid(self) -> list[wire.PayoutLine]:
         return [line for name, line in self._lines.items() if name not in self._results]
+
+    def _warn(self, warning: Finding | None) -> None:
+        """Only the first deposit that was made gets the warning."""
+        for name in self._deposits:
+            before = self._results[name]
+            self._results[name] = other_banks.warned(before, warning)
+            if self._results[name] is not before:
+                return
 
     def _unpaid_plain(self) -> list[wire.PayoutLine]:
         return [line for line in self._unpaid() if line.order.id not in self._deposits]

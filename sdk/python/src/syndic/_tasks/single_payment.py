@@ -21,7 +21,8 @@ async def pay(call: Call, transfer: wire.Transfer, invoice: invoices.Invoice, na
             raise ValueError("invoice: the payee is sealed: pay it with `syndic transfer --identity-secret`")
         sealed = (await call.sealer()).deposit(transfer, address, names)
         result = other_banks.sealed_result(await call.perform(payer, *sealed, review_first=True))
-        return await other_banks.delivered(call, result, TRANSFER_INDEX, address.account)
+        result = await other_banks.delivered(call, result, TRANSFER_INDEX, address.account)
+        return other_banks.warned(result, routes.warning)
     is_proxy = payee in routes.proxies
     if isinstance(identity := await invoices.check(call, transfer, invoice, is_proxy=is_proxy), TaskResult):
         return identity

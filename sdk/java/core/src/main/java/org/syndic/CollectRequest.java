@@ -120,6 +120,6 @@ public final class CollectRequest extends TaskRequest<CollectRequest> {
             throw new IllegalArgumentException(
                     "payer: " + payer + " is on no private ledger, so it has no mandate: send it a payment request");
         }
-        return new Pull(task, location.deposit(), id, collect).run();
+        return TaskResults.warned(new Pull(task, location.deposit(), id, collect).run(), location);
     }
 }

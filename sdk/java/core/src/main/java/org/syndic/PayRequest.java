@@ -155,7 +155,8 @@ public final class PayRequest extends TaskRequest<PayRequest> {
         if (address.isPresent()) {
             List<Wire.Instruction> sealed = task.deposits().instructions(address.get(), transfer, names);
             TaskResult result = TaskResults.ofSealed(task.runReviewed(owner, sealed, toBank));
-            return banks.delivered(result, TRANSFER_INDEX, address.get().account());
+            result = banks.delivered(result, TRANSFER_INDEX, address.get().account());
+            return TaskResults.warned(result, routes.locations().get(payee));
         }
         List<Wire.Instruction> instructions = new ArrayList<>(List.of(new Wire.Instruction.Transfer(transfer)));
         if (routes.isProxy(payee) && !names.equals(PartyNames.NONE)) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.syndic.api.Finding;
+import org.syndic.api.PayeeLocation;
 import org.syndic.api.PayeeLocation.DepositAddress;
 import org.syndic.api.ReceiptEvent;
 import org.syndic.task.PayoutResult;
@@ -85,11 +86,24 @@ final class Payout {
             deposit(withoutResult());
         }
         task.otherBanks().deliverLines(outbound, results);
+        routes.locations().values().stream().filter(each -> each.deposit().isPresent()).findAny().ifPresent(this::warn);
         if (routes.isOfOlderNode() && outbound.isEmpty()) {
             explainRefusals();
         }
         return new PayoutResult(
                 lines.stream().map(line -> new PayoutResult.Line(id(line), results.get(id(line)))).toList());
+    }
+
+    /** Gives the warning about public ids to the first deposit that was made. */
+    private void warn(PayeeLocation sealed) {
+        for (Wire.PayoutLine line : outbound) {
+            TaskResult before = results.get(id(line));
+            TaskResult after = TaskResults.warned(before, sealed);
+            if (!after.equals(before)) {
+                results.put(id(line), after);
+                return;
+            }
+        }
     }
 
     /** Pays those of some lines that their review does not stop, and gives each line its findings. */

@@ -1,8 +1,10 @@
 package org.syndic;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.syndic.api.Finding;
+import org.syndic.api.PayeeLocation;
 import org.syndic.api.Problem;
 import org.syndic.api.Refusal;
 import org.syndic.task.TaskOutcome;
@@ -110,6 +112,17 @@ final class TaskResults {
     static TaskResult with(TaskResult result, List<Finding> findings) {
         return new TaskResult(result.outcome(), result.transaction(), result.height(), result.code(), result.message(),
                 result.detailsKnown(), result.differs(), List.copyOf(findings));
+    }
+
+    /** Puts the node's warning about public ids first among the findings of a deposit or a pull that was made. */
+    static TaskResult warned(TaskResult result, PayeeLocation location) {
+        if (location.route() != PayeeLocation.Route.DEPOSIT || location.finding().isEmpty()
+                || result.outcome() == TaskOutcome.REFUSED || result.outcome() == TaskOutcome.KEY_CONFLICT) {
+            return result;
+        }
+        List<Finding> findings = new ArrayList<>(result.findings());
+        findings.add(0, location.finding().get());
+        return with(result, findings);
     }
 
     /** Corrects the advice for a conflict: the ledger compares a sealed request by a hash that depends on a signer. */

@@ -58,14 +58,15 @@ class SealedTest {
 
     @Test
     void aDepositIsThatOfTheCliAndWaitsForTheBank() {
-        node.reply(200, deposit(true));
+        node.reply(200, location(CUSTOMER, "'route': 'deposit', 'takes_pulls': true, 'deposit': "
+                + recorded.get("address") + ", 'finding': " + Replies.finding("ids_are_public", "warning")));
         status().reply(200, Replies.review());
         status().applied("").reply(200, request -> ("{'payments': [{'payment': '%s:1.0', 'payee': 'AB57-9000', "
                 + "'state': 'returned', 'reason_code': 'AC04', 'findings': [%s]}]}").formatted(
                         Transactions.id(node.submitted().get(0)), Replies.finding("gone", "note", "'advice': 'call'")));
         TaskResult result = client.pay(pay().payerName(CAFE).payeeName("Zoë Müller"));
         assertEquals(instructions("/deposit"), sent(0, 1));
-        assertEquals("returned AC04 [gone]", Replies.describe(result));
+        assertEquals("returned AC04 [ids_are_public, gone]", Replies.describe(result));
         assertTrue(result.message().endsWith("; call"), result.message());
     }
 

@@ -12,7 +12,7 @@ import org.syndic.wire.Bytes;
  * @param account empty if an alias names no account, or several
  * @param takesDetails whether a payment to it can carry names
  * @param takesPulls whether a direct debit from it is collected from its bank's private ledger
- * @param finding why it is unreachable
+ * @param finding why it is unreachable; for a deposit, the warning that its ids are public
  */
 public record PayeeLocation(
         String payee, Optional<AccountId> account, Route route, Optional<DepositAddress> deposit, boolean takesDetails,
