@@ -206,8 +206,8 @@ impl Books for PrivateBooks {
     async fn credit(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
         self.check_age(closing).await?;
         let mut lines = lines.to_vec();
-        self.localise(lines.iter_mut().map(|(_, line)| line).collect()).await?;
-        self.credit_lines(closing, &lines).await
+        let moved = self.localise(lines.iter_mut().map(|(_, line)| line).collect()).await?;
+        self.credit_lines(closing, &lines, &moved).await
     }
 
     async fn credit_flagged(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {

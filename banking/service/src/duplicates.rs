@@ -2,6 +2,7 @@
 
 pub mod checks;
 pub(crate) mod debtors;
+mod former_payees;
 pub(crate) mod gathering;
 pub(crate) mod key_checks;
 pub mod order_keys;

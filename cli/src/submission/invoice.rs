@@ -56,7 +56,7 @@ impl InvoiceArguments {
                 "{payee} is sealed, so the invoice needs a secret of {SECRET_BYTES_MIN} characters or more; \
                  nothing was sent"
             ))
-            .hint("set SYNDIC_IDENTITY_SECRET to the `secret` under [pays] in your layouts")
+            .hint("set SYNDIC_IDENTITY_SECRET to a random text, and keep it; if your layouts have a `secret` under [pays], use that")
         })
     }
 
@@ -136,6 +136,15 @@ pub(super) async fn check(
     let mut check = findings.checks.get(&0).cloned().unwrap_or_default();
     let identity = check.identity.as_ref().map(|own| own.0).or(row.declared_identity()).filter(|_| is_enforced);
     let claim = identity.map(|identity| identity.claim(payment.payer));
+    if let Some(payee) = signing.sealed_payee.filter(|_| is_enforced && check.status == Status::New) {
+        let InvoiceArguments { invoice, supplier, part, .. } = &signing.invoice;
+        let supplier = supplier.as_deref().map_or(Party::Account(payee), Party::Number);
+        let names = Namespace { kind: OrderKind::Payment, secret: "" };
+        let identity = names.invoice(supplier, invoice.as_deref().unwrap_or_default(), part.unwrap_or(1));
+        let money = (payment.asset, row.amount.map_or(0, |amount| amount.0));
+        let unsealed = secret::unsealed_row(payment.payer, payee, money, identity);
+        check = checker.paid_unsealed(&[unsealed]).await?.remove(&0).unwrap_or(check);
+    }
     // An earlier payment without an identity has the reference as the payer gave it.
     if let Some(own) = signing.invoice.unblinded.as_ref().filter(|_| check.status == Status::New) {
         let mut plain = row.clone();

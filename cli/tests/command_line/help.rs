@@ -121,6 +121,7 @@ const COMMANDS: &[&str] = &[
     "account freeze",
     "account unfreeze",
     "account close",
+    "account move",
     "account label",
     "asset",
     "asset create",

@@ -1,6 +1,7 @@
 //! The directory of the bank's accounts. The core system keeps it current, and the gateway answers other banks from it.
 //!
 //! With line version 3, an account is kept under its IBAN id if no pattern gives its IBAN a number that is the account's alone.
+//! Its IBAN is recorded in either case, so that a later pattern gives it no second one.
 
 use super::Backend;
 use super::database::column;
@@ -48,11 +49,13 @@ struct IbanRow {
     iban: String,
     account: String,
     number: Option<String>,
+    /// In a request, whether it has this IBAN, rather than a number to which a pattern gives it.
+    is_given: bool,
 }
 
 impl IbanRow {
-    /// Whether the core system reported this IBAN, rather than a number to which a pattern gives it.
-    fn is_reported(&self) -> bool {
+    /// Whether its account is kept under its IBAN id.
+    fn has_own_record(&self) -> bool {
         self.id == self.account
     }
 }
@@ -103,18 +106,20 @@ impl Directory {
         if let Some(row) = self.ibans.iter().find(|row| row.id == id) {
             return self.found(&row.account, Some(&row.iban));
         }
+        let rows_of =
+            |number: &str| Vec::from_iter(self.ibans.iter().filter(|row| row.number.as_deref() == Some(number)));
         // The account was last reported before the bank had line version 3.
         if let Some(number) = self.numbers.get(&line.payee.account) {
-            return self.found(number, None);
+            return if rows_of(number).is_empty() { self.found(number, None) } else { Payee::Unknown };
         }
-        let twins: Vec<&IbanRow> =
-            self.ibans.iter().filter(|row| row.is_reported() && row.number.as_ref() == Some(&id)).collect();
-        let Some(first) = twins.first() else { return self.found(&id, None) };
-        let [_, given] = ibans(line);
-        if !given.is_empty() {
+        let (mut twins, [_, given]) = (rows_of(&id), ibans(line));
+        if !twins.is_empty() && !given.is_empty() {
             let row = twins.iter().find(|row| row.iban == given);
-            return row.map_or_else(|| self.found(&id, None), |row| self.found(&row.account, Some(&row.iban)));
+            return row.map_or(Payee::Unknown, |row| self.found(&row.account, Some(&row.iban)));
         }
+        let only = if let [one] = twins[..] { Some(one.iban.as_str()) } else { None };
+        twins.retain(|row| row.has_own_record());
+        let Some(first) = twins.first() else { return self.found(&id, only) };
         // A number alone is enough while all that were ever reported under it are one customer.
         let keys = twins.iter().map(|row| &row.account).chain([&id]);
         let names: BTreeSet<&Vec<String>> =
@@ -160,18 +165,28 @@ impl Backend {
         if named.is_some_and(|account| account.institution != bank) {
             return None;
         }
-        if !self.translator.reads_v3() || named.is_some_and(|account| !banks.has_several_ibans(account)) {
+        if !self.translator.reads_v3() {
             return Some((named?, Vec::new()));
         }
+        let is_given = iban(text).is_some();
         let row = |text: &str, account: Option<AccountId>| {
             let id = iban_id(bank, &iban(text)?);
             let (account, number) = (account.unwrap_or(id), named.as_ref().map(ToString::to_string));
-            let row =
-                IbanRow { id: id.to_string(), iban: iban(text)?.to_string(), account: account.to_string(), number };
+            let row = IbanRow {
+                id: id.to_string(),
+                iban: iban(text)?.to_string(),
+                account: account.to_string(),
+                number,
+                is_given,
+            };
             Some((account, row))
         };
-        if let Some((id, row)) = row(text, None) {
+        let own_number = named.filter(|account| !banks.has_several_ibans(*account));
+        if let Some((id, row)) = row(text, own_number) {
             return Some((id, vec![row]));
+        }
+        if let Some(account) = own_number {
+            return Some((account, Vec::new()));
         }
         let account = named?;
         let all = banks.profiles.get(bank)?.patterns().filter_map(|pattern| pattern.iban(account.number));
@@ -193,7 +208,7 @@ impl Backend {
             let unknown = || format!("accounts[{index}].account is no account of {bank}");
             let (account, rows) = self.key_of(&record.account).ok_or_else(unknown)?;
             for row in rows {
-                if row.is_reported() || !ibans.contains_key(&row.id) {
+                if row.is_given || !ibans.contains_key(&row.id) {
                     ibans.insert(row.id.clone(), row);
                 }
             }
@@ -231,9 +246,10 @@ impl Backend {
         }
         write.query(upsert, &[&json]).await?;
         if !ibans.is_empty() {
-            let upsert = "INSERT INTO ibans SELECT * FROM json_to_recordset($1::text::json)
-                AS given (id text, iban text, account text, number text) ON CONFLICT (id)
-                DO UPDATE SET account = excluded.account, number = excluded.number WHERE excluded.account = excluded.id";
+            let upsert = "INSERT INTO ibans SELECT id, iban, account, number FROM json_to_recordset($1::text::json)
+                AS given (id text, iban text, account text, number text, is_given boolean)
+                WHERE is_given OR NOT EXISTS (SELECT FROM ibans WHERE ibans.id = given.id)
+                ON CONFLICT (id) DO UPDATE SET account = excluded.account, number = excluded.number";
             write.query(upsert, &[&serde_json::to_string(ibans).map_err(Fault::unavailable)?]).await?;
         }
         write.append("accounts", &[hasher.finalize().as_bytes().as_slice()]);
@@ -256,21 +272,28 @@ impl Backend {
         }
         let mut accounts: Vec<String> = lines.iter().map(|line| line.payee.account.to_string()).collect();
         let unclear: Vec<&Line> = lines.iter().filter(|line| naming.needs_iban(line.payee.account)).collect();
-        if !unclear.is_empty() {
-            let select =
-                "SELECT id, iban, account, number FROM ibans WHERE id = ANY($1) OR number = ANY($1) ORDER BY iban";
-            for row in &self.for_engine.query(select, &[&accounts]).await? {
-                let (id, iban) = (column(row, 0)?, column(row, 1)?);
-                directory.ibans.push(IbanRow { id, iban, account: column(row, 2)?, number: column(row, 3)? });
-            }
-        }
-        for line in unclear {
+        for line in &unclear {
             let ([_, given], id) = (ibans(line), line.payee.account);
             let number =
                 naming.account(&given).filter(|own| own.institution == id.institution && is_iban_id_of(id, &given));
             directory.numbers.extend(number.map(|number| (id, number.to_string())));
         }
-        accounts.extend(directory.ibans.iter().map(|row| &row.account).chain(directory.numbers.values()).cloned());
+        accounts.extend(directory.numbers.values().cloned());
+        if !unclear.is_empty() {
+            let select =
+                "SELECT id, iban, account, number FROM ibans WHERE id = ANY($1) OR number = ANY($1) ORDER BY iban";
+            for row in &self.for_engine.query(select, &[&accounts]).await? {
+                let (id, iban) = (column(row, 0)?, column(row, 1)?);
+                directory.ibans.push(IbanRow {
+                    id,
+                    iban,
+                    account: column(row, 2)?,
+                    number: column(row, 3)?,
+                    is_given: false,
+                });
+            }
+        }
+        accounts.extend(directory.ibans.iter().map(|row| row.account.clone()));
         let select = "SELECT account, status, names, currencies FROM accounts WHERE account = ANY($1)";
         let rows = self.for_engine.query(select, &[&accounts]).await?;
         for row in &rows {

@@ -5,7 +5,7 @@ use super::review::Source;
 use super::route::Payees;
 use super::{Engine, HEARTBEAT_MILLISECONDS};
 use crate::bookmark::{Bookmark, Format};
-use crate::books::{Mark, Outgoing, PENDING, Page, Position, Queue, Route, lane_key};
+use crate::books::{Mark, Outgoing, Page, Position, Queue, Route, lane_key};
 use crate::fault::Fault;
 use crate::shared::{Submitted, reason_of_refusal};
 use std::collections::{BTreeMap, BTreeSet};
@@ -105,9 +105,7 @@ impl Engine {
                 *reason = Some(Reason::AM05);
             } else if voided.contains(&payment.mark.position) {
                 *reason = Some(Reason::AG01);
-            } else if let Some(own) =
-                withdrawn.get(&payment.mark.position).filter(|own| **own != PENDING || reason.is_none())
-            {
+            } else if let Some(own) = withdrawn.get(&payment.mark.position) {
                 *reason = Some(*own);
             } else if blocked.contains(&payment.mark.position) {
                 *reason = Some(Reason::AC06);

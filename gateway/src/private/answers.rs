@@ -12,6 +12,7 @@ use super::ledger::Verdict;
 use super::notices::{refusal, subject_of};
 use crate::books::{Closing, Mark};
 use crate::fault::Fault;
+use std::collections::BTreeSet;
 use std::sync::OnceLock;
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_client::api::payment_details::PaymentDetails;
@@ -141,7 +142,13 @@ impl Entry for Answer<'_> {
 
 impl PrivateBooks {
     /// Books incoming lines: first those with an amount, because a recall may be in the bundle of its payment.
-    pub(super) async fn credit_lines(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
+    /// `moved` has those that named a customer's former account.
+    pub(super) async fn credit_lines(
+        &self,
+        closing: &Closing,
+        lines: &[(u8, Line)],
+        moved: &BTreeSet<Uetr>,
+    ) -> Result<Mark, Fault> {
         let mark = self.book_credits(closing, lines, false).await?;
         let (keys, notices): (Vec<String>, Vec<&Line>) = lines
             .iter()
@@ -157,6 +164,18 @@ impl PrivateBooks {
             answers.push(async move {
                 let currency = closing.channel.currency;
                 let done = if claim.is_some() { Ok(Vec::new()) } else { self.act_on(chain, closing, line).await? };
+                let done = done.map_err(|reason| {
+                    // The shared account may have had the payment, so it must not be denied.
+                    if reason == Reason::NOOR && moved.contains(&line.uetr) {
+                        tracing::warn!(
+                            "refusing the recall of payment {} to {} before its move",
+                            subject_of(line),
+                            line.payee.account
+                        );
+                        return Reason::AC04;
+                    }
+                    reason
+                });
                 let declined = done.as_ref().err().map_or_else(OnceLock::new, |reason| OnceLock::from(*reason));
                 let instructions = done.unwrap_or_default();
                 Ok::<_, Fault>(Answer { key, line, suspense: self.suspense, currency, instructions, declined })

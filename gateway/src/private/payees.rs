@@ -21,24 +21,27 @@ const fn answered(line: &Line) -> Option<Uetr> {
 }
 
 impl PrivateBooks {
-    /// Replaces the parties of some incoming lines by the accounts that this ledger has for them.
-    pub(super) async fn localise(&self, mut lines: Vec<&mut Line>) -> Result<(), Fault> {
+    /// Replaces the parties of some incoming lines by the accounts that this ledger has for them. Returns the lines
+    /// that named a customer's former account on the shared ledger.
+    pub(super) async fn localise(&self, mut lines: Vec<&mut Line>) -> Result<BTreeSet<Uetr>, Fault> {
         let parties: Vec<_> = lines.iter().flat_map(|line| [line.payer.account, line.payee.account]).collect();
         self.learn_numbers(&parties).await?;
         // A pull names its mandate or code, which did not move with the customer.
         let payees = lines.iter().filter(|line| line.kind != LineKind::Pull).map(|line| line.payee.account);
         let holders = self.holders_of(payees.collect()).await?;
+        let mut moved = BTreeSet::new();
         for line in lines.iter_mut().filter(|line| line.kind != LineKind::Pull) {
             let Some(holder) = holders.get(&line.payee.account) else { continue };
             let [_, iban] = crate::attachment::ibans(line);
             if is_iban_id_of(line.payee.account, &iban) {
                 line.details.payee_iban = iban.parse().unwrap_or_default();
             }
+            moved.extend(digest_start(line.payee.account).is_none().then_some(line.uetr));
             line.payee.account = *holder;
         }
         let originals: Vec<Uetr> = lines.iter().filter_map(|line| answered(line)).collect();
         if originals.is_empty() {
-            return Ok(());
+            return Ok(moved);
         }
         let originals = self.settled_payments(&originals).await?;
         for line in lines {
@@ -50,7 +53,7 @@ impl PrivateBooks {
                 line.payer.account = proxy.0;
             }
         }
-        Ok(())
+        Ok(moved)
     }
 
     /// The customers whose aliases have some ids that are no customer's account.

@@ -200,6 +200,8 @@ fn resuming_names_a_direct_credit_that_the_books_have_lost() {
     let backup = simulation.world().books[AB].clone();
     simulation.world().order(Payment, alice(), shop(), 2);
     simulation.reconcile();
+    // The gateway knows of a booking only when the books' answer has reached it.
+    simulation.run_for(200);
     simulation.world().books[AB] = backup;
     simulation.world().order(Payment, alice(), shop(), 4);
     let deposit = simulation.world().deposit(Payment, shop(), alice(), 8);
@@ -249,12 +251,18 @@ fn an_id_with_two_holders_gets_no_new_payment_and_each_gets_its_own_returns() {
 fn a_bank_with_version_1_gets_payments_but_no_new_kind_of_line() {
     let mut simulation = started(&[AB]);
     let (original, reason) = (simulation.pay(AB, OPEN, OPEN, 1), Reason::CUST);
+    simulation.reconcile();
     for kind in [Pull, Recall { original, reason }, Refusal { original, reason }] {
         simulation.world().order(kind, alice(), account(CD, OPEN), 0);
     }
     simulation.pay(CD, OPEN, OPEN, 2);
     simulation.reconcile();
     assert_eq!([AB, CD].map(|bank| simulation.outcomes(bank)), ["settled AG03 AG03 AG03", "settled"]);
+    // Cancelling needs nothing of the other bank.
+    let original = simulation.pay(AB, OPEN, OPEN, 4);
+    simulation.world().order(Recall { original, reason }, alice(), account(CD, OPEN), 0);
+    simulation.reconcile();
+    assert_eq!(simulation.outcomes(AB), "settled AG03 AG03 AG03 CUST CUST");
 }
 
 #[test]

@@ -175,6 +175,7 @@ fn a_payment_that_was_passed_is_still_returned_in_time_and_a_long_file_blocks_no
     simulation.pay(AB, ALICE, OPEN, FUNDS + 1);
     simulation.pay(AB, BOB, OPEN, 5);
     reach(&mut simulation, "pending settled");
+    simulation.run_for(500);
     assert!(simulation.first_engine().delays().contains("lacks funds"));
     simulation.run_for(MAX_WAIT_MILLISECONDS + 4000);
     assert_eq!(simulation.outcomes(AB), "AM04 settled");

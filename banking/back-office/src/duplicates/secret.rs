@@ -1,19 +1,24 @@
-//! The check that a payer blinds its identities with one secret. Under a second secret, a paid invoice would be new.
+//! The checks that a payer has not paid an identity under another secret, or under none, where it would seem new.
 //!
 //! The first use on each day claims two idempotency keys of the payer in one transaction: one for that day, and one
 //! that adds a hash of the secret. They last as long as the identities do.
 
-use super::used_keys;
+use super::{Checker, used_keys};
 use crate::clock::now;
 use crate::failure::Failure;
-use syndic_client::api::duplicates::PAYMENT_CHECKS_MAX;
+use std::collections::BTreeMap;
 use syndic_client::api::duplicates::decisions::KeyText;
+use syndic_client::api::duplicates::{
+    IntendedPayment, PAYMENT_CHECKS_MAX, PaymentCheck, PaymentCheckReason, PaymentChecksRequest,
+};
+use syndic_client::api::text::IdentityText;
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::calendar::DAY;
 use syndic_types::families::idempotency::{DECISION_PREFIX, Instruction::Claim};
 use syndic_types::hash::{self, Context};
+use syndic_types::identity::Identity;
 use syndic_types::instruction::{Actor, Instruction};
 
 /// The most earlier days that are looked at, which fill a request.
@@ -46,4 +51,31 @@ pub async fn check(
     }
     let claims = keys_of(payer, secret, present).map(|key| Claim { by: Actor::Account(payer), key }.into());
     Ok(if used.first() == Some(&true) { Vec::new() } else { claims.to_vec() })
+}
+
+/// A deposit as it was paid while its payee was on the shared ledger, without any text.
+pub fn unsealed_row(
+    payer: AccountId,
+    payee: AccountId,
+    money: (AssetCode, u64),
+    identity: Identity,
+) -> IntendedPayment {
+    let mut row = IntendedPayment::new(payer, Some(payee), money.0, Some(money.1));
+    row.identity = Some(IdentityText(identity));
+    row
+}
+
+impl Checker<'_> {
+    /// Those of some [`unsealed_row`]s whose identity is paid or waiting, by their indexes.
+    pub async fn paid_unsealed(&self, rows: &[IntendedPayment]) -> Result<BTreeMap<usize, PaymentCheck>, Failure> {
+        if rows.is_empty() {
+            return Ok(BTreeMap::new());
+        }
+        let found = self.check(&PaymentChecksRequest::default(), &|index| rows.get(index).cloned()).await?;
+        let mut checks = BTreeMap::from_iter(found.checks);
+        checks.retain(|_, check| check.reason == Some(PaymentCheckReason::Identity));
+        // Nothing may claim that identity, which anybody can test.
+        checks.values_mut().for_each(|check| check.identity = None);
+        Ok(checks)
+    }
 }

@@ -19,6 +19,8 @@ pub struct Declared {
     is_invoice: bool,
     /// Set by [`identify`].
     pub identity: Option<Identity>,
+    /// For a deposit, the identity that it had while its payee was on the shared ledger.
+    pub unsealed_identity: Option<Identity>,
     /// Whether the ledger's protocol enforces it.
     pub is_enforced: bool,
 }
@@ -32,7 +34,13 @@ impl Declared {
         period: Option<&str>,
     ) -> Result<Self, Fault> {
         let paid = declaration.read(columns, row, period, Checks { invoice: check_invoice, party: check_number })?;
-        Ok(Self { paid, is_invoice: declaration.kind == Pays::Invoices, identity: None, is_enforced: false })
+        Ok(Self {
+            paid,
+            is_invoice: declaration.kind == Pays::Invoices,
+            identity: None,
+            unsealed_identity: None,
+            is_enforced: false,
+        })
     }
 
     /// Its invoice number, if it pays one.
@@ -74,7 +82,7 @@ fn obstacle(order: &Order, declaration: &Declaration) -> Option<&'static str> {
 }
 
 /// The result for each order, with the line of the row that it repeats. Each payer has identities of its own.
-fn results(orders: &[Order], declaration: &Declaration) -> Vec<(IdentifiedRow, Option<usize>)> {
+fn results(orders: &[Order], declaration: &Declaration, secret: &str) -> Vec<(IdentifiedRow, Option<usize>)> {
     let mut by_payer = BTreeMap::<AccountId, Vec<(usize, &Order, &Paid)>>::new();
     for (place, order) in orders.iter().enumerate() {
         by_payer.entry(order.payer).or_default().extend(order.declared.as_ref().map(|own| (place, order, &own.paid)));
@@ -90,7 +98,7 @@ fn results(orders: &[Order], declaration: &Declaration) -> Vec<(IdentifiedRow, O
             party: paid.party.as_deref(),
             part: paid.part,
             order: order.id.as_str(),
-            secret: declaration.secret.as_deref().filter(|_| order.is_deposit()).unwrap_or_default(),
+            secret: if order.is_deposit() { secret } else { "" },
         });
         for ((place, ..), result) in own.iter().zip(declared_rows::identify(source, &rows.collect::<Vec<_>>())) {
             let first = result.repeats.and_then(|index| Some(own.get(index as usize)?.1.line));
@@ -104,7 +112,13 @@ fn results(orders: &[Order], declaration: &Declaration) -> Vec<(IdentifiedRow, O
 
 /// Gives each order its identity, and an id of its own if the source's is missing or repeated. The routes must be known.
 pub fn identify(orders: &mut Vec<Order>, faults: &mut Vec<Fault>, declaration: &Declaration, is_enforced: bool) {
-    let mut results = results(orders, declaration).into_iter();
+    if orders.iter().any(Order::is_deposit) {
+        let unsealed = results(orders, declaration, "");
+        for (order, (result, _)) in orders.iter_mut().zip(unsealed).filter(|(order, _)| order.is_deposit()) {
+            order.declared.iter_mut().for_each(|own| own.unsealed_identity = result.identity.as_ref().map(|own| own.0));
+        }
+    }
+    let mut results = results(orders, declaration, declaration.secret.as_deref().unwrap_or_default()).into_iter();
     let mut apply = |order: &mut Order| -> Result<(), String> {
         let (result, first) = results.next().unwrap_or_default();
         obstacle(order, declaration).map_or(Ok(()), Err)?;

@@ -3,7 +3,6 @@
 use crate::Service;
 use crate::banks::directory::{addressing, assigned, is_overruled};
 use crate::banks::ibans;
-use crate::banks::locations::shared_account;
 use crate::banks::outbound::forward;
 use crate::failure::{Failure, unreadable};
 use crate::state::ledger_view::LedgerView;
@@ -118,9 +117,7 @@ impl Lookup<'_> {
         let published: Vec<Actor> = self.banks.profiles.owners(&alias).collect();
         let registered = self.registered(&alias)?;
         let is_unknown = registered.as_ref().is_some_and(Vec::is_empty) && published.is_empty();
-        for owner in registered.unwrap_or_default() {
-            owners.push(if published.contains(&owner) { owner } else { self.following(owner, text)? });
-        }
+        owners.extend(registered.unwrap_or_default());
         // An assigned code names its institution, which need not have registered it.
         owners.extend(assigned(view, std::slice::from_ref(&alias))?.map(Actor::Institution));
         for owner in &published {
@@ -184,18 +181,13 @@ impl Lookup<'_> {
         Ok(ibans::by_bank_code(self.view, self.banks, &iban)?.map(|account| account.institution))
     }
 
-    /// The owner of a registered IBAN; or its IBAN id, if that owner has moved to its bank's own books.
-    fn following(&self, owner: Actor, text: &str) -> Result<Actor, Failure> {
-        let (Actor::Account(account), Some(iban)) = (owner, iban(text)) else { return Ok(owner) };
-        let has_moved = self.banks.reads_v3(account.institution)
-            && shared_account(self.view, account)?.is_some_and(|found| found.has_moved);
-        Ok(if has_moved { Actor::Account(iban_id(account.institution, &iban)) } else { owner })
-    }
-
     /// The holder of an IBAN that a pattern gives to an id; none if a payment could reach another customer.
     fn by_pattern(&self, account: AccountId, iban: &Alias) -> Result<Option<Actor>, Failure> {
         let bank = account.institution;
-        if ibans::is_ambiguous(self.view, self.banks, account)? {
+        // A proxy account stands for any customer with its number.
+        if ibans::is_ambiguous(self.view, self.banks, account)?
+            || (self.is_private && self.banks.has_several_ibans(account))
+        {
             let id = if self.branches == Branches::Apart { iban_id(bank, iban) } else { account };
             return Ok(self.banks.reads_v3(bank).then_some(Actor::Account(id)));
         }

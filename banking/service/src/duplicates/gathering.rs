@@ -55,8 +55,8 @@ struct Gathering<'a> {
 }
 
 impl Service {
-    /// Checks payments. `stale` is the refusal of a node that is not current, which can only confirm what was paid.
-    pub fn check_payments(
+    /// Checks payments with the payees that they state.
+    pub(super) fn check_as_stated(
         &self,
         scope: &Scope,
         request: &PaymentChecksRequest,

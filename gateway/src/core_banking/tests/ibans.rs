@@ -83,3 +83,20 @@ async fn the_payees_bank_credits_the_iban_that_was_paid_or_rejects_the_payment()
         assert_eq!((line.payee.account, receiver.check(&line).await), (account("CD", 7), expected));
     }
 }
+
+#[tokio::test]
+async fn a_second_pattern_gives_no_account_a_second_iban() {
+    let database = Database::new();
+    let (_sender, receiver) = database.newest_pair("first", &PATTERNS[..1]).await;
+    let [north, south] = ibans_of(7);
+    report(&receiver, &north, "open", "North").await;
+    receiver.books.note_directory(&banks(&PATTERNS, &["AB", "CD"])).await.unwrap();
+    let payees = [id_of(&north), account("CD", 7), id_of(&south)];
+    for (number, (payee, expected)) in (101..).zip(payees.into_iter().zip([north.as_str(), &north, "AC01"])) {
+        assert_eq!(credited(&receiver, number, payee).await, expected, "{payee}");
+    }
+    report(&receiver, &north, "closed", "North").await;
+    for (number, (payee, expected)) in (111..).zip(payees.into_iter().zip(["AC04", "AC04", "AC01"])) {
+        assert_eq!(credited(&receiver, number, payee).await, expected, "{payee}");
+    }
+}

@@ -100,6 +100,14 @@ fn with(document: &str, name: &str, content: &str) -> String {
     parts.iter().map(|part| format!("{}{content}", &part[..start(part)])).collect::<String>() + &last
 }
 
+/// A document whose elements have no namespace prefix.
+fn without_prefix(document: &str) -> String {
+    let Some((before, _)) = document.split_once(":Document ") else { return document.to_owned() };
+    let prefix = before.rsplit('<').next().unwrap();
+    let plain = document.replace(&format!("<{prefix}:"), "<").replace(&format!("</{prefix}:"), "</");
+    plain.replace(&format!("xmlns:{prefix}="), "xmlns=")
+}
+
 #[tokio::test]
 #[ignore = "needs data"]
 async fn real_returns_recalls_and_answers_arrive_element_for_element() {
@@ -107,12 +115,13 @@ async fn real_returns_recalls_and_answers_arrive_element_for_element() {
     let (sender, receiver) = database.newest_pair("first", &[]).await;
     let (received, mut files) = (database.directory.path().join("received"), Vec::new());
     std::fs::create_dir(&received).unwrap();
+    let mut refused = Vec::new();
     let index = std::fs::read_to_string(data("iso20022/index.csv")).unwrap();
     let is_wanted = |row: &&str| [",pacs.004.", ",camt.056.", ",camt.029."].iter().any(|name| row.contains(name));
     for (number, row) in (1..).zip(index.lines().filter(is_wanted)) {
         // Each sample is about a payment of this network, with the sample's own references.
         let file = row.split(',').next().unwrap();
-        let mut sample = std::fs::read_to_string(data(&format!("iso20022/messages/{file}"))).unwrap();
+        let mut sample = without_prefix(&std::fs::read_to_string(data(&format!("iso20022/messages/{file}"))).unwrap());
         sample = with(&sample, "OrgnlUETR", &format!("<OrgnlUETR>{}</OrgnlUETR>", uetr(number)));
         for name in ["OrgnlIntrBkSttlmAmt", "RtrdIntrBkSttlmAmt"] {
             sample = with(&sample, name, &format!("<{name} Ccy=\"EUR\">12.50</{name}>"));
@@ -124,14 +133,19 @@ async fn real_returns_recalls_and_answers_arrive_element_for_element() {
         let iso::Transaction { end_to_end_id, transaction_id, .. } = message.transactions.remove(0);
         pay(&sender, &receiver, &iso::Transaction { end_to_end_id, transaction_id, ..order(number) }).await;
         let (from, to) = if message.kind == Kind::Recall { (&sender, &receiver) } else { (&receiver, &sender) };
-        assert_eq!(from.submit(sample.clone()).await, "200 ACTC", "{file}");
+        let answer = from.submit(sample.clone()).await;
+        if answer != "200 ACTC" {
+            refused.push(format!("{file}: {answer}"));
+            continue;
+        }
         let paths = [database.directory.path(), &received].map(|directory| directory.join(format!("{number}.xml")));
         for (path, text) in paths.iter().zip([sample, from.send_last(to).await]) {
             std::fs::write(path, text).unwrap();
         }
         files.extend(paths);
     }
+    let differences = output_of(Command::new("python3").args(["-c", COMPARE]).args(&files));
+    assert!(differences.is_empty() && refused.is_empty(), "{differences}{refused:#?}");
     assert!(files.len() >= 2 * 34, "{files:?}");
-    assert_eq!(output_of(Command::new("python3").args(["-c", COMPARE]).args(&files)), "");
     output_of(script("check-pacs").arg(&received).arg(data("iso20022/schemas")));
 }

@@ -26,6 +26,13 @@ async fn an_iban_id_and_a_former_id_reach_the_account_that_has_their_alias() {
         books.credit(&closing, &lines).await.unwrap();
     }
     assert_eq!(bank.balances()[0], FUNDS + 12);
+
+    // The former account may have had a payment that this ledger does not know.
+    let kind = LineKind::Recall { original: Uetr::of_return(asked[0].uetr), reason: Reason::FRAD };
+    bank.books.credit(&bank.received(2), &[incoming(2, kind, 0, own(50)), incoming(3, kind, 0, own(1))]).await.unwrap();
+    let mut refusals = bank.summary().await;
+    refusals.sort();
+    assert_eq!(refusals, ["refusal 0 AC04", "refusal 0 NOOR"]);
 }
 
 #[tokio::test]
@@ -67,5 +74,6 @@ async fn every_gateway_finds_the_recall_that_stops_a_payment() {
     assert_eq!(Vec::from_iter(states), [(queue[1].mark.position, Unsettled::Returned)]);
     let notices = bank.ledger.history().notices.len();
     bank.books.conclude(&bank.sent(), &with(&queue[1..2], &cancelled)).await.unwrap();
-    assert_eq!((bank.ledger.history().notices.len(), bank.balances()[0]), (notices, FUNDS - 16));
+    assert_eq!(bank.ledger.history().notices.len(), notices);
+    assert_eq!(bank.balances()[0], FUNDS - 16);
 }

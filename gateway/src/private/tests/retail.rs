@@ -82,7 +82,7 @@ impl Bank {
         all
     }
 
-    async fn summary(&self) -> Vec<String> {
+    pub(super) async fn summary(&self) -> Vec<String> {
         let text = |Outgoing { line, .. }: Outgoing| {
             let reason = line.kind.subject().map(|(_, reason)| format!(" {reason}")).unwrap_or_default();
             format!("{} {}{reason}", line.kind.name(), line.amount.get())

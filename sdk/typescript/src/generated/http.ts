@@ -294,7 +294,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Does the same as `POST /v1/aliases/query`, as a read that a payer can sign at the public listener. */
+        /**
+         * Does the same as `POST /v1/aliases/query`, as a read that a payer can sign at the public listener. If a bank resolves its own
+         *     IBANs and has several patterns, this route gives each IBAN an id of its own, where `POST` gives the number that they share.
+         */
         get: operations["resolve_aliases"];
         put?: never;
         /** Resolves BICs, IBANs and domestic account numbers. An account that a bank's IBAN pattern names may be on another ledger. */
@@ -1139,7 +1142,8 @@ export interface paths {
         };
         /**
          * Returns the direct payments of an applied transaction.
-         * @description A bank reads the sealed lines here, because it may not see the other instructions of a payer's transaction.
+         * @description A bank reads the sealed lines here, because it may not see the other instructions of a payer's transaction. A payee
+         *     reads those that it opens with its account's key.
          */
         get: operations["get_direct_instructions"];
         put?: never;
@@ -1241,7 +1245,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists what needs a person: returns, recalls, refused payments, waiting approvals and expiring keys.
+         * Lists what needs a person: returns, recalls, refused payments, waiting approvals, expiring keys and ended checks.
          * @description This is the list of `syndic exceptions`. A list that would take more than about 300,000 rows to make is refused: ask
          *     for a shorter period then.
          */
@@ -2070,8 +2074,9 @@ export interface paths {
         put?: never;
         /**
          * Returns the details of payments to and from other banks.
-         * @description It reads the open note of a payment, or the pages of a payout. A node that lacks history answers `not-ready` if it cannot
-         *     tell.
+         * @description On a private ledger, it reads the open note of a payment, or the pages of a payout. On the shared ledger, a node
+         *     with its bank's sealing keys opens the lines of that bank's accounts. A node that lacks history answers `not-ready`
+         *     if it cannot tell.
          */
         post: operations["query_payment_details"];
         delete?: never;
@@ -4992,6 +4997,11 @@ export interface components {
             sealed?: components["schemas"]["SealedNote"];
             /** @description The time of that block, in milliseconds since 1970. */
             time: components["schemas"]["Whole"];
+            /**
+             * @description In a page of bookings: the customer behind the settlement account in `counterparty`, if this node opens its
+             *     line.
+             */
+            unsealed?: components["schemas"]["UnsealedLine"];
         };
         /**
          * @description What made a booking.
@@ -6244,7 +6254,10 @@ export interface components {
         DepositAddress: {
             /** @description The bank's settlement account. */
             account: components["schemas"]["AccountText"];
-            /** @description The sealing keys of the bank and its auditor. */
+            /**
+             * @description The sealing keys of the bank and its auditor. A node that opens sealed lines adds its own bank's key for that
+             *     bank's customers and staff.
+             */
             readers: components["schemas"]["HexText"][];
         };
         /** @description A page of open deposits. */
@@ -6980,6 +6993,11 @@ export interface components {
              * @description Block events: the number of transactions executed.
              */
             transactions?: number;
+            /**
+             * @description The sealed lines that this node opens for the credential; only those of `account` if the stream has one. A
+             *     line belongs to the booking with its `payment` and `account`. A recall or refusal has no booking.
+             */
+            unsealed?: components["schemas"]["UnsealedLine"][];
         };
         /** @description An event. Its `kind` says which other fields it has. Later versions add kinds. */
         EventDetail: {
@@ -9225,6 +9243,13 @@ export interface components {
             name: string;
             /** @description Its profile. It is absent if the bank may have a gateway, but has published nothing. */
             profile?: components["schemas"]["BankProfile"];
+            /** @description On the shared ledger: whether its gateways read line version 3, and so find the accounts of its IBANs themselves. */
+            resolves_ibans?: boolean;
+            /**
+             * @description On the shared ledger: the wallets that it opened there up to this time, in milliseconds since 1970, are not on its
+             *     private ledger, and so can be paid from other ledgers.
+             */
+            shared_wallets_until?: components["schemas"]["Whole"];
         };
         /** @description A quote that has not expired. */
         ListedQuote: {
@@ -10491,7 +10516,7 @@ export interface components {
             account?: components["schemas"]["AccountText"];
             /** @description With `deposit`: the settlement account, and the keys to which the deposit is sealed. */
             deposit?: components["schemas"]["DepositAddress"];
-            /** @description With `unreachable`: why. */
+            /** @description With `unreachable`: why. With `deposit`: the warning `ids_are_public`, to show to a user who gives an id. */
             finding?: components["schemas"]["Finding"];
             /** @description The payee as it was given. */
             payee: string;
@@ -10643,10 +10668,14 @@ export interface components {
             further_elements?: string;
             /** @description The payee's address. */
             payee_address?: components["schemas"]["PartyAddress"];
+            /** @description The payee's IBAN as the payer gave it, if the payee's account id is derived from it. */
+            payee_iban?: string;
             /** @description The payee's name. */
             payee_name?: string;
             /** @description The payer's address. A gateway sends the one in its bank's records instead. */
             payer_address?: components["schemas"]["PartyAddress"];
+            /** @description The payer's IBAN, if its account id is derived from it. Only a gateway sets it. */
+            payer_iban?: string;
             /** @description The payer's name. A gateway sends the one in its bank's records instead. */
             payer_name?: string;
             /** @description The unstructured remittance information, at most 140 characters, if the payment has only a part of it. */
@@ -10666,6 +10695,8 @@ export interface components {
         PaymentDetailsAnswer: {
             /** @description Those of the payments that have details, and of which the credential may see a party. */
             payments: components["schemas"]["DetailedPayment"][];
+            /** @description On the shared ledger, the sealed lines of those payments that this node opens for the credential. */
+            unsealed?: components["schemas"]["UnsealedLine"][];
         };
         /** @description The payments whose details are wanted. */
         PaymentDetailsRequest: {
@@ -10694,7 +10725,7 @@ export interface components {
             order: string;
             /** @description The id of the payment or the stored file. */
             payment: string;
-            /** @description The code of the refusal, or the ISO 20022 reason code. */
+            /** @description The code of the refusal, the ISO 20022 reason code, or the cause for a customer check. */
             reason_code: string;
             /** @description The reference of a standing order, a mandate or an approval request; or a key. */
             reference: string;
@@ -12067,7 +12098,7 @@ export interface components {
             idempotency_key: components["schemas"]["IdempotencyKeyText"];
             /** @description The payment, as `TRANSACTION`, `TRANSACTION:INDEX` or `TRANSACTION:INDEX.PART`. It must name exactly one. */
             payment: string;
-            /** @description Why, in words. */
+            /** @description Why, in words. They are public; see the finding `public_words`. */
             reason?: components["schemas"]["ReasonText"];
             /** @description Why, as an ISO 20022 code. */
             reason_code?: components["schemas"]["ReasonCode"];
@@ -14948,6 +14979,33 @@ export interface components {
             principal: components["schemas"]["Whole"];
             /** @description The holder's redeemed units that are not burned yet, including reserved ones, in minor units of the security. */
             units: components["schemas"]["Whole"];
+        };
+        /**
+         * @description What a sealed line says about the other party, a customer in a bank's own books. A node opens it with its bank's
+         *     sealing key, for that bank's accounts. No proof covers it.
+         */
+        UnsealedLine: {
+            /** @description The account on the shared ledger. */
+            account: components["schemas"]["AccountText"];
+            /** @description The customer's account id. */
+            counterparty: components["schemas"]["AccountText"];
+            /** @description The UETR, addresses, ultimate parties and structured data. */
+            details: components["schemas"]["PaymentDetails"];
+            /** @description The end-to-end id. */
+            end_to_end_id?: string;
+            /** @description The customer's IBAN, if that id is derived from it. Show it in place of the id. */
+            iban?: string;
+            /**
+             * @description `payment`, `return`, `recall` or `refusal`. It is `original` for a return without a line of its own, which gets
+             *     the party and the end-to-end id of the payment that it gives back.
+             */
+            kind: string;
+            /** @description The customer's name. */
+            name?: string;
+            /** @description The instruction that it describes. */
+            payment: components["schemas"]["PaymentText"];
+            /** @description The remittance information, or the reason for a return, recall or refusal in words. */
+            remittance?: string;
         };
         /** @description A validator. */
         Validator: {
@@ -27609,6 +27667,8 @@ export interface operations {
                 to?: string;
                 /** @description The time zone in which days begin and times are shown, such as `Asia/Shanghai` or `+08:00` (default UTC). */
                 time_zone?: string;
+                /** @description List only the adopted customer checks that have ended, expire within 30 days, or have changed. */
+                only_checks?: boolean;
             };
             header?: {
                 /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */

@@ -175,6 +175,7 @@ impl PayFile {
         };
         let mut findings = checker.check_reviving(options.clone(), &row, revives).await?;
         if orders.iter().any(Order::is_deposit) {
+            super::sealed::add_unsealed_payments(checker, orders, &mut findings).await?;
             let untagged = |place: usize| {
                 let mut row = row(place)?;
                 if let Some(order) = orders.get(place).filter(|order| order.is_deposit()) {

@@ -5,7 +5,9 @@
 //! - without the account's secret, another key continues a run only if the journal has each of its deposits unchanged;
 //! - where tags differ, only a person decides that a row is an earlier payment, or a new one.
 
+use crate::duplicates::Checker;
 use crate::duplicates::rows::Findings;
+use crate::duplicates::secret::unsealed_row;
 use crate::failure::Failure;
 use crate::feedback;
 use crate::pay_file::orders::{Blinding, Order};
@@ -73,6 +75,26 @@ pub(super) fn add_blinded_payments(orders: &[Order], findings: &mut Findings, mu
         other.order.iter().chain(&other.end_to_end_id).any(|id| is_blinded(id.as_str()))
     });
     add_questions(orders, findings, without_ids);
+}
+
+/// Adds the declared deposits that were paid before their payee moved from the shared ledger.
+pub(super) async fn add_unsealed_payments(
+    checker: Checker<'_>,
+    orders: &[Order],
+    findings: &mut Findings,
+) -> Result<(), Failure> {
+    let is_new = |place: &usize| {
+        !findings.used.contains(place) && findings.checks.get(place).is_none_or(|own| own.status == Status::New)
+    };
+    let rows = orders.iter().enumerate().filter(|(place, _)| is_new(place)).filter_map(|(place, order)| {
+        let identity = order.identity().and(order.declared.as_ref()?.unsealed_identity)?;
+        Some((place, unsealed_row(order.payer, order.payee, (order.asset, order.amount.get()), identity)))
+    });
+    let (places, rows): (Vec<usize>, Vec<IntendedPayment>) = rows.unzip();
+    for (number, check) in checker.paid_unsealed(&rows).await? {
+        findings.checks.extend(places.get(number).map(|place| (*place, check)));
+    }
+    Ok(())
 }
 
 /// Adds what a check of the deposits in another form has found about those that seem new.

@@ -253,7 +253,22 @@ fn check_move(banks: &Banks) {
     let fund = |amount: &str| shared(&format!("asset mint DEM {amount} --to {old} --key testnet/keys/AB.key"));
     shared(&format!("alias add {old} {} --key testnet/keys/AB.key", ibans[1]));
     shared(&format!("request create DEM 1 --to {old} --key testnet/keys/bob.key"));
-    fund("30");
+    fund("27");
+    let payer = at_ab(4322);
+    let holder = banks.0.run("syndic keys show testnet/keys/bob.key --json").done().json();
+    shared(&format!("account open {payer} --holder {} --key testnet/keys/AB.key", holder["public"]));
+    shared(&format!("asset mint DEM 20 --to {payer} --key testnet/keys/AB.key"));
+    let invoices = || {
+        let options = "--invoice M-1 --identity-secret 0123456789abcdef --timeout 120";
+        [(SHARED_API, 2, payer.as_str(), "bob"), (AB_API, 1, ALICE, "alice")].map(|(api, amount, from, key)| {
+            let to = ibans[0];
+            banks.at(
+                api,
+                &format!("transfer {amount} DEM --from {from} --to {to} --key testnet/keys/{key}.key {options}"),
+            )
+        })
+    };
+    invoices().into_iter().for_each(|paid| drop(paid.done()));
     let listed = banks.move_account(&old, &new, "");
     let (moves, ends) = (&listed.json()["moves"][0], listed.json()["ends"][0].to_string());
     assert!(listed.status == 1 && *moves == "30.00 DEM" && ends.contains("payment request"), "{listed:?}");
@@ -272,15 +287,14 @@ fn check_move(banks: &Banks) {
         assert_eq!(banks.move_account(&old, &new, "--allow-unpaid --timeout 120").done().json()["state"], state);
     }
     banks.await_balance(AB_API, &new, 3_500);
+    for again in invoices() {
+        assert!(again.status == 1 && again.out.contains("identity_paid"), "{again:?}");
+    }
 
     banks.pay_from_cd("1", &old).done();
     banks.pay_from_cd("2", ibans[0]).done();
     banks.transfer("3", ibans[0], 120).done();
     banks.transfer("4", ibans[1], 120).done();
-    let payer = at_ab(4322);
-    let holder = banks.0.run("syndic keys show testnet/keys/bob.key --json").done().json();
-    shared(&format!("account open {payer} --holder {} --key testnet/keys/AB.key", holder["public"]));
-    shared(&format!("asset mint DEM 20 --to {payer} --key testnet/keys/AB.key"));
     shared(&format!("transfer 5 DEM --from {payer} --to {} --key testnet/keys/bob.key --timeout 120", ibans[1]));
     std::fs::write(banks.0.path("old.csv"), format!("id,from,to,amount,currency\n1,{payer},{old},6,DEM\n")).unwrap();
     shared("file inspect old.csv --save-layout old.toml");
