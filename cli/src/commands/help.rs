@@ -28,7 +28,7 @@ const SIGNING_OPTIONS: &str =
 const FILE_OPTIONS: &str = "delimiter sheet ignore-column ignore-titles book-separately check-payees \
     open-accounts operator-key accept-changes revive only-new early result status-report in-flight \
     payee-bank accept-payee accept-close-matches skip-payee-check timezone calendar \
-    roll key-directory columns";
+    roll key-directory columns identity-secret";
 
 /// What `-h` also leaves out of single commands.
 const RARE_OPTIONS: &[(&str, &str)] = &[

@@ -73,6 +73,9 @@ pub(crate) struct PayFileOptions {
     /// Pay orders even if they look like earlier payments or have mangled ids, or if the node cannot check that
     #[arg(long)]
     allow_similar: bool,
+    /// For payees that are sealed, if the layout has no `secret`: the account's secret, which blinds invoices and ids
+    #[arg(long, env = "SYNDIC_IDENTITY_SECRET", hide_env_values = true, value_name = "TEXT")]
+    identity_secret: Option<String>,
     /// Pay every order or none. The file must have one payer; needs protocol 3
     #[arg(long, conflicts_with = "skip_bad")]
     all_or_nothing: bool,
@@ -114,6 +117,7 @@ impl Options for PayFileOptions {
             revive: self.revive,
             only_new: self.only_new,
             allow_similar: self.allow_similar,
+            identity_secret: self.identity_secret,
             all_or_nothing: self.all_or_nothing,
             early: self.early,
             status_report: self.status_report,

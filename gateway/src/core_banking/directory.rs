@@ -9,7 +9,7 @@ use crate::attachment::ibans;
 use crate::fault::Fault;
 use serde::{Deserialize, Deserializer, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
-use syndic_client::api::addressing::{iban, iban_id, is_iban_id_of};
+use syndic_client::api::addressing::{digest_start, iban, iban_id, is_iban_id_of};
 use syndic_client::api::name::{NAME_CHARACTERS_MAX, NameMatch};
 use syndic_client::api::name_matching;
 use syndic_client::interbank::{Line, Reason};
@@ -112,8 +112,12 @@ impl Directory {
         if let Some(number) = self.numbers.get(&line.payee.account) {
             return if rows_of(number).is_empty() { self.found(number, None) } else { Payee::Unknown };
         }
-        let (mut twins, [_, given]) = (rows_of(&id), ibans(line));
-        if !twins.is_empty() && !given.is_empty() {
+        let mut twins = rows_of(&id);
+        if twins.is_empty() {
+            return self.found(&id, None);
+        }
+        let [_, given] = ibans(line);
+        if !given.is_empty() {
             let row = twins.iter().find(|row| row.iban == given);
             return row.map_or(Payee::Unknown, |row| self.found(&row.account, Some(&row.iban)));
         }
@@ -272,7 +276,7 @@ impl Backend {
         }
         let mut accounts: Vec<String> = lines.iter().map(|line| line.payee.account.to_string()).collect();
         let unclear: Vec<&Line> = lines.iter().filter(|line| naming.needs_iban(line.payee.account)).collect();
-        for line in &unclear {
+        for line in unclear.iter().filter(|line| digest_start(line.payee.account).is_some()) {
             let ([_, given], id) = (ibans(line), line.payee.account);
             let number =
                 naming.account(&given).filter(|own| own.institution == id.institution && is_iban_id_of(id, &given));

@@ -73,9 +73,13 @@ impl Naming {
         self.published().banks.clone()
     }
 
-    /// Whether an id alone does not tell its IBAN.
+    /// Whether a core system may know an account only by its IBAN: its digits may recur at another branch.
     pub(super) fn needs_iban(&self, account: AccountId) -> bool {
-        digest_start(account).is_some() || self.published().banks.has_several_ibans(account)
+        let (published, bank) = (self.published(), account.institution);
+        let banks = &published.banks;
+        digest_start(account).is_some()
+            || banks.has_several_ibans(account)
+            || (banks.reads_v3(bank) && banks.has_core_system(bank))
     }
 
     /// The account with an id, or with an IBAN that fits a pattern.

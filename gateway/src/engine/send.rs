@@ -92,7 +92,10 @@ impl Engine {
         if payments.is_empty() && enquiries.is_empty() && !draft.is_heartbeat_due {
             return Ok(());
         }
-        let mut screened = self.screen_waiting(channel, payments).await?;
+        // A recall that stays in the bank is not screened, or it would be held like its payment.
+        let has_recall = payments.iter().any(|own| matches!(own.line.kind, LineKind::Recall { .. }));
+        let unscreened = if has_recall { self.withdrawn(channel, payments).await? } else { BTreeMap::new() };
+        let mut screened = self.screen_waiting(channel, payments, &unscreened).await?;
         // After screening, which may take seconds.
         let withdrawn = self.withdrawn(channel, payments).await?;
         self.limit_instant_payments(channel, payments, &mut screened).await?;
@@ -199,7 +202,12 @@ impl Engine {
     }
 
     /// The screening result of each payment. One that has to wait is not screened again at every attempt.
-    async fn screen_waiting(&self, channel: Channel, payments: &[Outgoing]) -> Result<Vec<Option<Reason>>, Fault> {
+    async fn screen_waiting(
+        &self,
+        channel: Channel,
+        payments: &[Outgoing],
+        withdrawn: &BTreeMap<Position, Reason>,
+    ) -> Result<Vec<Option<Reason>>, Fault> {
         let now = self.now();
         let mut known = BTreeMap::new();
         self.with(|state| state.update(channel, |lane| known.clone_from(&lane.screened)));
@@ -209,13 +217,17 @@ impl Engine {
         });
         let (positions, lines): (Vec<Position>, Vec<Line>) = payments
             .iter()
+            .filter(|own| !withdrawn.contains_key(&own.mark.position))
             .filter(|own| !known.contains_key(&own.mark.position) && own.line.check(channel).is_ok())
             .map(|own| (own.mark.position, own.line.clone()))
             .unzip();
         let results = self.screen(Source::Queue(&positions), channel.currency, &lines, &[]).await?;
         known.extend(positions.into_iter().zip(results.into_iter().map(|result| (now, result))));
         // Only an invalid payment has no result.
-        let result = |own: &Outgoing| known.get(&own.mark.position).map_or(Some(Reason::FF01), |(_, result)| *result);
+        let result = |own: &Outgoing| match withdrawn.get(&own.mark.position) {
+            Some(reason) => Some(*reason),
+            None => known.get(&own.mark.position).map_or(Some(Reason::FF01), |(_, result)| *result),
+        };
         let results: Vec<Option<Reason>> = payments.iter().map(result).collect();
         self.with(|state| state.update(channel, |lane| lane.screened = known));
         Ok(results)

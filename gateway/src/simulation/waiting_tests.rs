@@ -350,8 +350,9 @@ fn a_recall_cancels_its_held_payment_or_waits_for_it_and_delays_no_other() {
             let mut simulation = upgraded(1, 1, &[AB, CD]);
             let recall = LineKind::Recall { original: simulation.pay(AB, ALICE, payee, 1), reason };
             await_hold(&mut simulation, bank, 1);
-            // Screening goes by the payee, and must not hold the recall itself.
-            simulation.world().order(recall, account(AB, ALICE), account(CD, OPEN), 0);
+            // Screening goes by the payee, and would hold a recall that leaves the bank.
+            let named = if reason == Reason::FRAD { payee } else { OPEN };
+            simulation.world().order(recall, account(AB, ALICE), account(CD, named), 0);
             simulation.pay(AB, ALICE, OPEN, 2);
             simulation.run_for(20_000);
             simulation.restart(AB);

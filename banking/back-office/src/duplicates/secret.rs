@@ -9,7 +9,7 @@ use crate::failure::Failure;
 use std::collections::BTreeMap;
 use syndic_client::api::duplicates::decisions::KeyText;
 use syndic_client::api::duplicates::{
-    IntendedPayment, PAYMENT_CHECKS_MAX, PaymentCheck, PaymentCheckReason, PaymentChecksRequest,
+    IntendedPayment, PAYMENT_CHECKS_MAX, PaymentCheck, PaymentCheckReason, PaymentCheckStatus, PaymentChecksRequest,
 };
 use syndic_client::api::text::IdentityText;
 use syndic_client::client::Client;
@@ -66,14 +66,17 @@ pub fn unsealed_row(
 }
 
 impl Checker<'_> {
-    /// Those of some [`unsealed_row`]s whose identity is paid or waiting, by their indexes.
+    /// Those of some [`unsealed_row`]s whose identity is paid or waiting, or whose invoice was paid to an account that has
+    /// moved to the payee's bank, by their indexes.
     pub async fn paid_unsealed(&self, rows: &[IntendedPayment]) -> Result<BTreeMap<usize, PaymentCheck>, Failure> {
         if rows.is_empty() {
             return Ok(BTreeMap::new());
         }
         let found = self.check(&PaymentChecksRequest::default(), &|index| rows.get(index).cloned()).await?;
         let mut checks = BTreeMap::from_iter(found.checks);
-        checks.retain(|_, check| check.reason == Some(PaymentCheckReason::Identity));
+        let is_moved =
+            |check: &PaymentCheck| check.status == PaymentCheckStatus::Resembles && check.differs == ["payee"];
+        checks.retain(|_, check| check.reason == Some(PaymentCheckReason::Identity) || is_moved(check));
         // Nothing may claim that identity, which anybody can test.
         checks.values_mut().for_each(|check| check.identity = None);
         Ok(checks)

@@ -76,8 +76,8 @@ fn obstacle(order: &Order, declaration: &Declaration) -> Option<&'static str> {
         );
     }
     (order.is_deposit() && declaration.secret.is_none()).then_some(
-        "the payee is sealed, so its identity needs `secret` under [pays] in the layout: use the same random text in every \
-         layout of this payer, and keep it",
+        "the payee is sealed, so its identity needs a random text of 16 characters or more: set it as `secret` under [pays] \
+         in the layout or as SYNDIC_IDENTITY_SECRET, use the same for every payment of this payer, and keep it",
     )
 }
 

@@ -70,6 +70,8 @@ pub struct PayFile {
     pub revive: bool,
     pub only_new: bool,
     pub allow_similar: bool,
+    /// For a layout without a `secret`.
+    pub identity_secret: Option<String>,
     pub all_or_nothing: bool,
     pub early: bool,
     pub status_report: Option<PathBuf>,

@@ -4,17 +4,18 @@ use crate::Service;
 use crate::access::caller::Scope;
 use crate::failure::Failure;
 use crate::statuses::other_banks::other_banks;
-use std::collections::{BTreeMap, BTreeSet};
-use syndic_api_schema::addressing::{digest_start, moved_alias};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use syndic_api_schema::addressing::{SharedAccount, digest_start, moved_alias};
 use syndic_api_schema::duplicates::{
-    IntendedPayment, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status, PaymentChecksAnswer,
-    PaymentChecksRequest,
+    ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason,
+    PaymentCheckStatus as Status, PaymentChecksAnswer, PaymentChecksRequest,
 };
 use syndic_api_schema::text::AccountText;
+use syndic_storage::StateSnapshot;
 use syndic_types::account::AccountId;
 use syndic_types::families::alias::{Key, State};
 use syndic_types::instruction::Actor;
-use syndic_types::state::{StateKey, StateValue};
+use syndic_types::state::{AccountStatus, StateKey, StateValue};
 
 impl Service {
     /// Checks payments. `stale` is the refusal of a node that is not current, which can only confirm what was paid.
@@ -25,7 +26,6 @@ impl Service {
         stale: Option<Failure>,
     ) -> Result<PaymentChecksAnswer, Failure> {
         let mut answer = self.check_as_stated(scope, request, stale)?;
-        let is_new = |check: &PaymentCheck| check.status == Status::New && check.reason != Some(Reason::Decision);
         if request.recorded_only || !answer.checks.iter().any(is_new) || other_banks(self)?.is_none() {
             return Ok(answer);
         }
@@ -70,13 +70,48 @@ impl Service {
     }
 }
 
-/// Whether a row's invoice and amount were paid to a number that may be its IBAN's. A bank's second pattern gives its IBANs
-/// new ids, and the node cannot read the IBAN from one.
+/// Whether a row's invoice and amount were paid to another id that may be the same IBAN's. A bank's patterns decide whether
+/// an IBAN has a number or an IBAN id, and the node cannot read the IBAN from that id.
 fn may_have_new_iban_id(row: &IntendedPayment, check: &PaymentCheck) -> bool {
     let other = check.payment.as_ref().and_then(|payment| payment.payee.as_ref());
     let Some((AccountText(own), AccountText(other))) = row.payee.as_ref().zip(other) else { return false };
     check.reason == Some(Reason::Reference)
         && own.institution == other.institution
-        && digest_start(*own).is_some()
-        && digest_start(*other).is_none()
+        && digest_start(*own).is_some() != digest_start(*other).is_some()
+}
+
+/// Asks about the new rows whose invoice and amount were paid to an account that has moved to the books of the row's bank.
+/// The shared ledger does not know its new id.
+pub(super) fn ask_about_moved_payees(
+    snapshot: &StateSnapshot<'_>,
+    rows: &[IntendedPayment],
+    paid: &[ExistingPayment],
+    checks: &mut [PaymentCheck],
+) -> Result<(), Failure> {
+    let mut moved = HashMap::new();
+    for payment in paid.iter().filter(|own| own.was_paid() && own.state != ExistingState::Returned) {
+        let (Some(identity), Some(payee)) = (&payment.identity, &payment.payee) else { continue };
+        if let Some(StateValue::Account(state)) = snapshot.get(&StateKey::Account(payee.0))?
+            && SharedAccount::new(state.opened, state.status == AccountStatus::Closed, state.label.as_str()).has_moved
+        {
+            let money = (payment.asset.0, payment.amount.map(|amount| amount.0));
+            moved.insert((payment.payer.0, payee.0.institution, identity.0.subject, identity.0.part, money), payment);
+        }
+    }
+    if moved.is_empty() {
+        return Ok(());
+    }
+    for (row, check) in rows.iter().zip(checks).filter(|(_, check)| is_new(check)) {
+        let (Some(identity), Some(payee)) = (row.declared_identity(), &row.payee) else { continue };
+        let money = (row.asset.0, row.amount.map(|amount| amount.0));
+        if let Some(payment) = moved.get(&(row.payer.0, payee.0.institution, identity.subject, identity.part, money)) {
+            (check.status, check.reason) = (Status::Resembles, Some(Reason::Amount));
+            (check.payment, check.differs) = (Some(Box::new((*payment).clone())), vec!["payee".to_owned()]);
+        }
+    }
+    Ok(())
+}
+
+fn is_new(check: &PaymentCheck) -> bool {
+    check.status == Status::New && check.reason != Some(Reason::Decision)
 }

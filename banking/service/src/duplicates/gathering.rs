@@ -7,6 +7,7 @@ mod history;
 mod identities;
 pub(crate) mod terms;
 
+use super::former_payees::ask_about_moved_payees;
 use super::order_keys::{UsedKey, paid_order};
 use crate::Service;
 use crate::access::caller::Scope;
@@ -93,18 +94,19 @@ impl Service {
         let payments = found.paid.into_values().chain(found.unpaid).collect();
         let mut answer = PaymentChecksAnswer::default();
         answer.height = Whole(snapshot.head().height.get());
-        answer.checks = matching::check(
-            request,
-            &Evidence {
-                now: now.get(),
-                payments,
-                decisions: found.decisions,
-                refusals: found.refusals,
-                named: found.named,
-                has_identities: ProtocolConfig::for_version(self.shared.epoch().terms.parameters.protocol)
-                    .payments_have_identities,
-            },
-        );
+        let evidence = Evidence {
+            now: now.get(),
+            payments,
+            decisions: found.decisions,
+            refusals: found.refusals,
+            named: found.named,
+            has_identities: ProtocolConfig::for_version(self.shared.epoch().terms.parameters.protocol)
+                .payments_have_identities,
+        };
+        answer.checks = matching::check(request, &evidence);
+        if !request.recorded_only && answer.checks.iter().any(|check| check.status == PaymentCheckStatus::New) {
+            ask_about_moved_payees(&snapshot, &request.payments, &evidence.payments, &mut answer.checks)?;
+        }
         for (place, check) in answer.checks.iter_mut().enumerate() {
             by_claims.get(&place).into_iter().for_each(|claimed| check.clone_from(claimed));
         }

@@ -90,6 +90,7 @@ async fn a_second_pattern_gives_no_account_a_second_iban() {
     let (_sender, receiver) = database.newest_pair("first", &PATTERNS[..1]).await;
     let [north, south] = ibans_of(7);
     report(&receiver, &north, "open", "North").await;
+    assert_eq!(credited(&receiver, 100, account("CD", 7)).await, north);
     receiver.books.note_directory(&banks(&PATTERNS, &["AB", "CD"])).await.unwrap();
     let payees = [id_of(&north), account("CD", 7), id_of(&south)];
     for (number, (payee, expected)) in (101..).zip(payees.into_iter().zip([north.as_str(), &north, "AC01"])) {

@@ -11,7 +11,7 @@ use crate::feedback::{self, Progress};
 use crate::naming::{Directory, is_rounded};
 use crate::pay_file::accounts::{Accounts, payers_of};
 use crate::pay_file::columns::{CONTROL_TOTALS_DIFFER, Doubts, Fault};
-use crate::pay_file::input::{DECLARE_HINT, Declaration, Input, Pays, Reading, save_layout};
+use crate::pay_file::input::{DECLARE_HINT, Declaration, Input, Pays, Reading, SECRET_BYTES_MIN, save_layout};
 use crate::pay_file::journal::Noted;
 use crate::pay_file::layout::LayoutError;
 use crate::pay_file::message::Message;
@@ -142,7 +142,10 @@ impl PayFile {
         let protocol = client.status().await?.protocol.in_force;
         self.check_purpose(&reading, purpose, protocol)?;
         self.check_proposal(&mut reading)?;
-        let declaration = reading.layout.identities();
+        let given = self.identity_secret.clone().filter(|secret| secret.len() >= SECRET_BYTES_MIN);
+        let declaration =
+            reading.layout.identities().map(|own| Declaration { secret: own.secret.clone().or(given), ..own.clone() });
+        let declaration = declaration.as_ref();
         self.check_declaration(&reading, protocol, &mut warnings)?;
         let OrderFile { mut orders, mut faults, doubts, unused_columns, shared, ibans } =
             self.read(client, book, &reading, purpose).await?;

@@ -290,6 +290,9 @@ fn check_move(banks: &Banks) {
     for again in invoices() {
         assert!(again.status == 1 && again.out.contains("identity_paid"), "{again:?}");
     }
+    let options = "--invoice M-1 --identity-secret 0123456789abcdef --key testnet/keys/bob.key";
+    let by_new_id = banks.at(SHARED_API, &format!("transfer 2 DEM --from {payer} --to {new} {options}"));
+    assert!(by_new_id.status == 2 && by_new_id.out.contains("similar_order"), "{by_new_id:?}");
 
     banks.pay_from_cd("1", &old).done();
     banks.pay_from_cd("2", ibans[0]).done();
