@@ -11,6 +11,7 @@ use crate::fault::Fault;
 use serde::Serialize;
 use std::time::Duration;
 use syndic_client::interbank::LineKind;
+use syndic_iso20022::Decimal;
 use syndic_iso20022::interbank::{self as iso, Fault as Rejection, Kind, Message, NOT_PROVIDED};
 use tokio::time::Instant;
 
@@ -86,7 +87,13 @@ impl Backend {
             let select = "WITH found AS MATERIALIZED (SELECT uetr FROM payment_ids WHERE ids @> $1::text[])
                 (SELECT uetr FROM found LIMIT 2) UNION SELECT uetr FROM inbox WHERE uetr = $2";
             match self.for_requests.query(select, &[&keys(is_credit, ids), &derived]).await?.as_slice() {
-                [one] => own.uetr = column(one, 0)?,
+                [one] => {
+                    let uetr: &str = column(one, 0)?;
+                    own.fault = self.contradiction(is_credit, uetr, own).await?;
+                    if own.fault.is_none() {
+                        own.uetr = uetr.to_owned();
+                    }
+                }
                 [] => own.fault = Some(Rejection::new("NOOR", "no payment has all of these ids")),
                 _ => {
                     let text = "several payments have these ids, and nothing is stored: send it again with OrgnlUETR";
@@ -96,6 +103,34 @@ impl Backend {
         }
         Ok(())
     }
+
+    /// Refuses a transaction whose original amount is not that of the payment with its ids. A customer's reference can recur,
+    /// so it may mean a payment that did not pass this gateway.
+    async fn contradiction(
+        &self,
+        is_credit: bool,
+        uetr: &str,
+        own: &iso::Transaction,
+    ) -> Result<Option<Rejection>, Fault> {
+        let Some(stated) = original_amount(own) else { return Ok(None) };
+        let select = if is_credit {
+            "SELECT amount::text FROM credits WHERE uetr = $1 AND disposition = 'delivered'"
+        } else {
+            "SELECT amount::text FROM inbox WHERE uetr = $1 AND amount IS NOT NULL"
+        };
+        let rows = self.for_requests.query(select, &[&uetr]).await?;
+        let Some(row) = rows.first() else { return Ok(None) };
+        let amount = column::<&str>(row, 0)?.parse::<Decimal>().map_err(Fault::stopped)?;
+        let text = format!("the only payment with these ids has the amount {amount:.2}, not {stated:.2}");
+        Ok((amount != stated).then(|| Rejection::new("NOOR", text)))
+    }
+}
+
+/// The `OrgnlIntrBkSttlmAmt` of a return, a recall or its answer.
+fn original_amount(own: &iso::Transaction) -> Option<Decimal> {
+    let xml = own.r_transaction.as_ref()?.as_ref().ok()?.to_xml();
+    let (_, element) = xml.split_once("<OrgnlIntrBkSttlmAmt ")?;
+    element.split(['>', '<']).nth(1)?.trim().parse().ok()
 }
 
 /// The payments that were queued or delivered after one position of the journal and up to another.

@@ -13,6 +13,7 @@ use super::returns::{Credit, not_credited};
 use crate::books::{Closing, Route};
 use crate::fault::Fault;
 use syndic_client::interbank::{Line, LineKind, Reason, Uetr, clean_text};
+use syndic_iso20022::Decimal;
 use syndic_iso20022::interbank::{self as iso, Fault as Rejection, Kind, Original};
 use syndic_types::asset::AssetCode;
 use syndic_types::genesis::ChainId;
@@ -71,7 +72,7 @@ impl Backend {
         answer: &iso::Transaction,
         references: &References,
     ) -> Result<Status, Fault> {
-        let Some(Credit { currency, line: payment, route, .. }) = credit else { return Ok(not_credited()) };
+        let Some(credit @ Credit { currency, line: payment, route, .. }) = credit else { return Ok(not_credited()) };
         let is_whole = *route == Route::Bundle && self.translator.carries_whole_to(payment.payer.account.institution);
         if !matches!(answer.status.as_str(), "RJCR" | "PDCR" | "ACCR" | "CNCL") {
             return Ok(rejected(Rejection::new("CH16", "the status must be RJCR, PDCR, ACCR or CNCL")));
@@ -83,6 +84,9 @@ impl Backend {
         let uetr = notice_uetr(Kind::Resolution, payment.uetr, &answer.id, &references.message);
         if let Some(status) = repeated(write, uetr, &[], None).await? {
             return Ok(status);
+        }
+        if matches!(answer.status.as_str(), "RJCR" | "PDCR") && credit.left(write).await? == Decimal::ZERO {
+            return Ok(rejected(Rejection::new("ARDT", Reason::ARDT.meaning())));
         }
         let line = reply_to(payment, uetr, LineKind::Refusal { original: payment.uetr, reason: reason_of(answer) });
         Ok(self.admit_notice(write, (*currency, line), answer, is_whole, references))

@@ -111,7 +111,7 @@ pub(super) fn not_credited() -> Status {
 
 impl Credit {
     /// The amount that is neither returned nor on its way back.
-    async fn left(&self, write: &mut Write<'_>) -> Result<Decimal, Fault> {
+    pub(super) async fn left(&self, write: &mut Write<'_>) -> Result<Decimal, Fault> {
         let mut left = self.amount;
         for uetr in &self.returns {
             // A return that the gateway made is that of another line with the same UETR.

@@ -1,7 +1,7 @@
 //! Returns, recalls and their answers between two core systems with line version 3.
 
 use super::rig::{
-    Database, Gateway, account, banks, camt_056, closing, codes, order, output_of, pacs_008, script, uetr,
+    Database, Gateway, account, banks, camt_029, camt_056, closing, codes, order, output_of, pacs_008, script, uetr,
 };
 use crate::books::{Books, CANCELLED, Outcome, Unsettled};
 use reqwest::Method;
@@ -57,7 +57,11 @@ async fn any_unique_ids_name_a_payment_and_a_recall_cancels_one_that_has_not_lef
     pay(&sender, &receiver, &rent(1)).await;
     assert!(sender.documents().await[0].contains(">12.5</IntrBkSttlmAmt>"));
     assert!(sender.documents().await[0].contains("<IntrBkSttlmDt>2027-01-15<"));
-    assert_eq!(receiver.submit(return_by(reference)).await, "200 ACTC");
+    let of_amount = |amount: &str| format!("{reference}<OrgnlIntrBkSttlmAmt Ccy='EUR'>{amount}</OrgnlIntrBkSttlmAmt>");
+    assert_eq!(receiver.submit(return_by(&of_amount("50"))).await, "200 RJCT NOOR");
+    assert_eq!(sender.submit(recall(&of_amount("50"))).await, "200 RJCT NOOR");
+    assert_eq!(receiver.submit(return_by(&of_amount("12.50"))).await, "200 ACTC");
+    assert_eq!(receiver.submit(camt_029(1)).await, "200 RJCT ARDT");
     let returned = receiver.send_last(&sender).await;
     assert!(returned.contains(">0.10</CompstnAmt>") && returned.contains(&uetr(1).to_string()), "{returned}");
     pay(&sender, &receiver, &rent(2)).await;
