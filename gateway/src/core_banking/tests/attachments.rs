@@ -163,7 +163,10 @@ async fn the_transaction_of_every_accepted_sample_arrives_element_for_element() 
         for (file, mut xml) in samples(kind) {
             fill(&mut xml, "TxInf", "OrgnlUETR", |_| uetr(1).to_string());
             match from.submit(xml).await.as_str() {
-                "200 ACTC" => forwarded += usize::from(from.send_last(to).await.contains(kind)),
+                // Without line version 3, the answer names each element that stays behind.
+                answer if answer.trim_end_matches(" NARR") == "200 ACTC" => {
+                    forwarded += usize::from(from.send_last(to).await.contains(kind))
+                }
                 "200 ACSC AM05" | "200 RCVD NARR" => {}
                 other => panic!("{file}: {other}"),
             }
