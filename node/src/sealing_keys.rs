@@ -103,7 +103,8 @@ mod tests {
         }
         write("passphrase", "cafe\u{301}\n");
         let keys = |lines: &str| {
-            let config = Config::parse(&directory.path().join("node.toml"), &format!("institution = 'AB'\n{lines}"));
+            write("node.toml", &format!("institution = 'AB'\n{lines}"));
+            let config = Config::load(&directory.path().join("node.toml"), std::iter::empty(), &[]);
             read(&config.unwrap()).map(|keys| Vec::from_iter(keys.iter().map(Opener::public)))
         };
         assert_eq!(keys(""), Ok(vec![]));

@@ -99,5 +99,6 @@ fn the_client_lists_the_exceptions_that_the_node_lists() {
     let served = list("");
     assert_eq!(served["exceptions"][0]["end_to_end_id"], "INV-1", "{served}");
     assert_eq!(list(&format!("SYNDIC_NODE={proxy}")), served);
-    assert_eq!(HIDDEN.load(Ordering::Relaxed), 1);
+    // It asks for the whole list, and then for the customer checks alone.
+    assert_eq!(HIDDEN.load(Ordering::Relaxed), 2);
 }
