@@ -117,7 +117,8 @@ browserTest('a teller approves a shop, declines a request and freezes, but moves
   page.on('request', (request) => urls.push(request.url()));
   await fill(page, 'Account number or name', 'tulip');
   await page.keyboard.press('Enter');
-  await page.getByRole('link', { name: shop.account }).waitFor();
+  // The holders on record load separately, and have the shop too.
+  await page.getByRole('link', { name: `${name} ${shop.account}`, exact: true }).waitFor();
   assert.deepEqual(
     urls.filter((url) => url.includes('tulip')),
     [],
