@@ -222,9 +222,9 @@ tests:
         values: 5x10
       - series: syndic_voting{job="syndic", instance="good"}
         values: 1 0 1x10
-      - series: syndic_build_info{job="syndic", instance="good", institution="AB"}
+      - series: syndic_build_info{job="syndic", instance="good", institution="CD"}
         values: 1x90
-      - series: syndic_validator_leader_slots{job="syndic", instance="good", validator="AB"}
+      - series: syndic_validator_leader_slots{job="syndic", instance="good", validator="CD"}
         values: 5x10
       - series: syndic_voting{job="syndic", instance="observer"}
         values: 0x10

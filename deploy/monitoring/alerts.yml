@@ -3,8 +3,20 @@
 groups:
   - name: syndic-availability
     rules:
+      # While an institution's other machine votes, a stopped validator or standby raises only the warning
+      # SyndicStandbyDisconnected, for up to a day. That allows maintenance after a take-over.
       - alert: SyndicNodeDown
-        expr: up{job="syndic"} == 0
+        expr: |
+          up{job="syndic"} == 0
+          unless on (instance) (
+            last_over_time(syndic_build_info{job="syndic"}[1d])
+            and on (instance) last_over_time(syndic_role{job="syndic", role="replica"}[1d]) == 0
+            and on (chain, institution) (
+              syndic_build_info{job="syndic"}
+              and on (instance) syndic_voting{job="syndic"} == 1
+              and on (instance) syndic_standby_connected{job="syndic"} < syndic_standby_registered{job="syndic"}
+            )
+          )
         for: 1m
         labels:
           severity: critical
@@ -90,7 +102,8 @@ groups:
   - name: syndic-consensus
     rules:
       # The second operand selects the nodes whose own institution is in the validator set. A standby or a replica
-      # of such an institution is not meant to vote.
+      # of such an institution is not meant to vote. Neither is a machine that has taken over, while the other one
+      # votes until the epoch ends.
       - alert: SyndicNotVoting
         expr: |
           (syndic_voting{job="syndic"} == 0 unless syndic_problem{job="syndic"} == 1)
@@ -100,6 +113,12 @@ groups:
             label_replace(syndic_build_info{job="syndic"}, "validator", "$1", "institution", "(.+)")
           )
           unless on (instance) syndic_role{job="syndic", role=~"standby|replica"} == 1
+          unless on (instance) (
+            syndic_build_info{job="syndic"}
+            and on (chain, institution) (
+              syndic_build_info{job="syndic"} and on (instance) syndic_voting{job="syndic"} == 1
+            )
+          )
         for: 2m
         labels:
           severity: critical

@@ -18,6 +18,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
+import procedures
+
 ROOT = Path(__file__).resolve().parents[2]
 MONITORING = ROOT / "deploy" / "monitoring"
 RUNBOOK = "docs/operate/alerts.md"
@@ -178,6 +180,10 @@ def check_files() -> None:
     run("promtool", "check", "config", MONITORING / "prometheus.yml")
     run("promtool", "test", "rules", MONITORING / "alerts-test.yml")
     print("ok: promtool accepts the rules and the configuration, and the rule tests pass", flush=True)
+    with tempfile.NamedTemporaryFile("w", suffix=".yml") as tests:
+        print(procedures.rule_tests(), file=tests, flush=True)
+        run("promtool", "test", "rules", tests.name)
+    print("ok: no planned procedure pages, and the failures that resemble one do", flush=True)
 
 
 def check_alerts_are_complete(rules: list[Any]) -> None:
