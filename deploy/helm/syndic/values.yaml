@@ -13,7 +13,8 @@ operatorThreshold: 1
 # False if the institution joins an existing network, or if governance has replaced its node key.
 founder: true
 
-# The other institutions' first and second machines, as CODE: host:port.
+# The other institutions' first and second machines, as CODE: host:port. One member is enough if the others publish
+# their addresses.
 peers: {}
 standbyPeers: {}
 
@@ -60,6 +61,8 @@ validator:
   # Run the pod without the node, for commands that need a stopped node.
   maintenance: false
   settings: {}
+  # The addresses at which the other institutions reach the Service, as host:port. The node publishes them.
+  advertise: []
   # The Service through which the other institutions connect.
   service: { type: ClusterIP, annotations: {} }
   data: { size: 100Gi, storageClass: "" }
@@ -75,6 +78,7 @@ standby:
   unhealthyPodEvictionPolicy: IfHealthyBudget
   maintenance: false
   settings: {}
+  advertise: []
   service: { type: ClusterIP, annotations: {} }
   data: { size: 100Gi, storageClass: "" }
   journal: { size: 1Gi, storageClass: "" }

@@ -39,6 +39,9 @@ journal = "/var/lib/syndic-journal"
 peers = {{ include "syndic.peers" $peers | quote }}
 standby_peers = {{ include "syndic.peers" $standbyPeers | quote }}
 replicas = {{ join "," $values.replicas.keys | quote }}
+{{- with .own.advertise }}
+advertise = {{ join "," . | quote }}
+{{- end }}
 {{- end }}
 {{- $settings := mergeOverwrite (dict "log_format" "json") $values.settings .own.settings }}
 {{- with ($values.public).url }}
