@@ -3,6 +3,7 @@
 
 mod conninfo;
 mod error;
+mod hosts;
 mod server;
 mod tls;
 

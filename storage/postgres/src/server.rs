@@ -2,9 +2,10 @@
 
 use crate::conninfo::{self, Parameters};
 use crate::error::{Context, Error, read_text, with_causes};
+use crate::hosts;
 use crate::tls::Tls;
 use std::net::IpAddr;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 use tokio::task::JoinSet;
 use tokio_postgres::config::SslMode;
@@ -14,6 +15,9 @@ const SOCKET_DIRECTORY: &str = "/var/run/postgresql";
 /// Keywords that change nothing here. Text is always UTF-8.
 const WITHOUT_EFFECT: [&str; 5] =
     ["client_encoding", "fallback_application_name", "sslcompression", "krbsrvname", "gsslib"];
+
+/// The SQLSTATE class of a failed authentication.
+const NOT_AUTHORISED: &str = "28";
 
 /// The task that drives a connection. Dropping it closes the connection.
 pub type Driver = JoinSet<Result<(), tokio_postgres::Error>>;
@@ -36,9 +40,24 @@ pub struct Settings<'a> {
     pub needs_tls: bool,
 }
 
+impl Settings<'_> {
+    fn parameters(&self) -> Result<Parameters, Error> {
+        conninfo::parse(self.text).context(format!("`{}`", self.key))
+    }
+
+    /// The paths of the certificates, keys and revocation lists that the connection string names, as it gives them.
+    pub fn files(&self) -> Result<Vec<String>, Error> {
+        let mut parameters = self.parameters()?;
+        let named = ["sslrootcert", "sslcert", "sslkey", "sslcrl"].into_iter().filter_map(|key| parameters.remove(key));
+        Ok(named.filter(|path| path != "system").collect())
+    }
+}
+
 /// A server, or several to try in turn.
 pub struct Server {
-    settings: tokio_postgres::Config,
+    hosts: Vec<tokio_postgres::Config>,
+    /// It is read for each connection, like the TLS files, so that a changed password needs no restart.
+    password_file: Option<PathBuf>,
     tls: Tls,
     attempts: &'static [SslMode],
 }
@@ -95,14 +114,23 @@ fn require_tls(parameters: &mut Parameters) -> Result<(), Error> {
 impl Server {
     /// Checks the settings and their files, without connecting.
     pub fn new(config: &Settings<'_>) -> Result<Self, Error> {
-        Self::of(conninfo::parse(config.text).context(format!("`{}`", config.key))?, config)
+        Self::of(config.parameters()?, config)
+    }
+
+    /// The same, but of several hosts it chooses one that takes writes, unless the settings say otherwise.
+    pub fn for_writing(config: &Settings<'_>) -> Result<Self, Error> {
+        let mut parameters = config.parameters()?;
+        if ["host", "hostaddr"].iter().any(|key| parameters.get(*key).is_some_and(|list| list.contains(','))) {
+            parameters.entry("target_session_attrs".into()).or_insert_with(|| "read-write".into());
+        }
+        Self::of(parameters, config)
     }
 
     /// The same for a program that writes money: it connects only to a server that takes writes, and verifies every server
     /// that it reaches over TLS. `identity` is a file with the client's certificate and its key.
     pub fn primary(config: &Settings<'_>, identity: Option<&Path>) -> Result<Self, Error> {
         let key = format!("`{}`", config.key);
-        let mut parameters = conninfo::parse(config.text).context(&key)?;
+        let mut parameters = config.parameters()?;
         if !parameters.contains_key("host") && !parameters.contains_key("hostaddr") {
             return Err(Error::new(format!("{key} has no host")));
         }
@@ -135,28 +163,54 @@ impl Server {
         parameters.entry("application_name".into()).or_insert_with(|| config.application.into());
         let tls = Tls::take(&mut parameters, config.ca, config.directory).context(&key)?;
         translate(&mut parameters).context(&key)?;
-        let mut settings: tokio_postgres::Config = conninfo::write(&parameters).parse().context(&key)?;
-        if let Some(path) = config.password_file {
-            settings.password(read_text(path)?);
-        }
+        let hosts = hosts::split(&parameters).context(&key)?;
+        config.password_file.map(read_text).transpose()?;
         tls.connector()?;
         // Like libpq, ignore sslmode for Unix-domain sockets.
         let is_local = !parameters.contains_key("hostaddr")
             && parameters.get("host").is_some_and(|hosts| hosts.split(',').all(|host| host.starts_with('/')));
         let attempts: &'static [SslMode] = if is_local { &[SslMode::Disable] } else { tls.attempts() };
-        Ok(Self { settings, tls, attempts })
+        Ok(Self { hosts, password_file: config.password_file.map(Path::to_owned), tls, attempts })
     }
 
-    /// Connects, waiting at most `patience` for each attempt.
+    /// Connects to the first host that works. Each address gets `connect_timeout`, or else `patience`. As in libpq, a server
+    /// that refuses the credentials ends the search.
     pub async fn connect(&self, patience: Duration) -> Result<(tokio_postgres::Client, Driver), Error> {
-        let (connector, mut reasons) = (self.tls.connector()?, Vec::new());
-        for mode in self.attempts {
-            let mut settings = self.settings.clone();
-            settings.ssl_mode(*mode);
-            match tokio::time::timeout(patience, settings.connect(connector.clone())).await {
-                Ok(Ok((database, connection))) => return Ok((database, JoinSet::from_iter([connection]))),
-                Ok(Err(error)) => reasons.push(with_causes("PostgreSQL", &error)),
-                Err(_) => reasons.push(format!("PostgreSQL did not answer within {} seconds", patience.as_secs())),
+        let connector = self.tls.connector()?;
+        let password = self.password_file.as_deref().map(read_text).transpose()?;
+        let mut reasons = Vec::new();
+        'hosts: for mut host in hosts::in_order(self.hosts.clone()) {
+            let patience = host.get_connect_timeout().copied().unwrap_or(patience);
+            if let Some(password) = &password {
+                host.password(password);
+            }
+            let addresses = hosts::resolve(host, patience).await.unwrap_or_else(|error| {
+                reasons.push(error.to_string());
+                Vec::new()
+            });
+            for mut settings in addresses {
+                let server = match self.hosts.len() {
+                    1 => "PostgreSQL".to_owned(),
+                    _ => format!("PostgreSQL at {}", hosts::name(&settings)),
+                };
+                let mut is_refused = false;
+                for mode in self.attempts {
+                    settings.ssl_mode(*mode);
+                    match tokio::time::timeout(patience, settings.connect(connector.clone())).await {
+                        Ok(Ok((database, connection))) => return Ok((database, JoinSet::from_iter([connection]))),
+                        Ok(Err(error)) => {
+                            is_refused |= error.code().is_some_and(|state| state.code().starts_with(NOT_AUTHORISED));
+                            reasons.push(with_causes(&server, &error));
+                        }
+                        Err(_) => {
+                            reasons.push(format!("{server} did not answer within {} seconds", patience.as_secs()));
+                            break;
+                        }
+                    }
+                }
+                if is_refused {
+                    break 'hosts;
+                }
             }
         }
         reasons.dedup();
@@ -210,14 +264,16 @@ mod tests {
     fn the_usual_keywords_of_libpq_are_accepted_and_an_unknown_one_is_named() {
         let usual = "postgresql://a:1,b:2/r?sslmode=require&sslsni=1&gssencmode=disable&client_encoding=LATIN1\
                      &target_session_attrs=primary&keepalives_count=3&connect_timeout=5&channel_binding=require";
-        let Server { settings, attempts, .. } = server(usual).unwrap();
-        assert_eq!(settings.get_ports(), [1, 2]);
-        assert_eq!(settings.get_keepalives_retries(), Some(3));
+        let Server { hosts, attempts, .. } = server(usual).unwrap();
+        assert_eq!(Vec::from_iter(hosts.iter().map(hosts::name)), ["a:1", "b:2"]);
+        assert!(hosts.iter().all(|host| host.get_keepalives_retries() == Some(3)));
         assert_eq!(attempts, [SslMode::Require]);
         assert_eq!(server("dbname=r sslmode=require").unwrap().attempts, [SslMode::Disable]);
-        assert_eq!(server(r"host=db password='a \'b'").unwrap().settings.get_password(), Some(&b"a 'b"[..]));
+        let hosts = server(r"host=db password='a \'b'").unwrap().hosts;
+        assert_eq!(hosts.first().unwrap().get_password(), Some(&b"a 'b"[..]));
         for (url, expected) in [
             ("host=db sslmod=require", "sslmod"),
+            ("host=a,b,c port=1,2", "one for each host"),
             ("host=db passfile=a", "`password_file`"),
             ("host=db sslmode=verify-full sslrootcert=missing.pem", "cannot read missing.pem"),
         ] {

@@ -60,7 +60,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
         ],
     ),
     ("storage/postgres", &[]),
-    ("storage/bank", &["api-schema", "postgres"]),
+    ("storage/bank", &["types", "api-schema", "postgres"]),
     ("bridge", &["types", "client", "postgres"]),
     ("gateway", &["types", "client", "iso20022", "postgres"]),
     ("cli/iso20022", &[]),
