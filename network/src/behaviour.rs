@@ -2,12 +2,13 @@
 
 use crate::admission::Admission;
 use crate::bounds::{
-    CALLS_PER_REPLICA_MAX, FOLLOW_STREAMS_MAX, FORWARD_BYTES_MAX, FORWARD_TIMEOUT, HANDSHAKE_TIMEOUT, PING_INTERVAL,
-    PING_TIMEOUT, REQUEST_BYTES_MAX, STREAMS_PER_CONNECTION_MAX, UNACKNOWLEDGED_MAX,
+    CALLS_PER_REPLICA_MAX, FOLLOW_STREAMS_MAX, FORWARD_BYTES_MAX, FORWARD_TIMEOUT, HANDSHAKE_TIMEOUT, NOTE_STREAMS_MAX,
+    PING_INTERVAL, PING_TIMEOUT, REQUEST_BYTES_MAX, STREAMS_PER_CONNECTION_MAX, UNACKNOWLEDGED_MAX,
 };
 use crate::config::NetworkConfig;
 use crate::error::NetworkError;
 use crate::gossip_gate::GossipGate;
+use crate::notes::NOTE_BYTES_MAX;
 use crate::streams::Streams;
 use crate::sync::SyncCodec;
 use crate::throttle::Throttled;
@@ -29,6 +30,7 @@ pub(crate) struct Behaviour {
     pub(crate) streams: Streams,
     pub(crate) sync: sync::Sync,
     pub(crate) presence: sync::Sync,
+    pub(crate) notes: sync::Sync,
     pub(crate) follow: sync::Sync,
     pub(crate) forward: sync::Sync,
     pub(crate) gossip: GossipGate,
@@ -75,11 +77,13 @@ pub(crate) fn swarm(config: &NetworkConfig) -> Result<Swarm<Behaviour>, NetworkE
     let chain = config.chain;
     let follow = SyncCodec { request_bytes_max: REQUEST_BYTES_MAX, answer_bytes_max: ANSWER_BYTES_MAX };
     let forward = SyncCodec { request_bytes_max: FORWARD_BYTES_MAX, answer_bytes_max: ANSWER_BYTES_MAX };
+    let notes = SyncCodec { request_bytes_max: NOTE_BYTES_MAX + 1, answer_bytes_max: 1 };
     let behaviour = Behaviour {
         admission: Admission::default(),
         streams: Streams::new(protocol(chain, "agreement")?),
         sync: sync::behaviour(protocol(chain, "sync")?, config.request_timeout, ANSWER_BYTES_MAX),
         presence: sync::behaviour(protocol(chain, "presence")?, config.request_timeout, 1),
+        notes: sync::with_limits(protocol(chain, "notes")?, config.request_timeout, NOTE_STREAMS_MAX, notes),
         follow: sync::with_limits(protocol(chain, "follow")?, config.request_timeout, FOLLOW_STREAMS_MAX, follow),
         forward: sync::with_limits(protocol(chain, "forward")?, FORWARD_TIMEOUT, CALLS_PER_REPLICA_MAX, forward),
         gossip: GossipGate::new(gossip::behaviour(chain).map_err(setup)?),

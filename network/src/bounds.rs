@@ -47,6 +47,8 @@ pub(crate) const SILENCE_OF_THE_DEAD: Duration = Duration::from_millis(2_500);
 pub(crate) const DUPLICATE_REMEMBERED: Duration = Duration::from_secs(60);
 /// How often a node's presence is sent although it has not changed.
 pub(crate) const PRESENCE_EVERY: Duration = Duration::from_secs(10);
+/// Notes under way on one connection: one of each topic in each direction, and as many that are just ending.
+pub(crate) const NOTE_STREAMS_MAX: usize = 8;
 
 /// Frames waiting for one peer: about ten seconds at full load; then the oldest goes.
 pub(crate) const OUTBOX_FRAMES_MAX: usize = 4096;

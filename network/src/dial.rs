@@ -7,6 +7,7 @@
 use crate::bounds::{
     ADDRESSES_MAX, DIAL_WAIT_FIRST, DIAL_WAIT_MAX, DIAL_YIELD, GOOD_CONNECTION, RESOLVE_TIMEOUT, SIMULTANEOUS,
 };
+use crate::published::DialPolicy;
 use libp2p::Multiaddr;
 use libp2p::multiaddr::Protocol;
 use std::hash::{BuildHasher, Hasher, RandomState};
@@ -77,6 +78,22 @@ pub(crate) async fn resolve(addresses: Vec<String>) -> Vec<Multiaddr> {
     }
     found.truncate(ADDRESSES_MAX);
     found.into_iter().map(multiaddr).collect()
+}
+
+/// The configured addresses, and then those published ones that the policy allows.
+pub(crate) async fn resolve_all(
+    configured: Vec<String>,
+    mut published: Vec<String>,
+    policy: DialPolicy,
+) -> Vec<Multiaddr> {
+    published.retain(|address| !configured.contains(address));
+    let mut found = resolve(configured).await;
+    for address in resolve(published).await {
+        if socket_address(&address).is_some_and(|socket| policy.allows(socket.ip())) && !found.contains(&address) {
+            found.push(address);
+        }
+    }
+    found
 }
 
 pub(crate) fn multiaddr(address: SocketAddr) -> Multiaddr {
@@ -190,6 +207,14 @@ mod tests {
             }
             assert_eq!(is_cut_off(nodes - 2, nodes - 1), nodes == 2);
         }
+    }
+
+    #[tokio::test]
+    async fn published_addresses_follow_the_configured_ones_and_only_they_are_restricted() {
+        let policy = DialPolicy::parse("192.0.2.0/24", [0, 0, 0, 0].into()).unwrap();
+        let published = ["localhost:3", "192.0.2.1:2", "198.51.100.1:4"].map(String::from).to_vec();
+        let found = resolve_all(vec!["127.0.0.1:1".into()], published, policy).await;
+        assert_eq!(found.iter().map(readable).collect::<Vec<_>>(), ["127.0.0.1:1", "192.0.2.1:2"]);
     }
 
     #[tokio::test]

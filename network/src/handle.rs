@@ -1,5 +1,6 @@
 //! What the node holds of the network: a handle to send with, and the queues of what came in.
 
+mod notes;
 pub(crate) mod replicas;
 
 use crate::bounds::COMMANDS_QUEUED_MAX;

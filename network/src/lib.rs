@@ -21,8 +21,10 @@ mod admission;
 mod dial;
 mod gossip;
 mod gossip_gate;
+mod notes;
 mod outbox;
 mod peers;
+mod published;
 mod quiet;
 mod quota;
 mod replication;
@@ -47,5 +49,7 @@ pub use swarm::Network;
 pub use {
     bounds::{FORWARD_BYTES_MAX, REPLICAS_MAX},
     handle::replicas::ReplicaEvents,
+    notes::{NOTE_BYTES_MAX, Topic},
+    published::DialPolicy,
     replication::{CallToken, InboundCall, Service},
 };

@@ -82,6 +82,7 @@ enum Body {
     /// Carries the sender's presence. The reply repeats the time.
     Ping(tokio::time::Instant, Vec<u8>),
     Pong(tokio::time::Instant),
+    Note(Vec<u8>),
     Frames(Vec<u8>),
     Batch(MessageId, Arc<[u8]>),
     /// Without a service, it is a request of the sync protocol.

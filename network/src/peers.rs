@@ -3,6 +3,7 @@
 
 use crate::bounds::{DUPLICATE_REMEMBERED, PROBES_KEPT};
 use crate::config::Peer;
+use crate::notes::Notes;
 use crate::outbox::Outbox;
 use crate::quota::{Charge, Quotas};
 use std::collections::{BTreeMap, VecDeque};
@@ -62,6 +63,7 @@ pub(crate) struct PeerRecord {
     pub(crate) bytes_out: Tally,
     quotas: Mutex<Quotas>,
     link: Mutex<Link>,
+    notes: Mutex<Notes>,
 }
 
 #[derive(Debug)]
@@ -96,6 +98,7 @@ impl PeerRecord {
                 presence: None,
                 duplicate: None,
             }),
+            notes: Mutex::default(),
         }
     }
 
@@ -107,7 +110,12 @@ impl PeerRecord {
         self.link().name = name.to_owned();
     }
 
+    pub(crate) fn notes(&self) -> MutexGuard<'_, Notes> {
+        self.notes.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     pub(crate) fn connected(&self, address: String) {
+        self.notes().send_again();
         let mut link = self.link();
         if link.connected.is_none() {
             (link.connected, link.since) = (Some(Instant::now()), Some(SystemTime::now()));
@@ -120,6 +128,7 @@ impl PeerRecord {
     }
 
     pub(crate) fn disconnected(&self) {
+        self.notes().forget_received();
         let mut link = self.link();
         link.connected = None;
         link.since = Some(SystemTime::now());

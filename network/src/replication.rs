@@ -1,12 +1,13 @@
 //! The link between a replica and its upstream nodes. Internal to Syndic's crates.
 //!
 //! - Only the replica dials and only the replica asks, so an upstream queues nothing for a replica that stalls.
-//! - The link carries no consensus messages, gossip or presence.
+//! - The link carries no consensus messages, gossip or presence. Both sides can leave notes, of which only the last is kept.
 //! - A replica is not among its upstream's peers, and its requests have their own queues.
 
 use crate::bounds::{PEERS_MAX, REPLICAS_MAX};
 use crate::config::Peer;
 use crate::error::RequestError;
+use crate::published::DialPolicy;
 use crate::sync::ReplyTo;
 use libp2p::PeerId;
 use std::collections::BTreeMap;
@@ -24,14 +25,21 @@ pub(crate) enum Role {
     Replica,
 }
 
-/// The listed keys that are not members'.
+/// The listed keys that are not members', and the members' published addresses.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Roster {
     pub(crate) upstreams: Vec<Peer>,
     pub(crate) replicas: Vec<PublicKey>,
+    pub(crate) published: BTreeMap<PublicKey, Vec<String>>,
+    pub(crate) dial_policy: DialPolicy,
 }
 
 impl Roster {
+    /// The published addresses at which a key is looked for, after its configured ones.
+    pub(crate) fn published_by(&self, key: &PublicKey) -> Vec<String> {
+        self.published.get(key).filter(|_| !self.dial_policy.is_closed()).cloned().unwrap_or_default()
+    }
+
     /// Every key that may connect. A member's key is never taken for a replica's, whatever the configuration says.
     pub(crate) fn with_members(&self, members: &[Peer], own_key: PublicKey) -> BTreeMap<PublicKey, (Role, Peer)> {
         let replica = |&key| (Role::Replica, Peer { key, name: format!("replica {key}"), addresses: Vec::new() });

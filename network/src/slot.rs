@@ -19,6 +19,8 @@ pub(crate) struct Slot {
     pub(crate) record: Arc<PeerRecord>,
     pub(crate) role: Role,
     pub(crate) addresses: Vec<String>,
+    /// The addresses that it has published.
+    pub(crate) published: Vec<String>,
     /// Whether its key is smaller than ours.
     pub(crate) is_smaller: bool,
     pub(crate) connections: Vec<Connection<ConnectionId>>,
@@ -42,6 +44,8 @@ pub(crate) struct Slot {
     pub(crate) refused: Option<(String, Instant)>,
     /// What it was last sent of this node's presence, and when to send that again.
     pub(crate) presence: (Vec<u8>, Instant),
+    /// How many notes to it have not been acknowledged, and the earliest time for the next ones.
+    pub(crate) notes: (usize, Instant),
 }
 
 /// Our stream to the peer.
@@ -61,6 +65,7 @@ impl Slot {
             record,
             role: Role::Member,
             addresses,
+            published: Vec::new(),
             is_smaller,
             connections: Vec::new(),
             dialling: false,
@@ -77,6 +82,7 @@ impl Slot {
             heard: (0, now),
             refused: None,
             presence: (Vec::new(), now),
+            notes: (0, now),
         }
     }
 
@@ -99,7 +105,7 @@ impl Slot {
     pub(crate) fn should_dial(&self, now: Instant) -> bool {
         self.connections.is_empty()
             && !self.dialling
-            && !self.addresses.is_empty()
+            && !(self.addresses.is_empty() && self.published.is_empty())
             && self.dial.is_due(now)
             && !self.standing.is_banned(now)
     }

@@ -6,6 +6,7 @@
 
 mod dialling;
 mod listing;
+mod notes;
 mod presence;
 mod relay;
 mod replicas;
@@ -263,8 +264,9 @@ impl Driver {
         for (peer, slot) in &mut self.slots {
             if slot.should_dial(now) {
                 slot.dialling = true;
-                let (peer, addresses) = (*peer, slot.addresses.clone());
-                self.tasks.spawn(async move { Ended::Resolved(peer, dial::resolve(addresses).await) });
+                let policy = self.queues.roster.borrow().dial_policy.clone();
+                let (peer, found) = (*peer, dial::resolve_all(slot.addresses.clone(), slot.published.clone(), policy));
+                self.tasks.spawn(async move { Ended::Resolved(peer, found.await) });
             }
             if let Some(connection) = slot.should_open(now) {
                 if let Outbound::Writing(_, task, _) =
@@ -280,6 +282,7 @@ impl Driver {
         }
         hopeless.into_iter().for_each(|peer| self.punish(peer, Violation::Gossip));
         self.watch_peers(now);
+        self.send_notes(now);
         self.relay_due(now);
     }
 
@@ -312,6 +315,7 @@ impl Driver {
             SwarmEvent::Behaviour(BehaviourEvent::Follow(event)) => self.on_service(Service::Follow, event),
             SwarmEvent::Behaviour(BehaviourEvent::Forward(event)) => self.on_service(Service::Forward, event),
             SwarmEvent::Behaviour(BehaviourEvent::Presence(event)) => self.on_presence(event),
+            SwarmEvent::Behaviour(BehaviourEvent::Notes(event)) => self.on_note(event),
             SwarmEvent::Behaviour(BehaviourEvent::Gossip(event)) => self.on_gossip(event),
             SwarmEvent::Behaviour(BehaviourEvent::Ping(event)) => self.on_ping(&event),
             SwarmEvent::Behaviour(BehaviourEvent::Admission(never)) => match never {},

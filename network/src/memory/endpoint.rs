@@ -10,6 +10,7 @@ use crate::peers::PeerRecord;
 use crate::replication::Role;
 use crate::violation::Violation;
 use std::collections::BTreeMap;
+use std::net::SocketAddr;
 use std::sync::{Arc, PoisonError};
 use syndic_types::signature::PublicKey;
 use tokio::sync::mpsc;
@@ -105,7 +106,12 @@ impl Endpoint {
             }
         }
         for (key, (role, peer)) in wanted {
-            let (record, Peer { addresses, .. }) = (self.shared.table_of(role).enter(&peer), peer);
+            let (record, Peer { mut addresses, .. }) = (self.shared.table_of(role).enter(&peer), peer);
+            let roster = self.queues.roster.borrow();
+            let is_allowed = |address: &String| {
+                address.parse::<SocketAddr>().is_ok_and(|socket| roster.dial_policy.allows(socket.ip()))
+            };
+            addresses.extend(roster.published_by(&key).into_iter().filter(is_allowed));
             let new = Listed { role, record, connection: None, addresses: Vec::new(), banned_until: Instant::now() };
             self.listed.entry(key).or_insert(new).addresses = addresses;
         }
@@ -116,7 +122,11 @@ impl Endpoint {
         for (key, peer) in self.listed.iter().filter(|(_, peer)| peer.banned_until <= Instant::now()) {
             match &peer.connection {
                 Some(connection) if connection.answered.elapsed() > UNACKNOWLEDGED_MAX => silent.push(*key),
-                Some(connection) => self.ping(connection.route),
+                Some(connection) => {
+                    self.ping(connection.route);
+                    let unsent = peer.record.notes().take_unsent();
+                    unsent.into_iter().for_each(|message| self.switch.send(connection.route, Body::Note(message)));
+                }
                 None => {
                     if let Some(to) = self.switch.find(self.config.chain, *key, &peer.addresses) {
                         self.switch
@@ -161,6 +171,7 @@ impl Endpoint {
                 }
                 self.switch.send(back, Body::Pong(sent));
             }
+            (Body::Note(message), Some((.., record))) => record.notes().receive(&message),
             (Body::Pong(sent), Some((connection, _, record))) => {
                 connection.answered = Instant::now();
                 record.probed(sent.elapsed());

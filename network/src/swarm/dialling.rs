@@ -25,7 +25,14 @@ impl Driver {
             return;
         }
         if addresses.is_empty() {
-            let reason = format!("no address resolves: {}", slot.addresses.join(", "));
+            let reason = if slot.addresses.is_empty() {
+                format!(
+                    "no published address resolves to one that `dial_published` allows: {}",
+                    slot.published.join(", ")
+                )
+            } else {
+                format!("no address resolves: {}", slot.addresses.join(", "))
+            };
             self.not_connected(peer, &reason, false);
             return;
         }

@@ -4,6 +4,7 @@ use super::Driver;
 use crate::behaviour;
 use crate::bounds::PEERS_MAX;
 use crate::config::Peer;
+use crate::dial::Backoff;
 use crate::replication::Role;
 use crate::slot::Slot;
 use libp2p::PeerId;
@@ -40,7 +41,11 @@ impl Driver {
             // An upstream never dials, so its replica has no reason to yield.
             let is_smaller = role == Role::Member && peer.key < self.own_key;
             let slot = self.slots.entry(id).or_insert_with(|| Slot::new(record, Vec::new(), is_smaller, now));
-            (slot.role, slot.addresses) = (role, peer.addresses);
+            let published = self.queues.roster.borrow().published_by(&peer.key);
+            if published != slot.published && slot.connections.is_empty() {
+                slot.dial = Backoff::new(now, is_smaller);
+            }
+            (slot.role, slot.addresses, slot.published) = (role, peer.addresses, published);
         }
     }
 

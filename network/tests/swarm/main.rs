@@ -2,6 +2,7 @@
 
 mod hostile;
 mod mesh;
+mod notes;
 mod replicas;
 mod support;
 mod traffic;
