@@ -1,5 +1,6 @@
 //! Settings that are no fields of [`Config`]. Each feature reads its own through methods that its module defines.
 
+mod advertising;
 mod backfill;
 mod indexes;
 mod key_cache;
@@ -26,9 +27,16 @@ const CHECKS: &[Check] = &[
     secrets::check,
     signature_backend::check,
     standby::check,
+    advertising::check,
+    check_retention,
     gateways::check,
     member_urls::check,
 ];
+
+fn check_retention(config: &Config) -> Result<(), ConfigError> {
+    const KEY: &str = "bank_retention_confirmed";
+    config.setting(KEY).parse::<bool>().map(drop).map_err(|_| config.bad_setting(KEY, "expected true or false"))
+}
 
 impl Config {
     /// The effective value of a key; empty if it is not set. Internal to Syndic's crates.

@@ -146,7 +146,13 @@ pub const KEYS: &[Key] = &[
     Key {
         name: "bank_retention",
         default: Some("1825d"),
-        meaning: "how long after an account's closing its holder's data cannot be erased, and how long tills' sales are kept",
+        meaning: "how long after an account's closing its holder's data cannot be erased, and how long tills' sales are kept. \
+                  The longest value of the bank's machines applies",
+    },
+    Key {
+        name: "bank_retention_confirmed",
+        default: Some("false"),
+        meaning: "`true` lets a `bank_retention` under a day delete tills' sales",
     },
     Key {
         name: "customer_names",
@@ -246,6 +252,19 @@ pub const KEYS: &[Key] = &[
         meaning: "comma-separated peer addresses as CODE=host:port; repeat a code to give fallback addresses. Use \
                   CODE=KEY@host:port if the peer's node key was replaced before this node joined or while it was \
                   offline",
+    },
+    Key {
+        name: "advertise",
+        default: Some(""),
+        meaning: "comma-separated addresses, as host:port, at which the other members reach this machine. The node signs \
+                  and publishes them, so that the others need not list it in `peers` or `standby_peers`",
+    },
+    Key {
+        name: "dial_published",
+        default: Some("any"),
+        meaning: "which of the addresses that members publish this node dials, after those in `peers` and `standby_peers`: \
+                  `any`, `none`, or networks separated by commas, such as 10.20.0.0/16. `any` leaves out link-local \
+                  addresses, and loopback unless `listen` is there",
     },
     Key {
         name: "standby_peers",

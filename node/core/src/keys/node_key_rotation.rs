@@ -93,6 +93,12 @@ impl OwnKey {
         self.is_second.then(|| self.shown.public())
     }
 
+    /// The key under which this machine connects now. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub const fn shown(&self) -> &SecretKey {
+        &self.shown
+    }
+
     /// The registered node key, if the key file lacks it. Internal to Syndic's crates.
     #[doc(hidden)]
     pub fn lacked(&self, named: Option<PublicKey>) -> Option<PublicKey> {

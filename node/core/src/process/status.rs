@@ -166,6 +166,7 @@ pub struct StatusBoard {
     leader: Mutex<Option<InstitutionCode>>,
     attested_stored: Notify,
     is_resting: AtomicBool,
+    is_simulating: AtomicBool,
     /// The newest attested height.
     pub attested: AtomicU64,
     /// The number of accepted transactions waiting to be sealed.
@@ -259,6 +260,18 @@ impl StatusBoard {
     #[doc(hidden)]
     pub fn counts(&self, height: Height) -> Option<(usize, usize)> {
         self.counts.lock().ok()?.get(&height).copied()
+    }
+
+    /// Internal: records that this process signs for all validators, as `syndic-node dev` does.
+    #[doc(hidden)]
+    pub fn simulate_validators(&self) {
+        self.is_simulating.store(true, Ordering::Relaxed);
+    }
+
+    /// Internal: whether it does. All validators then count as connected.
+    #[doc(hidden)]
+    pub fn is_simulating(&self) -> bool {
+        self.is_simulating.load(Ordering::Relaxed)
     }
 
     pub(crate) fn post_topology(&self, topology: Topology) {

@@ -36,6 +36,12 @@ impl Machine {
     }
 }
 
+impl std::fmt::Display for Machine {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(formatter, "{}{}", self.institution, if self.is_second { SECOND } else { "" })
+    }
+}
+
 /// A second machine as a peer.
 pub(super) fn second(code: InstitutionCode, key: PublicKey, addresses: &Addresses) -> Peer {
     Peer { key, name: format!("{code}{SECOND}"), addresses: addresses.get(&code).cloned().unwrap_or_default() }
