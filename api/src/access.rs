@@ -9,6 +9,8 @@ pub mod bank_store;
 pub mod credentials;
 #[doc(hidden)]
 pub mod revocations;
+#[doc(hidden)]
+pub mod shared_credentials;
 
 pub(crate) mod allowances;
 pub(crate) mod author;
@@ -69,6 +71,8 @@ impl Listener {
 pub struct Access {
     pub(crate) config: AccessConfig,
     credentials: CredentialStore,
+    /// The copy of those that work on all machines of the bank.
+    shared_credentials: CredentialStore,
     pub(crate) revocations: revocations::Revocations,
     pub(crate) bank_store: bank_store::StoreSettings,
     oidc: Option<oidc::Provider>,
@@ -99,6 +103,7 @@ impl Default for Access {
         Self {
             config: AccessConfig::default(),
             credentials: CredentialStore::default(),
+            shared_credentials: CredentialStore::default(),
             revocations: revocations::Revocations::default(),
             bank_store: bank_store::StoreSettings::default(),
             oidc: None,
@@ -141,6 +146,7 @@ impl Access {
             gateways: Gateways::of(config).map_err(said)?.map(Arc::new),
             core_gateways: Gateways::of_core(config).map_err(said)?,
             member_urls,
+            shared_credentials: CredentialStore::at(&shared_credentials::file(&config.data)),
             top_up_instructions: config.setting("top_up_instructions").trim().to_owned(),
             bank_store: bank_store::StoreSettings::of(config)?,
             ..access
@@ -268,7 +274,10 @@ impl Access {
     }
 
     fn credentials_fault(&self) -> Option<String> {
-        self.config.is_protected().then(|| self.credentials.fault()).flatten()
+        self.config
+            .is_protected()
+            .then(|| self.credentials.fault().or_else(|| self.shared_credentials.fault()))
+            .flatten()
     }
 
     /// Why clients can't use a listener's certificates now. A node starts all the same, because it must vote. Internal to
@@ -298,7 +307,9 @@ impl Access {
     /// The name and expiry of each token and client certificate name. Internal to Syndic's crates.
     #[doc(hidden)]
     pub fn credential_expiries(&self) -> Vec<(String, Timestamp)> {
-        if self.config.is_protected() { self.credentials.expiries() } else { Vec::new() }
+        let stores = [&self.shared_credentials, &self.credentials].into_iter().filter(|_| self.config.is_protected());
+        // One for each name.
+        BTreeMap::from_iter(stores.flat_map(CredentialStore::expiries)).into_iter().collect()
     }
 
     /// When the CA beside the node's certificate (`node`) and `tls_client_ca` (`client`) expire. Internal to Syndic's crates.
@@ -322,7 +333,8 @@ impl Access {
     }
 
     fn credential(&self, proof: &credentials::Proof) -> Option<std::sync::Arc<credentials::Credential>> {
-        self.credentials.find(proof).filter(|credential| !self.revocations.has(credential))
+        let mut found = [&self.credentials, &self.shared_credentials].into_iter().filter_map(|store| store.find(proof));
+        found.find(|credential| !self.revocations.has(credential))
     }
 
     fn tls_of(&self, listener: Listener) -> Option<&Tls> {

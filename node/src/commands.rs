@@ -1,5 +1,7 @@
 //! The commands of `syndic-node`, one a file.
 
+#[doc(hidden)]
+pub mod accept_store;
 pub mod backup;
 pub mod certificate;
 pub mod check_backup;

@@ -12,11 +12,59 @@ use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::signature::PublicKey;
 
+/// How long a closed account's records and tills' records are kept.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Retention {
+    /// In milliseconds.
+    pub period: u64,
+    /// Whether the operator has confirmed a period under a day.
+    pub is_confirmed: bool,
+}
+
+impl Retention {
+    /// That of a configuration.
+    ///
+    /// # Errors
+    /// A setting is invalid.
+    pub fn of(config: &Config) -> Result<Self, RunError> {
+        let period = duration(config.setting("bank_retention"));
+        Ok(Self {
+            period: period.map_err(|reason| said(config.bad_setting("bank_retention", reason)))?,
+            is_confirmed: config.setting("bank_retention_confirmed") == "true",
+        })
+    }
+
+    /// The age at which tills' records are deleted. A period under a day is probably a mistake, such as `120m` for months.
+    pub const fn deletes_after(self) -> Option<u64> {
+        if self.period >= DAY || self.is_confirmed { Some(self.period) } else { None }
+    }
+}
+
+fn database<'a>(config: &'a Config, password_file: Option<&'a Path>) -> Settings<'a> {
+    Settings {
+        key: "bank_database",
+        text: config.setting("bank_database"),
+        ca: None,
+        password_file,
+        directory: config.file.as_deref().and_then(Path::parent).unwrap_or(Path::new(".")),
+        application: "syndic-node",
+        needs_tls: true,
+    }
+}
+
+/// The files that `bank_database` names, as it gives them.
+///
+/// # Errors
+/// The setting is invalid.
+pub fn database_files(config: &Config) -> Result<Vec<String>, RunError> {
+    database(config, None).files().map_err(said)
+}
+
 pub(crate) struct StoreSettings {
     server: Option<Arc<Server>>,
     is_private_ledger: bool,
-    /// How long a closed account's records and tills' records are kept, in milliseconds.
-    pub(crate) retention: u64,
+    /// This machine's setting. The bank's is the longest of all its machines.
+    pub(crate) retention: Retention,
     /// Connected machines that are not the bank's.
     pub(crate) outsiders: Vec<PublicKey>,
     /// The key of a replica, or the link key of a second machine.
@@ -29,7 +77,7 @@ impl Default for StoreSettings {
         Self {
             server: None,
             is_private_ledger: false,
-            retention: 1825 * DAY,
+            retention: Retention { period: 1825 * DAY, is_confirmed: false },
             outsiders: Vec::new(),
             machine_key: OnceLock::new(),
             fault: Mutex::default(),
@@ -68,16 +116,7 @@ impl StoreSettings {
 
     pub(super) fn of(config: &Config) -> Result<Self, RunError> {
         let password_file = config.setting_path("bank_database_password");
-        let settings = Settings {
-            key: "bank_database",
-            text: config.setting("bank_database"),
-            ca: None,
-            password_file: password_file.as_deref(),
-            directory: config.file.as_deref().and_then(Path::parent).unwrap_or(Path::new(".")),
-            application: "syndic-node",
-            needs_tls: true,
-        };
-        let retention = duration(config.setting("bank_retention"));
+        let settings = database(config, password_file.as_deref());
         let outsiders =
             config.setting("bank_outsiders").split(',').map(str::trim).filter(|key| !key.is_empty()).map(str::parse);
         Ok(Self {
@@ -85,10 +124,10 @@ impl StoreSettings {
                 .collect::<Result<_, _>>()
                 .map_err(|_| said(config.bad_setting("bank_outsiders", "expected node keys")))?,
             server: (!settings.text.is_empty())
-                .then(|| Server::new(&settings).map(Arc::new))
+                .then(|| Server::for_writing(&settings).map(Arc::new))
                 .transpose()
                 .map_err(said)?,
-            retention: retention.map_err(|reason| said(config.bad_setting("bank_retention", reason)))?,
+            retention: Retention::of(config)?,
             ..Self::embedded(config)
         })
     }

@@ -16,12 +16,12 @@ const STRAY: &str = "stray machine";
 /// How long a report counts, in milliseconds. It outlasts a restart of either machine.
 const REPORT_LIFETIME: u64 = 600_000;
 
-fn is_registered(session: &Session, key: &str) -> Result<bool, Error> {
+pub(super) fn is_registered(session: &Session, key: &str) -> Result<bool, Error> {
     Ok(!session.setting(&format!("machine {key}"))?.is_empty())
 }
 
 /// The bank's other machines that this one knows, and whether each is connected.
-fn neighbours(api: &Api) -> Vec<(PublicKey, bool)> {
+pub(super) fn neighbours(api: &Api) -> Vec<(PublicKey, bool)> {
     let machines = api.shared.board.machines();
     let links = machines.upstreams.iter().chain(&machines.replicas).chain(&machines.partner);
     let mut all = Vec::from_iter(links.map(|link| (link.key, link.is_connected)));
@@ -32,16 +32,19 @@ fn neighbours(api: &Api) -> Vec<(PublicKey, bool)> {
     all
 }
 
+/// The key by which the others know this machine. A member's node key can change while it runs.
+pub(super) fn own_key(api: &Api) -> Option<PublicKey> {
+    let shared = &api.shared;
+    api.access.bank_store.machine_key.get().copied().or_else(|| shared.members.node_key_of(&shared.institution))
+}
+
 pub(super) fn announce(api: &Api) -> Result<(), Error> {
     let (store, shared) = (&api.bank_store, &api.shared);
-    if !store.is_shared() || Store::found_in(&shared.data).is_some() {
+    if Store::found_in(&shared.data).is_some() {
         return Ok(());
     }
-    // A member's node key can change while it runs.
-    let own =
-        api.access.bank_store.machine_key.get().copied().or_else(|| shared.members.node_key_of(&shared.institution));
     let is_new = |key: PublicKey| store.read(|session| is_registered(session, &key.to_string())).map(|known| !known);
-    if let Some(key) = own
+    if let Some(key) = own_key(api)
         && is_new(key)?
     {
         store.write(|session| session.set(&format!("machine {key}"), "registered"))?;
@@ -70,7 +73,9 @@ pub fn stray_machine(session: &Session) -> Result<Option<String>, Error> {
 impl Api {
     /// Why this node's store may lack records that the bank has received.
     pub(crate) fn unshared_records(&self) -> Result<Option<String>, Error> {
-        if !self.bank_store.is_shared() {
+        if let Some(doubt) = self.bank_store.doubt()? {
+            Ok(Some(doubt))
+        } else if !self.bank_store.is_shared() {
             Ok((!neighbours(self).is_empty()).then(|| NOT_SHARED.to_owned()))
         } else if Store::found_in(&self.shared.data).is_some() {
             Ok(Some("this machine is still moving its records to the database".to_owned()))

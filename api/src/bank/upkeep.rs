@@ -1,6 +1,7 @@
-//! The bank store's background work: migration, following the chain, retention, and sharing revocations.
+//! The bank store's background work: migration, following the chain, retention, its health, and sharing credentials.
 
-use super::machines;
+use super::{machines, notes, retention};
+use crate::access::shared_credentials;
 use crate::context::Api;
 use std::path::Path;
 use std::sync::Weak;
@@ -15,6 +16,8 @@ use syndic_service::failure::Failure;
 const INTERVAL: Duration = Duration::from_secs(1);
 /// How often all undecided requests are compared with the state, and old records are deleted, in milliseconds.
 const REVIEW_INTERVAL: u64 = 60_000;
+/// A store that works is probed with a write in every so many rounds.
+const ROUNDS_PER_PROBE: u32 = 5;
 /// The setting that has the digest of the `customer_names` that were imported last.
 const NAMES: &str = "names";
 const IMPORTING: &str = "importing";
@@ -24,11 +27,38 @@ pub(crate) async fn run(api: Weak<Api>) {
     let mut reviewed = 0;
     // The conversion of an error logs it.
     let upkeep = move |api: &Api| drop(keep_up(api, &mut reviewed));
-    let revocations = |api: &Api| {
-        let result = api.access.revocations.exchange(&api.bank_store).and_then(|()| machines::announce(api));
+    let mut good_rounds = 0u32;
+    let revocations = move |api: &Api| {
+        let store = &api.bank_store;
+        let mut result = check_in(api, good_rounds.is_multiple_of(ROUNDS_PER_PROBE));
+        good_rounds = if result.is_ok() { good_rounds.wrapping_add(1) } else { 0 };
+        if result.is_err() {
+            store.disconnect();
+        }
+        if store.is_shared() {
+            let told = notes::tell(api, result.is_ok());
+            result = result.and(told);
+        }
         api.access.bank_store.note_fault(result.as_ref().err());
     };
     tokio::join!(repeat(&api, upkeep), repeat(&api, revocations));
+}
+
+/// Compares the store with what the bank's machines know of it, and exchanges revocations and settings through it.
+fn check_in(api: &Api, should_probe: bool) -> Result<(), Error> {
+    let (store, revocations) = (&api.bank_store, &api.access.revocations);
+    let vouched = store.is_shared().then(|| notes::listen(api)).transpose()?;
+    revocations.exchange(store)?;
+    if let Some(doubt) = store.doubt()? {
+        return Err(Error(doubt));
+    }
+    if let Some(vouched) = vouched {
+        retention::announce(api)?;
+        machines::announce(api)?;
+        shared_credentials::copy(store, &api.shared.data, &vouched, revocations)?;
+    }
+    // A node whose disk is full writes nothing to it, and reports that by itself.
+    if should_probe && (store.is_shared() || !api.shared.board.is_resting()) { store.probe() } else { Ok(()) }
 }
 
 async fn repeat(api: &Weak<Api>, mut work: impl FnMut(&Api) + Send + 'static) {
@@ -84,9 +114,10 @@ fn keep_up(api: &Api, reviewed: &mut u64) -> Result<(), Failure> {
         requests::conclude_all(api)?;
         // By the chain's time, so that one machine's wrong clock deletes nothing.
         let time = api.shared.store.head().timestamp.get().min(now);
+        let age = api.deletes_after()?;
         store.write(|session| {
             session.sweep_requests(time)?;
-            session.sweep_till_records(time.saturating_sub(api.access.bank_store.retention))
+            age.map_or(Ok(()), |age| session.sweep_till_records(time.saturating_sub(age)))
         })?;
         *reviewed = now;
     }

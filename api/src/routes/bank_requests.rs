@@ -123,11 +123,9 @@ pub(super) fn marked(answer: impl serde::Serialize) -> Response {
 fn find(api: &Api, reference: &str, is_for_staff: bool) -> Result<BankRequest, Failure> {
     let Some(row) = api.bank_store.read(|session| requests::named(session, reference))? else {
         let reason = api.unshared_records()?;
-        let kind = if api.bank_store.is_shared() && Store::found_in(&api.shared.data).is_some() {
-            ProblemKind::NotReady
-        } else {
-            ProblemKind::NotFound
-        };
+        let is_moving = api.bank_store.is_shared() && Store::found_in(&api.shared.data).is_some();
+        let kind =
+            if is_moving || api.bank_store.doubt()?.is_some() { ProblemKind::NotReady } else { ProblemKind::NotFound };
         let reason = reason.as_deref().unwrap_or("it does not exist, or its retention period has passed");
         return Err(Failure::new(kind, format!("request not found: {reason}")));
     };

@@ -52,9 +52,14 @@ pub(crate) async fn list_cases(
 ) -> Result<Response, Failure> {
     let is_staff = is_staff(&api, &caller, query.account.as_ref())?;
     let mut page = listing::list_cases(api.service.clone(), caller, query).await?;
-    if is_staff && page.partial.is_none() {
-        page.partial = api.with_bank_store(|api, _| Ok(api.unshared_records()?)).await?;
-    }
+    let gap = page.partial.take();
+    let reason = move |api: &Api, store: &Store| {
+        Ok(match store.doubt()?.or(gap) {
+            None if is_staff => api.unshared_records()?,
+            reason => reason,
+        })
+    };
+    page.partial = api.with_bank_store(reason).await?;
     Ok(marked(page))
 }
 
@@ -104,7 +109,10 @@ pub(crate) async fn add_case_note(
         if last.is_none_or(|last| last.text.as_ref() != Some(&note.text)) {
             let time = clock::now().get().max(last.map_or(0, |last| last.time.0 + 1));
             let step = CaseStep { text: Some(note.text), ..steps::step("note", time, author.name, None) };
-            store.write(|session| session.add_step(&id, &step, 0, ""))?;
+            store.write(|session| {
+                session.note_change(format!("note on the case {id} of {}", case.account.0));
+                session.add_step(&id, &step, 0, "")
+            })?;
         }
         find(api, &id)
     };
@@ -133,7 +141,7 @@ pub(crate) async fn list_staff_actions(
             Coverage::NoStaff => {
                 Some("transactions are listed once `syndic staff add` has opened the cash account".to_owned())
             }
-            coverage => coverage.gap().or(api.unshared_records()?),
+            coverage => store.doubt()?.or(coverage.gap()).or(api.unshared_records()?),
         };
         let subject = query.account.map(|account| account.0.to_string()).or(query.by);
         let (all, next) = store.read(|session| session.actions(subject.as_deref(), query.after.as_deref()))?;

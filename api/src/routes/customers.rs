@@ -244,6 +244,7 @@ fn state_of(api: &Api, account: AccountId) -> Result<AccountState, Failure> {
 }
 
 fn log(session: &Session, author: &Author, kind: &str, account: AccountId) -> Result<(), Error> {
+    session.note_change(format!("{kind} of the customer's record of {account}"));
     let (kind, by, object) = (kind.to_owned(), author.name.clone(), account.to_string());
     session.log(&Action { time: clock::now().get(), kind, by, object, ..Action::default() }, &[account.to_string()])
 }
@@ -264,7 +265,8 @@ fn details(api: &Api, account: AccountId) -> Result<CustomerDetails, Failure> {
             session.change_customers(&[account.to_string()], &|_, own| own.closed = customer.closed)
         })?;
     }
-    let retained_until = customer.closed.map(|closed| Whole(closed.0.saturating_add(api.access.bank_store.retention)));
+    let retention = api.retention()?.period;
+    let retained_until = customer.closed.map(|closed| Whole(closed.0.saturating_add(retention)));
     let obstacles = [
         ("money", state.holdings > 0),
         ("open-account", !is_closed),

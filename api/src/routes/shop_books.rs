@@ -29,8 +29,11 @@ pub(crate) async fn get_shop_report(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<ShopReportQuery>,
 ) -> Result<Json<ShopReport>, Failure> {
-    let has_all = api.with_bank_store(|api, _| Ok(api.unshared_records()?.is_none())).await.unwrap_or(false);
-    report::get_report(api.service.clone(), query, has_all.then_some(api.access.bank_store.retention)).await.map(Json)
+    let records_kept = api.with_bank_store(|api, _| {
+        let kept = api.retention()?.deletes_after().unwrap_or(u64::MAX);
+        Ok(api.unshared_records()?.is_none().then_some(kept))
+    });
+    report::get_report(api.service.clone(), query, records_kept.await.unwrap_or(None)).await.map(Json)
 }
 
 /// Returns a shop's rule for points, and the awards that are due.

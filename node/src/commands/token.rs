@@ -3,10 +3,11 @@
 use crate::output::say;
 use serde_json::json;
 use std::collections::BTreeSet;
+use std::path::Path;
 use syndic_api::access::bank_store::store_of;
 use syndic_api::access::credentials::{self, Credential, Proof, TOKEN_PREFIX};
 use syndic_api::access::revocations::Revocations;
-use syndic_api::access::{Role, Scope, real_time};
+use syndic_api::access::{Role, Scope, real_time, shared_credentials};
 use syndic_api_schema::genesis_file;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::time_text::duration;
@@ -18,9 +19,34 @@ use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Timestamp;
 use syndic_types::time_text::utc;
 
-/// The subcommands of `syndic-node token`.
+/// The subcommands of `syndic-node token`, without the options that came after release 0.4.0.
 #[derive(Debug, clap::Subcommand)]
 pub enum Token {
+    /// Create an API token.
+    Create {
+        #[command(flatten)]
+        grant: Grant,
+        /// Give the role to client certificates with this name instead.
+        #[arg(long, value_name = "NAME")]
+        certificate_name: Option<String>,
+    },
+    /// List the credentials.
+    List {
+        /// Print one JSON object.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Revoke a credential.
+    Revoke {
+        /// The name that it was created with.
+        name: String,
+    },
+}
+
+/// The subcommands of `syndic-node token`. Internal to Syndic's crates.
+#[doc(hidden)]
+#[derive(Debug, clap::Subcommand)]
+pub enum TokenCommand {
     /// Create an API token and print it once. The node stores only its hash.
     Create {
         #[command(flatten)]
@@ -29,6 +55,9 @@ pub enum Token {
         /// `tls_client_ca`.
         #[arg(long, value_name = "NAME")]
         certificate_name: Option<String>,
+        /// Make it work on all machines that share this one's `bank_database`. Not for the role operator.
+        #[arg(long)]
+        all_machines: bool,
     },
     /// List the tokens and client certificate names, without secrets.
     List {
@@ -78,42 +107,76 @@ fn credential_name(text: &str) -> Result<String, String> {
 /// The name is taken or unknown, or the credentials file can't be used.
 pub fn execute(config: &Config, command: &Token) -> Result<(), RunError> {
     match command {
-        Token::Create { grant, certificate_name: Some(name) } => {
-            register(config, grant, Proof::CertificateName(name.clone()))
-        }
-        Token::Create { grant, certificate_name: None } => {
-            let token = format!("{TOKEN_PREFIX}{}", hex::encode(entropy::bytes::<32>().map_err(said)?));
-            register(config, grant, Proof::of_token(&token))?;
-            eprintln!("store the token now: it cannot be shown again");
-            std::io::Write::write_all(&mut std::io::stdout(), format!("{token}\n").as_bytes()).map_err(|error| {
-                RunError::Said(format!("the token could not be printed: {error}; revoke it and create another"))
-            })?;
-            Ok(())
-        }
+        Token::Create { grant, certificate_name } => create(config, grant, certificate_name.as_deref(), false),
         Token::List { json } => list(config, *json),
         Token::Revoke { name } => revoke(config, name),
     }
 }
 
-/// The credentials that no machine of the bank has revoked.
-fn valid(config: &Config) -> Result<Vec<Credential>, RunError> {
-    let (mut all, revoked) =
-        (credentials::read(&config.access.credentials).map_err(said)?, Revocations::read(&config.data).map_err(said)?);
+/// The same with all options. Internal to Syndic's crates.
+///
+/// # Errors
+/// As for [`execute`], or the bank store can't be used.
+#[doc(hidden)]
+pub fn execute_command(config: &Config, command: &TokenCommand) -> Result<(), RunError> {
+    match command {
+        TokenCommand::Create { grant, certificate_name, all_machines } => {
+            create(config, grant, certificate_name.as_deref(), *all_machines)
+        }
+        TokenCommand::List { json } => list(config, *json),
+        TokenCommand::Revoke { name } => revoke(config, name),
+    }
+}
+
+fn create(config: &Config, grant: &Grant, certificate_name: Option<&str>, is_shared: bool) -> Result<(), RunError> {
+    if let Some(name) = certificate_name {
+        return register_in(config, grant, Proof::CertificateName(name.to_owned()), is_shared);
+    }
+    let token = format!("{TOKEN_PREFIX}{}", hex::encode(entropy::bytes::<32>().map_err(said)?));
+    register_in(config, grant, Proof::of_token(&token), is_shared)?;
+    eprintln!("store the token now: it cannot be shown again");
+    std::io::Write::write_all(&mut std::io::stdout(), format!("{token}\n").as_bytes()).map_err(|error| {
+        RunError::Said(format!("the token could not be printed: {error}; revoke it and create another"))
+    })
+}
+
+/// This machine's copy of the credentials that work on all machines, without the revoked ones.
+fn shared(config: &Config) -> Result<Vec<Credential>, RunError> {
+    valid(config, &shared_credentials::file(&config.data))
+}
+
+/// The credentials of a file that no machine of the bank has revoked.
+fn valid(config: &Config, file: &Path) -> Result<Vec<Credential>, RunError> {
+    let (mut all, revoked) = (credentials::read(file).map_err(said)?, Revocations::read(&config.data).map_err(said)?);
     all.retain(|credential| !revoked.has(credential));
     Ok(all)
 }
 
+/// Revokes each credential of a name: this machine's own, and a shared one.
 fn revoke(config: &Config, name: &str) -> Result<(), RunError> {
-    let path = &config.access.credentials;
-    let found = credentials::read(path).map_err(said)?.into_iter().find(|credential| credential.name == name);
-    let credential = found.ok_or_else(|| {
-        said(format!("{}: no credential is named {name:?}; see `syndic-node token list`", path.display()))
-    })?;
+    let own = &config.access.credentials;
+    let copy = shared_credentials::file(&config.data);
+    let mut found = Vec::new();
+    for path in [own, &copy] {
+        let named = credentials::read(path).map_err(said)?.into_iter().filter(|credential| credential.name == name);
+        found.extend(named.map(|credential| (path, credential)));
+    }
+    if found.is_empty() && !config.setting("bank_database").is_empty() {
+        let stored = store_of(config).and_then(|store| shared_credentials::find(&store, name).map_err(said));
+        found.extend(stored?.map(|credential| (&copy, credential)));
+    }
+    if found.is_empty() {
+        return Err(said(format!("{}: no credential is named {name:?}; see `syndic-node token list`", own.display())));
+    }
+    found.iter().try_for_each(|(path, credential)| revoke_in(config, path, credential))
+}
+
+fn revoke_in(config: &Config, path: &Path, credential: &Credential) -> Result<(), RunError> {
     // Either record is enough here: the disk may be full, and the credentials may be a read-only Secret.
     let revocations = Revocations::read(&config.data).unwrap_or_default();
-    let is_recorded = revocations.add(&credential).is_ok() && revocations.exist();
+    let is_recorded = revocations.add(credential).is_ok() && revocations.exist();
     let removed = credentials::update(path, |all| {
-        all.retain(|other| *other != credential);
+        all.retain(|other| other != credential);
         Ok(())
     });
     match removed {
@@ -122,7 +185,7 @@ fn revoke(config: &Config, name: &str) -> Result<(), RunError> {
         }
         removed => removed.map_err(said)?,
     }
-    say!("revoked {name}");
+    say!("revoked {}", credential.name);
     if config.setting("bank_database").is_empty() {
         if super::move_records::has_other_machines(config) {
             eprintln!(
@@ -140,6 +203,13 @@ fn revoke(config: &Config, name: &str) -> Result<(), RunError> {
 
 /// Adds a credential to the file, and says what it may do.
 pub(super) fn register(config: &Config, grant: &Grant, proof: Proof) -> Result<(), RunError> {
+    register_in(config, grant, proof, false)
+}
+
+fn register_in(config: &Config, grant: &Grant, proof: Proof, is_shared: bool) -> Result<(), RunError> {
+    if is_shared && config.setting("bank_database").is_empty() {
+        return Err(said("--all-machines needs `bank_database`, through which the bank's machines share credentials"));
+    }
     let Grant { name, role, scope, expires, rate_limit } = grant;
     let scope = scope.clone().unwrap_or(match role {
         Role::Operator | Role::Auditor => Scope::All,
@@ -157,27 +227,44 @@ pub(super) fn register(config: &Config, grant: &Grant, proof: Proof) -> Result<(
     let (created, expires) = (Whole(now.get()), Whole(until.get()));
     let credential =
         Credential { name: name.clone(), proof, role: *role, scope, created, expires, rate_limit: *rate_limit };
-    let revoked = Revocations::read(&config.data).map_err(said)?;
-    let add = |all: &mut Vec<Credential>| {
-        all.retain(|other| !revoked.has(other));
-        if let Some(other) = all.iter().find(|other| other.name == *name || other.proof == credential.proof) {
-            return Err(format!(
-                "the credential {0} already exists: choose another name, or run `syndic-node token revoke {0}`",
-                other.name
-            ));
-        }
-        all.push(credential);
-        Ok(())
+    let (revoked, copied) = (Revocations::read(&config.data).map_err(said)?, shared(config)?);
+    let check_unused = |own: &[Credential]| match own
+        .iter()
+        .chain(&copied)
+        .find(|other| other.name == *name || other.proof == credential.proof)
+    {
+        Some(other) => Err(format!(
+            "the credential {0} already exists: choose another name, or run `syndic-node token revoke {0}`",
+            other.name
+        )),
+        None => Ok(()),
     };
-    credentials::update(&config.access.credentials, add).map_err(said)?;
-    eprintln!("{summary}");
+    let path = &config.access.credentials;
+    if is_shared {
+        check_unused(&valid(config, path)?).map_err(said)?;
+        // A protected API does not start without this file.
+        if !path.exists() {
+            credentials::update(path, |_| Ok(())).map_err(said)?;
+        }
+        shared_credentials::create(&store_of(config)?, &config.data, &credential).map_err(said)?;
+        eprintln!(
+            "{summary}\nthe bank's other machines accept it within seconds, once this node runs and is linked to them"
+        );
+    } else {
+        let add = |all: &mut Vec<Credential>| {
+            all.retain(|other| !revoked.has(other));
+            check_unused(all).map(|()| all.push(credential.clone()))
+        };
+        credentials::update(path, add).map_err(said)?;
+        eprintln!("{summary}");
+    }
     for code in unknown {
         eprintln!(
             "warning: the genesis and `peers` have no institution {code}; unless `syndic institution list` shows it, the \
              scope is wrong: run `syndic-node token revoke {name}`"
         );
     }
-    if !config.access.is_protected() {
+    if !config.access.is_protected() && !is_shared {
         eprintln!(
             "note: the API listens only on loopback, where no credential is needed; add another address to `api`"
         );
@@ -209,7 +296,8 @@ fn unknown_institutions(config: &Config, scope: &Scope) -> BTreeSet<InstitutionC
 }
 
 fn list(config: &Config, is_json: bool) -> Result<(), RunError> {
-    let all = valid(config)?;
+    let shared = shared(config)?;
+    let all = [valid(config, &config.access.credentials)?, shared.clone()].concat();
     let certificate_name = |credential: &Credential| match &credential.proof {
         Proof::CertificateName(name) => Some(name.clone()),
         Proof::TokenSha256(_) => None,
@@ -219,7 +307,7 @@ fn list(config: &Config, is_json: bool) -> Result<(), RunError> {
             let Credential { name, role, scope, created, expires, rate_limit, .. } = each;
             json!({
                 "name": name, "role": role, "scope": scope, "created": created, "expires": expires,
-                "rate_limit": rate_limit, "certificate_name": certificate_name(each),
+                "rate_limit": rate_limit, "certificate_name": certificate_name(each), "all_machines": shared.contains(each),
             })
         });
         say!("{}", json!({"credentials": shown.collect::<Vec<_>>()}));
@@ -232,7 +320,8 @@ fn list(config: &Config, is_json: bool) -> Result<(), RunError> {
             let kind = if certificate_name(each).is_some() { "certificate" } else { "token" };
             let until = Timestamp::new(each.expires.0);
             let expires = format!("{}{}", utc(until), if until <= real_time() { " (expired)" } else { "" });
-            say!("{:<width$}  {kind:<11}  {:<9}  {expires:<30}  {}", each.name, each.role, each.scope);
+            let reach = if shared.contains(each) { " (on all machines)" } else { "" };
+            say!("{:<width$}  {kind:<11}  {:<9}  {expires:<30}  {}{reach}", each.name, each.role, each.scope);
         }
     }
     Ok(())

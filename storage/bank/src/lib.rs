@@ -2,6 +2,7 @@
 //!
 //! - both databases run the same SQL, and one write transaction at a time;
 //! - a write is durable when it returns, and can be repeated, because its answer can be lost;
+//! - a machine writes nothing into a database that lacks changes which the bank has recorded;
 //! - it decides nothing about money: cases and staff actions are copied from final blocks;
 //! - every call blocks, for a bounded time.
 #![doc(hidden)]
@@ -10,7 +11,9 @@ mod actions;
 mod cases;
 mod coverage;
 mod customers;
+mod memory;
 mod merge;
+mod position;
 mod requests;
 mod revocations;
 mod search;
@@ -18,12 +21,16 @@ mod session;
 mod store;
 mod terms;
 mod tills;
+mod trust;
 
 #[cfg(test)]
 mod tests;
 
 pub use actions::Action;
+pub use memory::Missing;
+pub use position::Position;
 pub use requests::{Request, RequestState};
 pub use session::{Error, PAGE_LENGTH, Page, Session};
 pub use store::{DIRECTORY, Postgres, Store};
 pub use syndic_postgres::{Server, Settings};
+pub use trust::Claim;

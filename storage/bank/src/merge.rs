@@ -73,7 +73,12 @@ impl Store {
                         &[last],
                     )?;
                     rows.iter_mut().for_each(|row| after = row.pop());
-                    self.write(|session| session.merge(table, &rows))?;
+                    self.write(|session| {
+                        if !rows.is_empty() {
+                            session.note_change(format!("{} rows of {table} from an embedded store", rows.len()));
+                        }
+                        session.merge(table, &rows)
+                    })?;
                     count += rows.len();
                     progress(count)?;
                 }

@@ -1,5 +1,6 @@
 //! A connection to either database, and the values that SQL takes and gives.
 
+use std::cell::RefCell;
 use std::str::FromStr;
 use std::sync::LazyLock;
 use std::time::Duration;
@@ -126,12 +127,17 @@ pub(crate) fn place(time: u64, id: &str) -> String {
     format!("{time:020}.{id}")
 }
 
-/// Waits for PostgreSQL. Its connections have a thread of their own, so that commands need no runtime.
-pub(crate) fn block_on<T, E: Into<Error>>(step: impl Future<Output = Result<T, E>>) -> Result<T, Error> {
+/// PostgreSQL's connections have a thread of their own, so that commands need no runtime.
+pub(crate) fn runtime() -> Result<&'static Runtime, Error> {
     static RUNTIME: LazyLock<Result<Runtime, Error>> = LazyLock::new(|| {
         Ok(Builder::new_multi_thread().worker_threads(1).thread_name("postgres").enable_all().build()?)
     });
-    let result = RUNTIME.as_ref().map_err(Error::clone)?.block_on(async { tokio::time::timeout(PATIENCE, step).await });
+    RUNTIME.as_ref().map_err(Error::clone)
+}
+
+/// Waits for PostgreSQL.
+fn block_on<T, E: Into<Error>>(step: impl Future<Output = Result<T, E>>) -> Result<T, Error> {
+    let result = runtime()?.block_on(async { tokio::time::timeout(PATIENCE, step).await });
     let late = |_| Error(format!("PostgreSQL did not answer within {} seconds", PATIENCE.as_secs()));
     result.map_err(late)?.map_err(Into::into)
 }
@@ -142,9 +148,23 @@ pub(crate) enum Connection {
 }
 
 /// An open connection. The other modules add the operations on each kind of record.
-pub struct Session(pub(crate) Connection);
+pub struct Session(pub(crate) Connection, RefCell<Vec<String>>);
 
 impl Session {
+    pub(crate) fn new(connection: Connection) -> Self {
+        Self(connection, RefCell::default())
+    }
+
+    /// Notes that this transaction records something that nobody could rebuild from the chain. The description tells an
+    /// operator what a restored database has lost, and must have no personal data beyond an account or a reference.
+    pub fn note_change(&self, description: String) {
+        self.1.borrow_mut().push(description);
+    }
+
+    pub(crate) fn take_changes(&self) -> Vec<String> {
+        self.1.take()
+    }
+
     pub(crate) fn script(&self, sql: &str) -> Result<(), Error> {
         match &self.0 {
             Connection::Embedded(connection) => Ok(connection.execute_batch(sql)?),
@@ -215,7 +235,20 @@ impl Session {
         Ok(self.all("SELECT value FROM settings WHERE name = $1", values![name], Row::text)?.pop().unwrap_or_default())
     }
 
-    /// Sets such a value.
+    /// The rest of the name, and the value, of each setting whose name begins with a prefix.
+    pub fn settings(&self, prefix: &str) -> Result<Vec<(String, String)>, Error> {
+        let sql = "SELECT * FROM settings WHERE name >= $1 AND name < $2 ORDER BY name";
+        self.all(sql, values![prefix, &format!("{prefix}{LAST}")], |row| {
+            Ok((row.text()?.strip_prefix(prefix).unwrap_or_default().to_owned(), row.text()?))
+        })
+    }
+
+    /// Deletes a setting.
+    pub fn unset(&self, name: &str) -> Result<(), Error> {
+        self.run("DELETE FROM settings WHERE name = $1", values![name])
+    }
+
+    /// Sets a value that all machines share.
     pub fn set(&self, name: &str, value: &str) -> Result<(), Error> {
         self.insert("settings", &[values![name, value]], "(name) DO UPDATE SET value = excluded.value")
     }

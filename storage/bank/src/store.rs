@@ -1,6 +1,8 @@
 //! Opening a store, its transactions, and the files of the embedded one.
 
-use crate::session::{Connection, Error, PATIENCE, Row, Session, block_on, values};
+use crate::memory::{Memory, now};
+use crate::position::Position;
+use crate::session::{Connection, Error, PATIENCE, Row, Session, runtime, values};
 use std::fs::{DirBuilder, File};
 use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
 use std::path::{Path, PathBuf};
@@ -12,7 +14,9 @@ use syndic_postgres::Server;
 pub const DIRECTORY: &str = "bank-store";
 const FILE: &str = "records.sqlite";
 const SCHEMA: &str = include_str!("schema.sql");
+pub(crate) const ACCEPT: &str = "`syndic-node accept-store`, which lists what is missing";
 const VERSION: &str = "1";
+/// For each host, unless the connection string has a `connect_timeout`.
 const CONNECT_PATIENCE: Duration = Duration::from_secs(3);
 /// For so long after a failure to connect, calls fail without trying.
 const RETRY_PAUSE: Duration = Duration::from_millis(500);
@@ -46,9 +50,12 @@ pub struct Store {
     owner: String,
     idle: Mutex<Vec<Session>>,
     failure: Mutex<Option<(Instant, Error)>>,
+    pub(crate) memory: Memory,
+    /// The stores that the bank's connected machines say they use.
+    pub(crate) in_use_elsewhere: Mutex<Vec<Position>>,
 }
 
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
@@ -61,19 +68,55 @@ fn create_directory(data: &Path) -> Result<(), Error> {
     Ok(File::open(data)?.sync_all()?)
 }
 
+fn empty_store() -> Error {
+    Error(format!(
+        "the database is empty, although the bank has used it: restore its backup or correct `bank_database`; to start \
+         again without the records, run {ACCEPT}"
+    ))
+}
+
+impl Session {
+    /// A restore creates the primary keys after it has loaded all rows.
+    pub(crate) fn check_complete(&self) -> Result<(), Error> {
+        let names = SCHEMA.split("CREATE TABLE ").skip(1).filter_map(|rest| rest.split(' ').next());
+        let tables = Vec::from_iter(names.map(|name| format!("to_regclass('{name}')")));
+        let keys = format!("pg_index WHERE indisprimary AND indrelid IN ({})", tables.join(","));
+        if self.count(&keys, values![])? < tables.len() as u64 {
+            let advice = "wait until the restore has ended, or repeat it into an empty schema";
+            return Err(Error(format!("the database lacks some of the store's tables or primary keys: {advice}")));
+        }
+        Ok(())
+    }
+}
+
+fn connect(Postgres { server, schema }: &Postgres) -> Result<Session, Error> {
+    let connected = runtime()?.block_on(server.connect(CONNECT_PATIENCE));
+    let (client, _driver) = connected.map_err(|error| Error(error.to_string()))?;
+    let session = Session::new(Connection::Postgres { client, _driver });
+    session.script(&format!("SET search_path = {schema}; {POSTGRES_SETTINGS}"))?;
+    Ok(session)
+}
+
 impl Store {
-    fn at(location: Location, owner: &str) -> Self {
-        Self { location, owner: owner.to_owned(), idle: Mutex::default(), failure: Mutex::default() }
+    fn at(location: Location, data: &Path, owner: &str) -> Self {
+        Self {
+            location,
+            owner: owner.to_owned(),
+            idle: Mutex::default(),
+            failure: Mutex::default(),
+            memory: Memory::new(data, owner),
+            in_use_elsewhere: Mutex::default(),
+        }
     }
 
     /// The store on a server, or else the embedded one of a data directory.
     pub fn new(server: Option<Postgres>, data: &Path, owner: &str) -> Self {
-        Self::at(server.map_or_else(|| Location::Embedded(data.to_owned()), Location::Postgres), owner)
+        Self::at(server.map_or_else(|| Location::Embedded(data.to_owned()), Location::Postgres), data, owner)
     }
 
     /// The embedded store of a data directory or a backup, if it has one, for reading. It may have any owner.
     pub fn found_in(data: &Path) -> Option<Self> {
-        file_in(data).exists().then(|| Self::at(Location::ReadOnly(data.to_owned()), ""))
+        file_in(data).exists().then(|| Self::at(Location::ReadOnly(data.to_owned()), data, ""))
     }
 
     /// Whether it is in PostgreSQL.
@@ -89,14 +132,33 @@ impl Store {
         Ok(result)
     }
 
-    /// Runs one transaction, while no other machine writes.
+    /// Runs one transaction, while no other machine writes. It is refused while there is a [doubt](Self::doubt) about a
+    /// database.
     pub fn write<T, E: From<Error>>(&self, work: impl FnOnce(&Session) -> Result<T, E>) -> Result<T, E> {
         self.read(|session| {
             self.begin(session)?;
+            let position = self.is_shared().then(|| self.position_for_writing(session)).transpose()?;
             let result = work(session)?;
-            session.script("COMMIT")?;
+            if let Some(position) = position {
+                self.commit_at(session, position)?;
+            } else {
+                session.take_changes();
+                session.script("COMMIT")?;
+            }
             Ok(result)
         })
+    }
+
+    /// Shows with a committed write that the store works.
+    pub fn probe(&self) -> Result<(), Error> {
+        self.write(|session| session.set("health", &now().to_string()))
+    }
+
+    /// Closes the idle connections. After a failover, they may lead to a server that is silent or takes no writes.
+    pub fn disconnect(&self) {
+        if self.is_shared() {
+            lock(&self.idle).clear();
+        }
     }
 
     fn begin(&self, session: &Session) -> Result<(), Error> {
@@ -122,7 +184,8 @@ impl Store {
             Location::Embedded(data) => self.open(data).map_err(|error| in_file(data, error)),
             Location::ReadOnly(data) => self.open_read_only(data).map_err(|error| in_file(data, error)),
             Location::Postgres(own) => {
-                self.connect(own).inspect_err(|error| *lock(&self.failure) = Some((Instant::now(), error.clone())))
+                let session = connect(own).and_then(|session| self.prepare(session));
+                session.inspect_err(|error| *lock(&self.failure) = Some((Instant::now(), error.clone())))
             }
         }
     }
@@ -136,64 +199,81 @@ impl Store {
         std::fs::set_permissions(file_in(data), PermissionsExt::from_mode(0o600))?;
         connection.busy_timeout(PATIENCE)?;
         connection.execute_batch(EMBEDDED_SETTINGS)?;
-        self.prepare(Session(Connection::Embedded(connection)), "sqlite_schema", |session| session.script(SCHEMA))
+        self.prepare(Session::new(Connection::Embedded(connection)))
     }
 
     fn open_read_only(&self, data: &Path) -> Result<Session, Error> {
         let connection =
             rusqlite::Connection::open_with_flags(file_in(data), rusqlite::OpenFlags::SQLITE_OPEN_READ_ONLY)?;
         connection.busy_timeout(PATIENCE)?;
-        self.checked(Session(Connection::Embedded(connection)))
+        let session = Session::new(Connection::Embedded(connection));
+        self.checked(&session)?;
+        Ok(session)
     }
 
-    fn connect(&self, Postgres { server, schema }: &Postgres) -> Result<Session, Error> {
-        let connecting = async { server.connect(CONNECT_PATIENCE).await.map_err(|error| Error(error.to_string())) };
-        let (client, _driver) = block_on(connecting)?;
-        let session = Session(Connection::Postgres { client, _driver });
-        session.script(&format!("SET search_path = {schema}; {POSTGRES_SETTINGS}"))?;
-        self.prepare(
-            session,
-            &format!("pg_tables WHERE schemaname = '{schema}' AND tablename = 'settings'"),
-            |session| {
-                if session.count("pg_settings WHERE name = 'server_encoding' AND setting = 'UTF8'", values![])? == 0 {
-                    return Err(Error("the database must have the encoding UTF8".to_owned()));
-                }
-                // `IF NOT EXISTS` would need the right to create schemas even if an administrator has created this one.
-                if session.count("pg_namespace WHERE nspname = $1", values![schema])? == 0 {
-                    session.script(&format!("CREATE SCHEMA {schema}"))?;
-                }
-                session.script(&SCHEMA.replace(" TEXT", " TEXT COLLATE \"C\""))
-            },
-        )
+    /// A transaction in a database that may be empty, or not the bank's.
+    pub(crate) fn begin_unchecked(&self) -> Result<Session, Error> {
+        let session = if let Location::Postgres(own) = &self.location { connect(own) } else { self.session() }?;
+        self.begin(&session)?;
+        Ok(session)
     }
 
-    /// Creates the tables if the catalogue has no `tables`.
-    fn prepare(
-        &self,
-        session: Session,
-        tables: &str,
-        create: impl Fn(&Session) -> Result<(), Error>,
-    ) -> Result<Session, Error> {
-        if session.count(tables, values![])? == 0 {
+    /// Whether the store has no tables. Another program's tables in its schema do not count.
+    pub(crate) fn is_empty(&self, session: &Session) -> Result<bool, Error> {
+        let tables = match &self.location {
+            Location::Postgres(Postgres { schema, .. }) => {
+                format!("pg_tables WHERE schemaname = '{schema}' AND tablename IN ('settings', 'action_subjects')")
+            }
+            Location::Embedded(_) | Location::ReadOnly(_) => "sqlite_schema".to_owned(),
+        };
+        Ok(session.count(&tables, values![])? == 0)
+    }
+
+    pub(crate) fn create(&self, session: &Session) -> Result<(), Error> {
+        if let Location::Postgres(Postgres { schema, .. }) = &self.location {
+            if session.count("pg_settings WHERE name = 'server_encoding' AND setting = 'UTF8'", values![])? == 0 {
+                return Err(Error("the database must have the encoding UTF8".to_owned()));
+            }
+            // `IF NOT EXISTS` would need the right to create schemas even if an administrator has created this one.
+            if session.count("pg_namespace WHERE nspname = $1", values![schema])? == 0 {
+                session.script(&format!("CREATE SCHEMA {schema}"))?;
+            }
+            session.script(&SCHEMA.replace(" TEXT", " TEXT COLLATE \"C\""))?;
+            session.set_position(&Position::new()?)?;
+        } else {
+            session.script(SCHEMA)?;
+        }
+        session.set("version", VERSION)?;
+        session.set("owner", &self.owner)
+    }
+
+    /// Creates the tables at the bank's first use. Later, an empty database must stay empty, so that a dump can be loaded.
+    fn prepare(&self, session: Session) -> Result<Session, Error> {
+        if self.is_empty(&session)? {
+            if self.is_shared() && self.memory.recall()?.is_some() {
+                return Err(empty_store());
+            }
             self.begin(&session)?;
-            if session.count(tables, values![])? == 0 {
-                create(&session)?;
-                session.set("version", VERSION)?;
-                session.set("owner", &self.owner)?;
+            if self.is_empty(&session)? {
+                self.create(&session)?;
             }
             session.script("COMMIT")?;
         }
-        self.checked(session)
+        self.checked(&session)?;
+        Ok(session)
     }
 
-    fn checked(&self, session: Session) -> Result<Session, Error> {
+    pub(crate) fn checked<'a>(&self, session: &'a Session) -> Result<&'a Session, Error> {
+        if self.is_shared() {
+            session.check_complete()?;
+        }
         let version = session.setting("version")?;
         if version != VERSION {
             return Err(Error(format!(
                 "the bank store has version {version:?}, but this release reads {VERSION}: upgrade it"
             )));
         }
-        self.check_owner(&session)?;
+        self.check_owner(session)?;
         Ok(session)
     }
 

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that cannot use its store has failed")]
 
 mod rig;
+mod trust;
 
 use crate::session::{Row, place, values};
 use crate::*;
@@ -35,6 +36,7 @@ fn the_suite_passes_on_postgresql_with_tls_and_survives_its_crash() {
     for (index, check) in SUITE.iter().enumerate() {
         check(&database.store(index, "require-tls.crt", OWNER));
     }
+    trust::check(&database);
     let store = database.store(0, "require-tls.crt", OWNER);
     let probe = |store: &Store| store.read(|session| session.setting("probe"));
     store.write(|session| session.set("probe", "kept")).unwrap();

@@ -28,6 +28,7 @@ impl Session {
         let key = values![&account.0.to_string(), till, kind, id];
         let rest = values![u64::from(*version), time.0, body, &place(time.0, &format!("{till}.{kind}.{id}"))];
         self.insert("till_records", &[[key.clone(), rest].concat()], IF_LATER)?;
+        self.note_change(format!("{kind} {id} of a till of {}", account.0));
         self.all("SELECT * FROM till_records WHERE (account, till, kind, id) = ($1, $2, $3, $4)", key, read)?
             .pop()
             .ok_or_else(damaged)

@@ -94,6 +94,10 @@ pub fn staffed_since(service: &Service) -> Result<Option<Timestamp>, Failure> {
 pub fn catch_up(service: &Service) -> Result<Coverage, Failure> {
     let store = &service.bank_store;
     let bank = service.bank()?;
+    // Nothing can be written until the right database is back, but its records can still be read.
+    if store.is_shared() && store.doubt()?.is_some() {
+        return Ok(Coverage::Reading);
+    }
     let deadline = Instant::now() + READING_MAX;
     let Some(since) = staffed_since(service)? else {
         return requests::conclude_all(service).map(|()| Coverage::NoStaff);

@@ -62,6 +62,8 @@ fn add_within(store: &Store, row: &Request, bounds: Bounds, now: u64) -> Result<
             Err(Failure::new(ProblemKind::TryLater, "the bank has too many open requests")
                 .with_hint("nothing was stored; try again later, or contact the bank"))
         } else {
+            let account = if row.account.is_empty() { "a new customer" } else { &row.account };
+            session.note_change(format!("request {} ({}) of {account}", row.reference, row.class));
             Ok(session.put_request(row)?)
         })
     })
@@ -170,7 +172,10 @@ pub fn import_files(store: &Store, data: &Path, is_move: bool) -> Result<usize, 
         paths.push(path);
     }
     for some in rows.chunks(PAGE_LENGTH) {
-        store.write(|session| some.iter().try_for_each(|row| session.put_request(row)))?;
+        store.write(|session| {
+            session.note_change(format!("{} requests from the files of release 0.3.0", some.len()));
+            some.iter().try_for_each(|row| session.put_request(row))
+        })?;
     }
     if is_move {
         paths.iter().try_for_each(fs::remove_file)?;

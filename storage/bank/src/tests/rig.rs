@@ -43,7 +43,13 @@ impl Database {
     }
 
     pub(super) fn store(&self, schema: usize, trusted: &str, owner: &str) -> Store {
+        self.store_of_machine(&format!("machine-{schema}-{owner}"), schema, trusted, owner)
+    }
+
+    /// The same for a machine with a data directory of this name.
+    pub(super) fn store_of_machine(&self, machine: &str, schema: usize, trusted: &str, owner: &str) -> Store {
         let directory = self.directory.path();
+        fs::create_dir_all(directory.join(machine)).unwrap();
         let text = &format!("postgresql://syndic@127.0.0.1:{}/postgres?sslrootcert={trusted}", self.port);
         let password_file = directory.join("password");
         let settings = Settings {
@@ -56,6 +62,6 @@ impl Database {
             needs_tls: true,
         };
         let server = Postgres { server: Arc::new(Server::new(&settings).unwrap()), schema: format!("bank_{schema}") };
-        Store::new(Some(server), directory, owner)
+        Store::new(Some(server), &directory.join(machine), owner)
     }
 }
