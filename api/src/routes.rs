@@ -44,6 +44,7 @@ pub(crate) mod kyc;
 pub(crate) mod mandates;
 pub mod metrics;
 pub(crate) mod names;
+mod network;
 pub(crate) mod node;
 mod notices;
 pub(crate) mod offers;
@@ -99,6 +100,7 @@ use std::sync::Arc;
 use syndic_api_schema::bank::{ALERTS, BANK, BANK_REQUEST, BANK_REQUESTS, SHOPS, TOP_UP_INSTRUCTIONS};
 use syndic_api_schema::bank_records;
 use syndic_api_schema::catalogue::{CATALOGUE, VOUCHER_AVAILABILITY};
+use syndic_api_schema::epoch::EPOCHS;
 use syndic_api_schema::families::authority::{CONSENTS, SUCCESSORS};
 use syndic_api_schema::families::checkout::orders::{CHECKOUT_PLAN, MANDATE_ALLOWANCE, SHOP_ORDER};
 use syndic_api_schema::families::checkout::{CHECKOUT, CHECKOUTS};
@@ -117,6 +119,7 @@ use syndic_api_schema::gateway::{GATEWAY, OUTBOUND, OUTBOUND_PROOF, OUTBOUND_QUE
 use syndic_api_schema::held::{HELD_DECISION, HELD_PAYMENTS};
 use syndic_api_schema::history::HISTORY_RANGE;
 use syndic_api_schema::location::{LOCATION, LOCATIONS_QUERY};
+use syndic_api_schema::network::NETWORK;
 use syndic_api_schema::node::NODE;
 use syndic_api_schema::outstanding::OUTSTANDING_PAYMENTS;
 use syndic_api_schema::points::{POINT_CONVERSIONS, POINT_TERMS, SHOP_POINTS};
@@ -161,6 +164,7 @@ macro_rules! routed {
 routed! {
     get routes::STATUS => status::get_status (Read, Scoped, Public) Nothing;
     get NODE => node::get_node (Read, Open, Private) Nothing;
+    get NETWORK => network::get_network (Read, Open, Private) Nothing;
     post routes::TRANSACTIONS => transactions::submit_transaction (Submit, Scoped, Public) State;
     post routes::TRANSACTIONS_BATCH => transactions::submit_batch (Submit, Scoped, Private) State;
     post routes::TRANSACTIONS_QUERY => transactions::query_transactions (Read, Scoped, Private) History;
@@ -190,6 +194,7 @@ routed! {
     get routes::BLOCKS => blocks::list_blocks (Read, Open, Private) History;
     get routes::BLOCK => blocks::get_block (Read, Scoped, Private) History;
     get routes::VALIDATORS => validators::list_validators (Read, Open, Private) History;
+    get EPOCHS => validators::list_epochs (Read, Open, Private) History;
     get routes::ELECTION => elections::hold_election (Read, Open, Private) State;
     get routes::PROOF_BALANCE => proofs::prove_balance (Read, OfQuery(&["account"]), Private) State;
     get routes::PROOF_RECEIPT => proofs::prove_receipt (Read, Scoped, Signed) History;

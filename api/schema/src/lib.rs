@@ -30,6 +30,7 @@ pub mod catalogue;
 pub mod coverage;
 pub mod duplicates;
 pub mod election;
+pub mod epoch;
 pub mod event;
 mod extended;
 pub mod families;
@@ -49,6 +50,7 @@ pub mod mirror;
 pub mod name;
 #[doc(hidden)]
 pub mod name_matching;
+pub mod network;
 pub mod node;
 pub mod number;
 pub mod offer;

@@ -283,7 +283,9 @@ fn heard(shared: &NodeContext, terms: &EpochTerms, members: &MemberList) -> BTre
         |member: &InstitutionState| member.status == InstitutionStatus::Active || terms.parameters.epoch_length == 0;
     let topology = shared.board.topology();
     let is_there = |code: InstitutionCode, member: &InstitutionState| {
-        member.node_key.is_some_and(|key| keys.contains(&key)) || !topology.detours_to(code).is_empty()
+        shared.board.is_simulating()
+            || member.node_key.is_some_and(|key| keys.contains(&key))
+            || !topology.detours_to(code).is_empty()
     };
     members.iter().filter(|(code, member)| stays(member) && is_there(**code, member)).map(|(code, _)| *code).collect()
 }

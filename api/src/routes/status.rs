@@ -37,6 +37,7 @@ use syndic_storage::{DiskUsage, Head};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::View;
 use syndic_types::signature::PublicKey;
+use syndic_types::validator_set::ValidatorIndex;
 use tokio::time::Instant;
 
 /// How long a measurement of the disk serves.
@@ -97,6 +98,28 @@ fn milliseconds(offset: i64) -> i32 {
     i32::try_from(offset).unwrap_or(if offset < 0 { i32::MIN } else { i32::MAX })
 }
 
+/// The seat for which this machine votes.
+fn own_seat(shared: &NodeContext) -> Option<ValidatorIndex> {
+    let is_observer = shared.board.agreement().is_some_and(|report| report.voting == VotingState::Observer);
+    let is_replica = super::node::role(shared) == NodeRole::Replica;
+    shared.epoch().set.index_of(shared.institution).filter(|_| !is_observer && !is_replica)
+}
+
+/// The validators whose votes reach this node, its own included.
+pub(super) fn heard(shared: &NodeContext, neighbours: &BTreeMap<InstitutionCode, Neighbour>) -> Vec<ValidatorIndex> {
+    let (epoch, me) = (shared.epoch(), own_seat(shared));
+    let set = &epoch.set;
+    if shared.board.is_simulating() {
+        return set.indices().collect();
+    }
+    let voting = neighbours.iter().filter(|(_, peer)| peer.is_voting() != Some(false));
+    let topology = shared.board.topology();
+    let seats = set.validators().iter().map(|seat| seat.institution);
+    let relayed = seats.filter(|code| !topology.detours_to(*code).is_empty());
+    let codes = voting.map(|(code, _)| *code).chain(relayed.filter(|_| me.is_some()));
+    codes.filter_map(|code| set.index_of(code)).chain(me).collect()
+}
+
 pub(super) fn voting(
     shared: &NodeContext,
     health: &Health,
@@ -104,15 +127,8 @@ pub(super) fn voting(
 ) -> Voting {
     let (agreement, epoch) = (shared.board.agreement(), shared.epoch());
     let set = &epoch.set;
-    let is_observer = agreement.as_ref().is_some_and(|report| report.voting == VotingState::Observer);
     let is_replica = super::node::role(shared) == NodeRole::Replica;
-    let me = set.index_of(shared.institution).filter(|_| !is_observer && !is_replica);
-    let voting = neighbours.iter().filter(|(_, peer)| peer.is_voting() != Some(false));
-    let topology = shared.board.topology();
-    let seats = set.validators().iter().map(|seat| seat.institution);
-    let relayed = seats.filter(|code| !topology.detours_to(*code).is_empty());
-    let codes = voting.map(|(code, _)| *code).chain(relayed.filter(|_| me.is_some()));
-    let heard: Vec<_> = codes.filter_map(|code| set.index_of(code)).chain(me).collect();
+    let (me, heard) = (own_seat(shared), heard(shared, neighbours));
     let (state, reason) = match (shared.board.fault(), agreement.as_ref().map(|report| &report.voting)) {
         (Some(fault), _) => (ShownVoting::NotVoting, fault.report),
         _ if is_replica => (ShownVoting::Observer, "the node is a replica and never votes".to_owned()),
@@ -187,6 +203,7 @@ fn peers(
 ) -> Vec<Peer> {
     let (reports, epoch, topology) = (shared.board.peers(), shared.epoch(), shared.board.topology());
     let members = shared.members.present();
+    let is_simulated = shared.board.is_simulating();
     // A replica connects to no other member.
     let is_replica = super::node::role(shared) == NodeRole::Replica;
     let others = members.iter().filter(|(code, _)| !is_replica && **code != shared.institution);
@@ -201,9 +218,10 @@ fn peers(
         let is_relayed = !topology.detours_to(code).is_empty();
         Peer {
             institution: code.to_string(),
-            is_connected: connection.is_some_and(|peer| peer.connected && !(is_relayed && is_standby(peer))),
+            is_connected: is_simulated
+                || connection.is_some_and(|peer| peer.connected && !(is_relayed && is_standby(peer))),
             is_validator: epoch.set.index_of(code).is_some(),
-            is_voting: neighbour.and_then(Neighbour::is_voting),
+            is_voting: neighbour.and_then(Neighbour::is_voting).or(is_simulated.then_some(true)),
             linked_to: links.map(|links| links.iter().map(ToString::to_string).collect()),
             address: connection.and_then(|peer| peer.address.clone()),
             height: report.map(|report| Whole(report.status.height.get())),

@@ -1,17 +1,20 @@
-//! The validators of the present epoch: by whose stake, who leads next, and who missed its turns.
+//! The validators of the present epoch: by whose stake, who leads next, and who missed its turns; and those of past epochs.
 
 use super::elections::electors;
 use super::openapi::Problems;
 use crate::context::Api;
+use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::State;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use syndic_api_schema::epoch::{EPOCHS, EpochPage, EpochsQuery};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::routes;
 use syndic_api_schema::validator::{Seats, ValidatorList};
 use syndic_consensus::turns::Missed;
 use syndic_service::failure::Failure;
+use syndic_service::history::epochs;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Epoch;
 use syndic_types::numbers::View;
@@ -33,6 +36,23 @@ const LEADERS_AHEAD: u64 = 8;
 pub(crate) async fn list_validators(State(api): State<Arc<Api>>) -> Result<Json<Seats>, Failure> {
     // Many institutions make many shares.
     api.long_read(|api| Ok(seats(api))).await.map(Json)
+}
+
+/// Lists the epochs, with their validators' records.
+///
+/// Leader slots are counted in the same way as for jailing. The list ends where this node's chain begins.
+#[cfg_attr(feature = "openapi", utoipa::path(
+    get,
+    path = EPOCHS,
+    tag = "institutions",
+    params(EpochsQuery),
+    responses((status = 200, description = "A page of epochs, newest first.", body = EpochPage), Problems)
+))]
+pub(crate) async fn list_epochs(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<EpochsQuery>,
+) -> Result<Json<EpochPage>, Failure> {
+    api.scan(move |api| epochs::page(api, &query)).await.map(Json)
 }
 
 pub(super) fn seats(api: &Api) -> Seats {

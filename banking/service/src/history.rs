@@ -5,6 +5,7 @@ pub mod actions;
 pub mod block_cache;
 pub mod bookings;
 pub mod content;
+pub mod epochs;
 pub mod governance;
 pub mod indexes;
 pub(crate) mod merged_history;

@@ -11,6 +11,7 @@ use syndic_back_office::failure::{Exit, Failure};
 use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::election::ElectionQuery;
 use syndic_client::api::history::{HISTORY_RANGE, HistoryRange};
+use syndic_client::api::network::{NETWORK, NetworkReport};
 use syndic_client::api::node::{Membership, NODE, NodeInfo, NodeRole};
 use syndic_client::api::number::Whole;
 use syndic_client::api::status::{ProtocolReport, Status, ViewOutcome, VotingState};
@@ -35,6 +36,8 @@ struct Report {
     node: Option<NodeInfo>,
     #[serde(skip_serializing_if = "Option::is_none")]
     history: Option<HistoryRange>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    network: Option<NetworkReport>,
 }
 
 pub(crate) async fn run(global: &GlobalArguments, command: &StatusCommand) -> Result<(), Failure> {
@@ -53,7 +56,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StatusCommand) -> Re
         return if left.is_quorum { Ok(()) } else { Err(Failure::reported(Exit::Refused)) };
     }
     let history = optional(&client, &status, HISTORY_RANGE).await?;
-    let report = Report { status, node, history };
+    let network = optional(&client, &status, NETWORK).await?;
+    let report = Report { status, node, history, network };
     global.answer(&report, || screen(&report, client.node()));
     Ok(())
 }
@@ -67,7 +71,7 @@ pub(crate) async fn if_stopped(client: &Client, status: &Status) -> Result<IfSto
     Ok(IfStopped::of(status, &client.validators().await?, election.as_ref()))
 }
 
-/// The answer of a route that nodes up to release 0.2.0 lack, and that visitors may not call.
+/// The answer of a route that older nodes or replicas lack, and that visitors may not call.
 async fn optional<T: DeserializeOwned>(client: &Client, status: &Status, route: &str) -> Result<Option<T>, Failure> {
     if status.credential.is_none() {
         return Ok(None);
@@ -109,6 +113,7 @@ fn screen(report: &Report, node: &str) -> String {
             ),
         ]);
     }
+    lines.extend(report.network.as_ref().map(|network| format!("failures   {}", failures_text(network))));
     if let Some(node) = &report.node {
         lines.push(format!("role       {}", node.role.name()));
         lines.push(format!("member     {}", node.explanation));
@@ -126,7 +131,7 @@ fn screen(report: &Report, node: &str) -> String {
         ));
     }
     if !is_replica {
-        lines.extend([String::new(), peers_text(status), String::new(), views_text(status)]);
+        lines.extend([String::new(), peers_text(status, report.network.as_ref()), String::new(), views_text(status)]);
     }
     let queues = status.queues.iter().map(|queue| format!("{} {}/{}", queue.name, queue.length, queue.limit));
     lines.push(format!("\nqueues     {}", joined(queues.collect())));
@@ -210,9 +215,21 @@ fn clock_text(offset: Option<i32>) -> String {
     }
 }
 
-fn peers_text(status: &Status) -> String {
-    let mut rows = table(["peer", "connected", "validator", "height", "clock offset ms", "address"]);
+fn failures_text(network: &NetworkReport) -> String {
+    match network.failures_tolerated {
+        _ if network.is_simulated => "none are possible: this process signs for all validators".to_owned(),
+        _ if !network.is_quorum => "this node reaches no quorum".to_owned(),
+        0 => "the chain can halt if one more validator fails".to_owned(),
+        1 => "the chain continues if any one more validator fails".to_owned(),
+        count => format!("the chain continues if any {count} more validators fail"),
+    }
+}
+
+fn peers_text(status: &Status, network: Option<&NetworkReport>) -> String {
+    let mut rows = table(["peer", "connected", "validator", "height", "clock offset ms", "address", "round trip ms"]);
     for peer in &status.peers {
+        let link = network.and_then(|network| network.members.iter().find(|link| link.institution == peer.institution));
+        let round_trip = link.and_then(|link| link.round_trip_microseconds);
         rows.add_row([
             peer.institution.clone(),
             yes_no(peer.is_connected).to_owned(),
@@ -220,6 +237,7 @@ fn peers_text(status: &Status) -> String {
             or_dash(peer.height),
             peer.clock_offset_milliseconds.map_or_else(|| "-".to_owned(), |offset| offset.to_string()),
             peer.address.clone().unwrap_or_else(|| "-".to_owned()),
+            round_trip.map_or_else(|| "-".to_owned(), |time| format!("{}.{}", time.0 / 1000, time.0 % 1000 / 100)),
         ]);
     }
     text(&rows)

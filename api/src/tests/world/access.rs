@@ -66,7 +66,7 @@ impl Doors {
         Self { world, config, api, public, metrics, grpc, _directory: directory }
     }
 
-    /// Opens the two listeners anew, for a node that has its bank's sealing keys.
+    /// Opens the two listeners again, for a node that has its bank's sealing keys.
     pub(super) fn unseal_with(&mut self, unsealer: crate::access::Unsealer) {
         let access = Arc::new(Access::open_for(&self.config).unwrap().with_unsealer(Some(unsealer)));
         let api = Api::new(self.world.shared.clone(), access);
@@ -215,6 +215,7 @@ const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v
     /v1/payment-checks /v1/payment-checks/keys /v1/payment-checks/recent/query /v1/payment-checks/payers \
     /v1/payment-details /v1/payment-identities \
     /v1/history /v1/names/check /v1/names/query /v1/payment-statuses /v1/open-items /v1/agreements/awards /v1/node \
+    /v1/network /v1/epochs \
     /v1/interbank/channels /v1/interbank/bundles /v1/deposits /v1/direct/{id} /v1/returns/prepare /v1/settlement/points";
 
 #[tokio::test]

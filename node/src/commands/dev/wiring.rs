@@ -57,6 +57,7 @@ pub(super) async fn run(
     // The API reads its peers from the network, which here has no listener and no peer.
     let config = NetworkConfig::new(node_key.clone(), genesis.chain(), Vec::new(), Vec::new());
     let (network, _events) = Network::start(config).await.map_err(said)?;
+    board.simulate_validators();
     let (maker, executor, block_queue) = assemble(directory, genesis, node_key, network.clone(), board, stopping)?;
     let shared = maker.shared.clone();
     // Block times never go back, so a chain whose clock was advanced stays ahead.

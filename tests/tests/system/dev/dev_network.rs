@@ -195,3 +195,13 @@ fn a_test_network_removes_its_directory_after_a_signal_and_after_the_end_of_its_
     let orphaned = directory(shell.run(&format!("{}; test -d syndic-dev-* && cat second", start("second"))));
     assert!(until(PATIENCE, || (!Path::new(&orphaned).exists()).then_some(())).is_some());
 }
+
+#[test]
+fn no_command_reports_a_lost_quorum() {
+    let scene = Scene::start(Shell::installed());
+    let said = scene.run("set -e; syndic status; syndic status --if-stopped; syndic candidates").done().out;
+    assert!(said.contains("this process signs for all validators") && !said.contains("NO"), "{said}");
+    let status = scene.run("syndic status --json").done().json();
+    assert_eq!(status["voting"]["weight_heard"], status["voting"]["weight_total"]);
+    assert_eq!(status["network"]["is_quorum"], true);
+}

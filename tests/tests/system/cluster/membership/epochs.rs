@@ -105,6 +105,27 @@ fn validators_change_with_the_delegations_while_payments_go_on() {
     assert!(compared.len() > 1 && compared.values().sum::<usize>() >= VOTES_MIN, "{compared:?}");
 }
 
+/// The epoch for which JK was jailed shows its missed slots, and every other slot of that epoch is a block.
+fn check_record(network: &Network) {
+    let get = |path: &str| serde_json::from_str::<serde_json::Value>(&network.nodes[0].get(path).unwrap().1).unwrap();
+    let newest = get("/v1/epochs?limit=1");
+    let jailed = &newest["epochs"][0]["jailed"][0];
+    assert!(jailed["institution"] == "JK" && newest["next"] == newest["epochs"][0]["epoch"], "{newest}");
+    let epoch = &get(&format!("/v1/epochs?limit=1&before={}", number(jailed, "since").unwrap() + 1))["epochs"][0];
+    let seats = epoch["validators"].as_array().unwrap();
+    let sum = |field: &str| seats.iter().map(|seat| number(seat, field).unwrap()).sum::<u64>();
+    let blocks = number(epoch, "last_height").unwrap() + 1 - number(epoch, "first_height").unwrap();
+    assert_eq!(sum("views_led") - sum("views_missed"), blocks, "{epoch}");
+    assert!(2 * number(&seats[4], "views_missed").unwrap() > number(&seats[4], "views_led").unwrap(), "{epoch}");
+
+    let report = network.wait("one of four may fail, and JK is far", || {
+        let report = get("/v1/network");
+        let is_far = number(&report["members"][4], "round_trip_microseconds") >= Some(1_500_000);
+        (report["failures_tolerated"] == 1 && is_far).then_some(report)
+    });
+    assert!(report["members"][4]["weight"].is_null() && report["members"][0]["is_own"] == true, "{report}");
+}
+
 /// It hears the others at once and is heard after their patience: so it is ready in every epoch, and its turns come to nothing.
 #[test]
 fn who_misses_its_turns_is_jailed_until_its_operator_asks_it_back() {
@@ -123,6 +144,8 @@ fn who_misses_its_turns_is_jailed_until_its_operator_asks_it_back() {
     assert!(listed.contains("JK would not be elected now: it has been jailed since epoch"), "{listed}");
     let told = "is jailed for missing too many leader slots and cannot be elected";
     network.wait("JK's operator is told", || network.nodes[4].log().contains(told).then_some(()));
+
+    check_record(&network);
 
     is_heard_after(Duration::ZERO);
     network.syndic(&["institution", "unjail", "JK", "--key", &network.argument("JK.key")]).done();
