@@ -7,6 +7,7 @@ pub mod run;
 
 pub mod pipeline;
 
+mod address_book;
 mod replica;
 
 mod tasks;

@@ -4,8 +4,9 @@ use clap::{CommandFactory, Parser, Subcommand};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use syndic_node::commands::{
-    backup, certificate, check_backup, check_config, check_user, configure, dev, doctor, init, move_journal,
-    move_records, new_node_key, new_vote_key, promote, recover, restore, run, take_over, token, verify, wrap_keys,
+    accept_store, backup, certificate, check_backup, check_config, check_user, configure, dev, doctor, init,
+    move_journal, move_records, new_node_key, new_vote_key, promote, recover, restore, run, take_over, token, verify,
+    wrap_keys,
 };
 use syndic_node::config::Config;
 use syndic_node::run::RunError;
@@ -49,6 +50,15 @@ enum Command {
         #[command(flatten)]
         machine: Box<init::Machine>,
     },
+    /// Write one file with everything that this bank's next replica or standby needs.
+    Invite {
+        #[command(flatten)]
+        place: Place,
+        #[command(flatten)]
+        options: init::Invite,
+    },
+    /// Create a replica or a standby from the file of `syndic-node invite`.
+    Join(Box<init::Join>),
     /// Change settings in the configuration file. Nothing is written if a key or value is invalid.
     Configure {
         /// The configuration file.
@@ -58,8 +68,8 @@ enum Command {
         #[arg(value_name = "CHANGE", required = true, value_parser = read_pair)]
         changes: Vec<(String, String)>,
     },
-    /// Run the node until it receives SIGTERM or SIGINT. SIGHUP reloads peers, standby peers, replicas, upstream
-    /// nodes, backfill, log level, certificates, tokens and customer names.
+    /// Run the node until it receives SIGTERM or SIGINT. SIGHUP reloads peers, standby peers, published addresses, replicas,
+    /// upstream nodes, backfill, log level, certificates, tokens and customer names.
     Run(Place),
     /// Run a test network in this process, with funded accounts, a controllable clock and injectable faults. Prints one
     /// line of JSON when it is ready. Listens on 127.0.0.1 only.
@@ -79,7 +89,7 @@ enum Command {
         #[command(flatten)]
         place: Place,
         #[command(subcommand)]
-        command: token::Token,
+        command: token::TokenCommand,
     },
     /// Create TLS certificates for the node and its clients.
     Certificate {
@@ -169,6 +179,14 @@ enum Command {
         #[arg(long, value_name = "DIR")]
         from: Vec<PathBuf>,
     },
+    /// Accept a restored, empty or other database as the bank's store, for all its machines, and list what it lacks.
+    AcceptStore {
+        #[command(flatten)]
+        place: Place,
+        /// Only list what it lacks.
+        #[arg(long)]
+        dry_run: bool,
+    },
     /// Wrap the vote, node and link keys with the PKCS#11 key that `key_wrap` names, and generate that key if it does not
     /// exist. Stop the node first.
     WrapKeys {
@@ -242,12 +260,19 @@ fn main() -> ExitCode {
     }
     let result = match Arguments::parse().command {
         Command::Init { init, listening, machine } => init::execute_for(&init, &listening, &machine),
+        Command::Invite { place, options } => {
+            load_for_stores(&place).and_then(|config| init::invite(&config, &options))
+        }
+        Command::Join(options) => init::join(*options),
+        Command::AcceptStore { place, dry_run } => {
+            load_for_stores(&place).and_then(|config| accept_store::execute(&config, dry_run))
+        }
         Command::Configure { config, changes } => configure::execute(&config, &changes),
         Command::Dev(options) => dev::execute(&options),
         Command::TakeOver(place) => load_for_stores(&place).and_then(|config| take_over::execute(&config)),
         Command::Doctor { place, json } => load(&place).and_then(|config| doctor::execute(&config, json)),
         Command::Token { place, command } => {
-            load_for_stores(&place).and_then(|config| token::execute(&config, &command))
+            load_for_stores(&place).and_then(|config| token::execute_command(&config, &command))
         }
         Command::Certificate { place, command } => {
             load_for_stores(&place).and_then(|config| certificate::execute(&config, &command))

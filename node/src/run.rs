@@ -10,7 +10,7 @@ mod wiring;
 
 use crate::sync::state_sync;
 use crate::systemd;
-use crate::tasks::peer_admission;
+use crate::tasks::peer_admission::{self, Advertising};
 use futures::future::LocalBoxFuture;
 use signals::Signals;
 use std::sync::Arc;
@@ -124,7 +124,7 @@ async fn run_with(
     let (stopper, stopping) = Supervisor::new(board.clone());
     tokio::spawn(stop_on_signal(stops, StopOnDrop(stopper.clone())));
     let running = wire(&config, identity, stores, network.clone(), events, board.clone(), &stopper, stopping.clone())?;
-    let (peers, reloaded_peers) = watch::channel((config.peers.clone(), named_keys));
+    let (peers, reloaded_peers) = watch::channel((config.peers.clone(), named_keys, Advertising::of(&config)));
     if !config.is_replica() {
         tokio::spawn(peer_admission::admit(running.shared.clone(), own_key, reloaded_peers));
     }

@@ -182,6 +182,9 @@ impl Own {
             let mut init = Programs::find().map_err(Failure::usage)?.node();
             init.args(["init", "--institution", self.institution.as_str(), "--listen", &self.listen(), "--dir"])
                 .arg(&self.dir);
+            if !self.init.iter().any(|option| option.to_string().starts_with("--advertise")) {
+                init.args(["--advertise", &self.address]);
+            }
             for key in &self.operator_key {
                 if !key.exists() && key_file::written_out(key).is_none() {
                     key_file::create(key, Scheme::Ed25519, !self.unprotected)?;

@@ -108,6 +108,11 @@ pub(super) fn create(config: &Config, hosts: &[String], validity: u64) -> Result
     Ok(())
 }
 
+/// Creates the authority, unless it exists.
+pub(super) fn create_authority(config: &Config) -> Result<(), RunError> {
+    authority(config, VALIDITY_DEFAULT).map(drop)
+}
+
 fn beside(config: &Config, name: &str) -> PathBuf {
     config.access.certificate.chain.with_file_name(name)
 }

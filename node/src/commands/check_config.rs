@@ -1,5 +1,6 @@
 //! `syndic-node check-config`: says what is in force, where it comes from, and what is wrong.
 
+use crate::address_book::AddressBook;
 use crate::output::say;
 use crate::tasks::pruning;
 use std::net::SocketAddr;
@@ -83,13 +84,25 @@ pub(super) fn check_listeners(config: &Config) -> Result<(), RunError> {
 fn warnings(config: &Config, identity: &Identity) -> Vec<String> {
     let (genesis, own) = (&identity.genesis, config.institution);
     let others = genesis.institutions.iter().filter(|other| other.node_key.is_some() && other.code != own);
-    let unnamed = others.filter(|other| !config.peers.contains_key(&other.code)).map(|other| {
+    let book = AddressBook::read(&config.data, identity.set.chain());
+    let has_published = |code: &str| {
+        !config.dial_policy().is_closed()
+            && book.machines().any(|(_, name, addresses)| name == code && !addresses.is_empty())
+    };
+    // A replica dials only its upstream nodes, and the others dial a node that publishes its address.
+    let needs_addresses = !config.is_replica() && (config.advertised().is_empty() || config.peers.is_empty());
+    let unnamed = others.filter(|other| {
+        needs_addresses && !config.peers.contains_key(&other.code) && !has_published(other.code.as_str())
+    });
+    let unnamed = unnamed.map(|other| {
         format!("{} runs a node, but `peers` has no address for it: that node must connect to this one", other.code)
     });
     let useless = config.peers.keys().filter_map(|code| match genesis.institution(*code) {
         None => Some(format!("`peers` names {code}, which is not in the genesis")),
         Some(other) if other.node_key.is_none() => Some(format!("`peers` names {code}, which runs no node")),
-        Some(_) if *code == own => Some(format!("`peers` names {code}, which is this node's own institution")),
+        Some(_) if *code == own && config.link_key().is_none() => {
+            Some(format!("`peers` names {code}, which is this node's own institution"))
+        }
         Some(_) => None,
     });
     useless.chain(unnamed).chain(pruning::warning(config, &genesis.parameters).map(str::to_owned)).collect()

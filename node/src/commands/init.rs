@@ -1,7 +1,10 @@
 //! `syndic-node init`: makes the keys and the configuration of a new node, and the file for the founders.
 
+mod invitation;
 mod machine;
 
+#[doc(hidden)]
+pub use invitation::{Invite, Join, invite, join};
 #[doc(hidden)]
 pub use machine::Machine;
 
@@ -158,7 +161,7 @@ pub fn execute_for(init: &Init, listening: &Listening, machine: &Machine) -> Res
     let steps = if machine.standby {
         Some(machine.make_standby(init, &config)?)
     } else if machine.replica {
-        Some(machine::make_replica(&config)?)
+        Some(machine.make_replica(&config)?)
     } else {
         KeyFile::new(&config, &config.node_key).create(&node_key)?;
         if !init.observer {
@@ -167,7 +170,7 @@ pub fn execute_for(init: &Init, listening: &Listening, machine: &Machine) -> Res
         write_new(&founding, &format!("{}\n", serde_json::to_string_pretty(&entry).map_err(said)?))?;
         None
     };
-    if machine.settings_from.is_some() {
+    if machine.has_shared_settings() {
         // `bank_database` may contain a password.
         machine::write_secret(&configuration, text.as_bytes())?;
     } else {
@@ -177,7 +180,7 @@ pub fn execute_for(init: &Init, listening: &Listening, machine: &Machine) -> Res
     if !listening.tls_hosts.is_empty() {
         super::certificate::create(&config, &listening.tls_hosts, super::certificate::VALIDITY_DEFAULT)?;
     }
-    if config.access.is_protected() {
+    if config.access.is_protected() && !config.access.credentials.exists() {
         say!("the API needs a credential before the node can start: syndic-node token create NAME --role ROLE");
     }
     let run = format!("syndic-node run --config {}", configuration.display());

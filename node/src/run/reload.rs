@@ -3,6 +3,7 @@
 
 use super::signals::Signals;
 use crate::logging;
+use crate::tasks::peer_admission::Advertising;
 use futures::StreamExt;
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,8 +16,10 @@ use tokio::sync::watch;
 
 /// The keys that take effect without a restart.
 const RELOADED: &[&str] = &[
+    "advertise",
     "backfill",
     "customer_names",
+    "dial_published",
     "peers",
     "standby_peers",
     "replicas",
@@ -36,7 +39,7 @@ pub(super) struct Reloader {
     pub(super) started_with: Config,
     pub(super) shared: Arc<NodeContext>,
     pub(super) access: Arc<Access>,
-    pub(super) peers: watch::Sender<(Addresses, NamedKeys)>,
+    pub(super) peers: watch::Sender<(Addresses, NamedKeys, Advertising)>,
 }
 
 impl Reloader {
@@ -77,7 +80,7 @@ impl Reloader {
             members::unknown_keys(store, &members::named_keys(&config, self.shared.chain, store.head().height))?;
         self.access.reload(&config.access)?;
         self.shared.members.standbys().configure(&config);
-        self.peers.send_replace((config.peers.clone(), named_keys));
+        self.peers.send_replace((config.peers.clone(), named_keys, Advertising::of(&config)));
         logging::set_level(config.log_level);
         self.shared.board.backfill.set_target(config.backfill());
         // Last, so that a faulty export of names does not hold up a renewed certificate.

@@ -1,7 +1,11 @@
 //! Peer admission: keeps the network's allow-list equal to the members of the newest state, and their standbys.
 
+mod addresses;
 mod giving_way;
 
+pub(crate) use addresses::Advertising;
+
+use addresses::Exchange;
 use giving_way::GivingWay;
 use std::sync::Arc;
 use std::time::Duration;
@@ -25,15 +29,16 @@ const LOOK_EVERY: Duration = Duration::from_millis(500);
 pub(crate) async fn admit(
     shared: Arc<NodeContext>,
     mut own: OwnKey,
-    mut configured: watch::Receiver<(Addresses, NamedKeys)>,
+    mut configured: watch::Receiver<(Addresses, NamedKeys, Advertising)>,
 ) {
-    let (mut addresses, mut named_keys) = configured.borrow_and_update().clone();
+    let (mut addresses, mut named_keys, mut advertising) = configured.borrow_and_update().clone();
     let (mut members, mut epochs, mut stopping) =
         (shared.members.subscribe(), shared.epochs.subscribe(), shared.stopping.clone());
     let mut known: Vec<Peer> = Vec::new();
     let mut late_until: Option<Instant> = None;
     let this = Machine { institution: shared.institution, is_second: own.link_key().is_some() };
     let mut giving_way = GivingWay::default();
+    let mut exchange = Exchange::new(&shared);
     loop {
         let (list, epoch) = (members.borrow_and_update().clone(), epochs.borrow_and_update().clone());
         forget_known(&mut named_keys, &list, &epoch);
@@ -55,6 +60,7 @@ pub(crate) async fn admit(
             noted_keys::write(&shared.data, shared.chain, shared.store.head().height, &others);
             known = allowed;
         }
+        exchange.look(&shared, (this, own.shown()), &known, &advertising);
         let isolation = giving_way.notice().or_else(|| own.refusal());
         shared.members.post_this_machine(ThisMachine { link_key: own.link_key(), isolation });
         let partner = partner(&shared, this);
@@ -64,7 +70,7 @@ pub(crate) async fn admit(
         tokio::select! {
             _ = members.changed() => {}
             _ = epochs.changed() => {}
-            Ok(()) = configured.changed() => (addresses, named_keys) = configured.borrow_and_update().clone(),
+            Ok(()) = configured.changed() => (addresses, named_keys, advertising) = configured.borrow_and_update().clone(),
             _ = stopping.changed() => return,
             () = tokio::time::sleep(LOOK_EVERY) => {}
             // Nobody else is let in or cut off for the seconds that this takes.

@@ -3,6 +3,7 @@
 use super::{Init, write_new};
 use crate::commands::configure::changed;
 use crate::commands::new_vote_key::make_vote_key;
+use std::collections::BTreeMap;
 use std::io::Write;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
@@ -14,6 +15,9 @@ use syndic_node_core::process::run_error::{RunError, said};
 use syndic_types::families::standby::Registration;
 use syndic_types::genesis::Genesis;
 use syndic_types::signature::{PublicKey, SecretKey};
+
+/// The lists to which a standby adds the items of its validator.
+const LISTS: [&str; 3] = ["peers", "standby_peers", "replicas"];
 
 /// The options of `syndic-node init` for standbys, replicas and key storage. Internal to Syndic's crates.
 #[doc(hidden)]
@@ -38,7 +42,16 @@ pub struct Machine {
     /// With --standby or --replica: copy the bank store's settings from the validator's node.toml. A standby also gets
     /// its peers and replicas.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["operator_keys", "observer"])]
-    pub(super) settings_from: Option<PathBuf>,
+    settings_from: Option<PathBuf>,
+    /// Comma-separated addresses at which the other members reach this machine. The node publishes them.
+    #[arg(long, value_name = "HOST:PORT", conflicts_with = "replica")]
+    advertise: Option<String>,
+    /// The settings of an invitation.
+    #[arg(skip)]
+    invited: BTreeMap<String, String>,
+    /// The key of an invited replica.
+    #[arg(skip)]
+    replica_key: Option<SecretKey>,
     /// Keep the vote journal in this directory instead of the data directory.
     #[arg(long, value_name = "DIR", hide_short_help = true)]
     journal: Option<PathBuf>,
@@ -51,6 +64,32 @@ pub struct Machine {
 }
 
 impl Machine {
+    /// The machine of an invitation: a replica if it has a key, and otherwise a standby.
+    pub(super) fn invited(
+        invited: BTreeMap<String, String>,
+        replica_key: Option<SecretKey>,
+        node_key: Option<PathBuf>,
+        advertise: Option<String>,
+    ) -> Self {
+        let replica = replica_key.is_some();
+        Self { standby: !replica, replica, node_key, advertise, invited, replica_key, ..Self::default() }
+    }
+
+    pub(super) fn has_shared_settings(&self) -> bool {
+        self.settings_from.is_some() || !self.invited.is_empty()
+    }
+
+    /// The settings that a further machine takes from a configuration. Keys, listeners and storage are each machine's own.
+    pub(super) fn shared_settings(source: &Config, is_standby: bool) -> BTreeMap<String, String> {
+        let is_shared =
+            |key: &str| key.starts_with("bank_") || (is_standby && (LISTS.contains(&key) || key == "dial_published"));
+        let given = source
+            .effective
+            .iter()
+            .filter(|(key, value, origin)| *origin != Source::Default && !value.is_empty() && is_shared(key));
+        given.map(|(key, value, _)| ((*key).to_owned(), value.clone())).collect()
+    }
+
     /// Its lines of the configuration.
     pub(super) fn text(&self) -> Result<String, RunError> {
         let absolute = |path: &Path| {
@@ -60,6 +99,7 @@ impl Machine {
         let keys = [
             ("link_key", (self.standby && self.link_key.is_none()).then(|| "link.key".to_owned())),
             ("upstream", self.upstream.clone()),
+            ("advertise", self.advertise.clone()),
             ("journal", self.journal.as_deref().map(absolute).transpose()?),
             ("key_wrap", self.key_wrap.clone()),
             ("key_wrap_pin", self.key_wrap_pin.as_deref().map(absolute).transpose()?),
@@ -68,22 +108,22 @@ impl Machine {
         Ok(keys.into_iter().filter_map(line).collect())
     }
 
-    /// Adds the settings that all machines of a bank share. Keys, listeners and storage stay this machine's own.
+    /// Adds the settings that all machines of a bank share.
     pub(super) fn with_shared_settings(&self, init: &Init, mut text: String) -> Result<String, RunError> {
-        let Some(path) = &self.settings_from else { return Ok(text) };
-        if !self.standby && !self.replica {
-            return Err(said("--settings-from needs --standby or --replica"));
-        }
-        let source = Config::load(path, std::iter::empty(), &[]).map_err(said)?;
-        if source.institution != init.institution {
-            return Err(said(format!("{} configures a node of {}", path.display(), source.institution)));
-        }
-        for (key, value, _) in source.effective.iter().filter(|(.., origin)| *origin == Source::File) {
-            if key.starts_with("bank_") {
-                text = changed(text, key, value)?;
-            } else if self.standby && ["peers", "standby_peers", "replicas"].contains(key) {
-                text = changed(text, &format!("{key}+"), value)?;
+        let mut settings = self.invited.clone();
+        if let Some(path) = &self.settings_from {
+            if !self.standby && !self.replica {
+                return Err(said("--settings-from needs --standby or --replica"));
             }
+            let source = Config::load(path, std::iter::empty(), &[]).map_err(said)?;
+            if source.institution != init.institution {
+                return Err(said(format!("{} configures a node of {}", path.display(), source.institution)));
+            }
+            settings = Self::shared_settings(&source, self.standby);
+        }
+        for (key, value) in settings {
+            let change = if LISTS.contains(&key.as_str()) { format!("{key}+") } else { key };
+            text = changed(text, &change, &value)?;
         }
         Ok(text)
     }
@@ -124,11 +164,16 @@ impl Machine {
             ),
             None => (
                 Registration::new(code, &make_key(config, &init.dir.join("link.key"))?, candidate),
-                format!(
-                    "ask the other members to let its address through their firewalls, and to run \
-                     `syndic-node configure standby_peers+={code}=HOST:{}`",
-                    config.listen.port()
-                ),
+                if self.advertise.is_some() {
+                    "the other members learn its address from the node; ask them to let it through their firewalls"
+                        .to_owned()
+                } else {
+                    format!(
+                        "ask the other members to let its address through their firewalls, and publish it with \
+                         `syndic-node configure advertise=HOST:{}`",
+                        config.listen.port()
+                    )
+                },
             ),
         };
         let text = serde_json::to_string_pretty(&StandbyFile::new(code, &registration)).map_err(said)?;
@@ -142,15 +187,22 @@ impl Machine {
             candidate.vote_key
         ))
     }
-}
 
-/// Creates a replica's key, and returns the next steps.
-pub(super) fn make_replica(config: &Config) -> Result<String, RunError> {
-    let key = make_key(config, &config.node_key)?.public();
-    Ok(format!(
-        "add this replica's key on each upstream node with `syndic-node configure replicas+=KEY`, and reload it:\n  \
-         replicas = \"{key}\""
-    ))
+    /// Creates a replica's key, and returns the next steps.
+    pub(super) fn make_replica(&self, config: &Config) -> Result<String, RunError> {
+        if let Some(key) = &self.replica_key {
+            KeyFile::new(config, &config.node_key).create(key)?;
+            return Ok(format!(
+                "reload the node that wrote the invitation, so that it admits this replica's key {}",
+                key.public()
+            ));
+        }
+        let key = make_key(config, &config.node_key)?.public();
+        Ok(format!(
+            "add this replica's key on each upstream node with `syndic-node configure replicas+=KEY`, and reload it:\n  \
+             replicas = \"{key}\""
+        ))
+    }
 }
 
 fn make_key(config: &Config, path: &Path) -> Result<SecretKey, RunError> {
