@@ -3,6 +3,7 @@
 //! [`single`] checks a transaction or an approval request, and [`rows`] a file.
 //! For a node of an earlier release, [`download`] fetches the payments to compare.
 
+pub mod blinded;
 mod download;
 pub mod rows;
 pub mod secret;

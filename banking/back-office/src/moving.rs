@@ -61,7 +61,7 @@ pub struct Keys {
     pub private_operator: Vec<SigningKey>,
 }
 
-/// What is left to do of a move that both ledgers allow.
+/// The remaining steps of a move that both ledgers allow.
 pub struct Remaining {
     keys: KeySet,
     label: Label,

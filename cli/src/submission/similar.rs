@@ -11,7 +11,8 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::clock::now;
-use syndic_back_office::duplicates::{Checker, finding, is_protected, refusal, through_bank};
+use syndic_back_office::duplicates::blinded::{has_blinded_ids, remove_ids};
+use syndic_back_office::duplicates::{Checker, finding, is_protected, knows_identities, refusal, through_bank};
 use syndic_back_office::failure::Failure;
 use syndic_back_office::ordering;
 use syndic_back_office::sending::instructions_of;
@@ -95,7 +96,13 @@ pub(crate) async fn check(
     let checker = Checker { client, patience: Duration::from_secs(signing.timeout), accepts_gaps };
     // A single command for a row of a cancelled file is an explicit choice to pay it.
     let rows = |place: usize| payments.get(place).map(IntendedPayment::from);
-    let findings = checker.check_reviving(PaymentChecksRequest::default(), &rows, true).await?;
+    let mut findings = checker.check_reviving(PaymentChecksRequest::default(), &rows, true).await?;
+    if signing.sealed_payee.is_some()
+        && findings.checks.get(&0).is_none_or(|check| check.status == Status::New)
+        && let Some(check) = blinded_match(checker, first).await?
+    {
+        findings.checks.insert(0, check);
+    }
     for (payment, check) in findings.checks.iter().filter_map(|(place, check)| Some((payments.get(*place)?, check))) {
         let (text, other) = (finding(&name_of(payment), check, "", assets), check.payment.as_deref());
         let text = through_bank(text, signing.sealed_payee.and(payment.payee));
@@ -133,6 +140,25 @@ pub(crate) async fn check(
         return Err(if is_escrow { failure.code("duplicate_terms") } else { failure });
     }
     Ok(())
+}
+
+/// Finds a payment with blinded ids that a deposit's order may repeat. Its order key does not protect against that.
+async fn blinded_match(checker: Checker<'_>, payment: &Intended) -> Result<Option<PaymentCheck>, Failure> {
+    if payment.order.is_none() || !knows_identities(checker.client).await? {
+        return Ok(None);
+    }
+    let mut row = IntendedPayment::from(payment);
+    remove_ids(&mut row);
+    let mut options = PaymentChecksRequest::default();
+    options.file = true;
+    let mut found = checker.check(&options, &|place| (place == 0).then(|| row.clone())).await?;
+    let is_match = |check: &PaymentCheck| {
+        check.status == Status::Resembles && check.payment.as_deref().is_some_and(has_blinded_ids)
+    };
+    Ok(found.checks.remove(&0).filter(is_match).map(|mut check| {
+        check.reason = Some(Reason::Amount);
+        check
+    }))
 }
 
 /// Checks the transfers that have only a text. Gives those that may repeat a declared invoice, and warns of others that a stored

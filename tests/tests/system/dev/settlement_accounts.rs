@@ -204,6 +204,12 @@ fn declared_ids_are_blinded_and_earlier_payments_are_still_found(bank: &Bank) {
     assert!(std::fs::read_to_string(bank.shell.path("all.csv.jan.result.csv")).unwrap().contains("Salary Erika"));
     let again = pay("all.csv", &format!("{undeclared} --run jan --result again.csv"));
     assert_eq!(again.json()["code"], "similar_order", "{again:?}");
+    let by_hand = bank.run(&format!(
+        "syndic transfer 12 DEM --from $BUYER --to {} --run jan --order 'Salary Erika' --payee-name Erika --payer-name Bob $BOB \
+         --timeout 1 --json",
+        account(112)
+    ));
+    assert_eq!(by_hand.json()["code"], "similar_order", "{by_hand:?}");
 
     let reconcile = |options: &str| {
         let books = "echo 'Reference,Amount,Currency' > b.csv; echo 'Salary Erika,-12.00,DEM' >> b.csv";

@@ -193,7 +193,7 @@ impl PayFile {
                 let without_ids = |place: usize| {
                     let mut row = row(place)?;
                     if is_open(place) {
-                        super::sealed::remove_ids(&mut row);
+                        crate::duplicates::blinded::remove_ids(&mut row);
                     }
                     Some(row)
                 };

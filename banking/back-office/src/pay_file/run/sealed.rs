@@ -6,6 +6,7 @@
 //! - where tags differ, only a person decides that a row is an earlier payment, or a new one.
 
 use crate::duplicates::Checker;
+use crate::duplicates::blinded::has_blinded_ids;
 use crate::duplicates::rows::Findings;
 use crate::duplicates::secret::unsealed_row;
 use crate::failure::Failure;
@@ -20,8 +21,7 @@ use syndic_client::api::duplicates::{
     IntendedPayment, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status,
 };
 use syndic_client::api::payment_details::SEALED_TEXT;
-use syndic_client::api::text::IdText;
-use syndic_client::routing::{PayerSecret, Route, is_blinded};
+use syndic_client::routing::{PayerSecret, Route};
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Timestamp;
 
@@ -61,18 +61,11 @@ pub(super) fn has_public_ids(order: &Order) -> bool {
     is_pull || (order.is_deposit() && order.identity().is_none())
 }
 
-/// Takes from a deposit's row the ids that would tell it apart from a blinded payment of the same invoice or salary.
-pub(super) fn remove_ids(row: &mut IntendedPayment) {
-    let run = row.run.as_ref().map(|run| run.0.to_string()).unwrap_or_default();
-    let id = row.order.take().map(|id| PayerSecret([0; 32]).blind(row.payer.0, &run, id.0.as_str()));
-    (row.order, row.end_to_end_id, row.remittance) = (id.map(IdText), None, None);
-}
-
 /// Adds the questions and decisions about blinded payments, from a check that was made without ids.
 pub(super) fn add_blinded_payments(orders: &[Order], findings: &mut Findings, mut without_ids: Findings) {
     without_ids.checks.retain(|_, check| {
         let Some(other) = check.payment.as_ref() else { return check.reason == Some(Reason::Decision) };
-        other.order.iter().chain(&other.end_to_end_id).any(|id| is_blinded(id.as_str()))
+        has_blinded_ids(other)
     });
     add_questions(orders, findings, without_ids);
 }
