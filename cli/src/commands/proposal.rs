@@ -300,7 +300,14 @@ async fn cast(global: &GlobalArguments, client: &Client, vote: &Vote) -> Result<
         }
     }
     let instruction = Instruction::Vote { by, proposal: ProposalNumber(vote.proposal), approves: vote.approve };
-    act(global, client, &vote.signing, &AssetBook::default(), vec![instruction]).await
+    let voted = act(global, client, &vote.signing, &AssetBook::default(), vec![instruction]).await;
+    // Also after a refusal, whose message cannot say how the voting ended.
+    if !global.json
+        && let Ok(proposal) = client.proposal(vote.proposal).await
+    {
+        output::note(format_args!("note:  proposal {}: {}", proposal.number, status_text(&proposal)));
+    }
+    voted
 }
 
 /// `CODE=VALUE`, as options give it.

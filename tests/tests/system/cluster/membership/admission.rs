@@ -24,7 +24,8 @@ fn a_member_that_takes_a_newcomers_key_for_its_own_is_replaced_all_the_same() {
     let refused = vote("1", "EF");
     assert!(refused.status != 0 && refused.err.contains("GH"), "{refused:?}");
     vote("2", "CD").done();
-    vote("2", "EF").done();
+    let deciding = vote("2", "EF").done();
+    assert!(deciding.err.contains("proposal 2: in effect since"), "{deciding:?}");
     let shown = network.syndic(&["proposal", "show", "2"]).done().out;
     assert!(shown.contains("in effect since"), "{shown}");
 }
