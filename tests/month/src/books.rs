@@ -84,7 +84,7 @@ impl Books {
         let Payment { payer, payee, cents, ref reference } = *payment;
         let between = |payer, payee, cents| Payment { payer, payee, cents, reference: reference.clone() };
         match kind {
-            Use::Wages | Use::Invoice | Use::Sale | Use::Collection => {
+            Use::Wages | Use::Invoice | Use::DeclaredInvoice | Use::Sale | Use::Collection => {
                 self.pay(payment);
                 self.takings_of(payee).gross += cents;
                 self.bill(payee, fee(cents));
@@ -98,7 +98,11 @@ impl Books {
                 let items = self.unfinished.entry(payer).or_default();
                 items.remove(items.iter().position(|item| *item == ("returned".to_owned(), cents)).unwrap());
             }
-            Use::Mandate => {}
+            Use::Mandate | Use::ExportedInvoice => {}
+            Use::VoucherAndMoney => {
+                self.record_one(Use::Voucher, payment);
+                self.record_one(Use::Sale, &between(payer, payee, cents - VOUCHER_CENTS));
+            }
             Use::Mistyped => {
                 self.post(payer, -cents, payee, reference);
                 self.post(payer, cents, payee, reference);

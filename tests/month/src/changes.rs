@@ -37,22 +37,31 @@ impl Consortium {
                 self.elect()?;
                 block_on(await_status(node, "use its new key", |status| status["voting"]["vote_key"] != former))
             }
-            Change::Protocol5 => {
-                // Nodes report their versions with their readiness.
-                self.elect()?;
-                decide(&self.shared, &["--set", "protocol=5"], &[CD, EF]);
-                decide(&self.private, &["--set", "protocol=5"], &PRIVATE_CODES[1..3]);
-                self.elect()
-            }
+            Change::Protocol5 => self.vote_for("protocol=5"),
+            Change::Protocol6 => self.vote_for("protocol=6"),
+            Change::BankStoreRestored => self.restore_bank_store(),
         }
+    }
+
+    fn vote_for(&self, protocol: &str) -> Outcome {
+        // Nodes report their versions with their readiness.
+        self.elect()?;
+        decide(&self.shared, &["--set", protocol], &[CD, EF]);
+        decide(&self.private, &["--set", protocol], &PRIVATE_CODES[1..3]);
+        self.elect()
+    }
+
+    pub(crate) async fn await_protocol(&mut self, version: u64) -> Outcome {
+        for node in self.shared.nodes.iter().chain(&self.private.nodes) {
+            await_status(node, "activate the protocol", |status| status["protocol"]["in_force"] == version).await?;
+        }
+        self.protocol = version;
+        Ok(())
     }
 
     /// What the banks do on the morning after the vote.
     pub(crate) async fn adopt_protocol_5(&mut self) -> Outcome {
-        for node in self.shared.nodes.iter().chain(&self.private.nodes) {
-            await_status(node, "activate protocol 5", |status| status["protocol"]["in_force"] == 5).await?;
-        }
-        self.protocol = 5;
+        self.await_protocol(5).await?;
         try_join_all(BANKS.map(|bank| self.publish_profile(bank))).await?;
         until(async || {
             let banks = list(&get_json(&format!("{}/v1/banks", self.world.private_urls[0])).await?, "banks");

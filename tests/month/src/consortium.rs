@@ -6,7 +6,7 @@ use crate::parties::{AB, BANKS, CD, EF, GH, Home, LEDGER_BANKS, Party, Role, dec
 use crate::plan::{VOUCHER_CENTS, VOUCHERS};
 use crate::programs::{Programs, Running, until};
 use crate::report::{Outcome, Report};
-use crate::uses::LAYOUT;
+use crate::uses::{INVOICE_LAYOUT, LAYOUT};
 use crate::world::{World, get, get_json};
 use futures::future::try_join_all;
 use std::fmt::Write;
@@ -56,6 +56,15 @@ impl Database {
         String::from_utf8(output.stdout).unwrap().trim().to_owned()
     }
 
+    /// Runs one of PostgreSQL's client programs.
+    pub(crate) fn client(program: &str, arguments: &[&str]) {
+        let directory =
+            Command::new(checkout().join("scripts/services.sh")).arg("postgres-install").output().unwrap().stdout;
+        let program = format!("{}/{program}", String::from_utf8(directory).unwrap().trim());
+        let output = Command::new(program).args(arguments).output().unwrap();
+        assert!(output.status.success(), "{output:?}");
+    }
+
     pub(crate) fn kill(&self) {
         assert!(self.script("postgres-kill").status().unwrap().success());
     }
@@ -74,7 +83,7 @@ pub(crate) struct Consortium {
     pub(crate) private: Network,
     pub(crate) shared: Network,
     pub(crate) world: Rc<World>,
-    connection: String,
+    pub(crate) connection: String,
     /// The one of [`AB_MACHINES`] that must vote on the next morning.
     pub(crate) ab_voter: usize,
     pub(crate) protocol: u64,
@@ -123,7 +132,8 @@ const fn is_opened_later(party: Party) -> bool {
     matches!(party.role, Role::Fees | Role::Position | Role::Suspense)
 }
 
-fn add_standby_and_replicas(shared: &mut Network) {
+/// All four machines of AB then share one bank store.
+fn add_standby_and_replicas(shared: &mut Network, database: &str) {
     shared.add_standby(AB_MACHINES[0]);
     let standby = &shared.nodes[AB_MACHINES[1]];
     let file: serde_json::Value =
@@ -135,7 +145,14 @@ fn add_standby_and_replicas(shared: &mut Network) {
     shared.wait("the standby answers", || standby.status());
     let replicas = REPLICAS.map(|_| shared.add_replica(&upstreams));
     AB_MACHINES.into_iter().for_each(|index| shared.nodes[index].serve_replicas(&replicas.each_ref()));
-    REPLICAS.into_iter().for_each(|index| shared.nodes[index].start());
+    for index in AB_MACHINES.into_iter().chain(REPLICAS) {
+        let node = &mut shared.nodes[index];
+        node.configure(&format!("bank_database = '{database}'"));
+        if AB_MACHINES.contains(&index) {
+            assert!(node.stop().success());
+        }
+        node.start();
+    }
 }
 
 impl Consortium {
@@ -148,6 +165,10 @@ impl Consortium {
         }
         programs.write("token", TOKEN);
         programs.write("layout.toml", LAYOUT);
+        programs.write("invoices.toml", INVOICE_LAYOUT);
+        let database = Database { directory: tempfile::tempdir().unwrap(), port: ports::lease() };
+        let connection = database.start();
+        shared.nodes.iter().for_each(|node| node.configure(&format!("advertise = '127.0.0.1:{}'", node.listen)));
         let gateways = [(CD, "CD"), (CD, "CD-second"), (EF, "EF")].map(|(bank, name)| Gateway {
             bank,
             name,
@@ -163,7 +184,7 @@ impl Consortium {
             node.configure(&format!("gateway_token = '{}'", programs.path("token").display()));
         }
         shared.start_all();
-        add_standby_and_replicas(&mut shared);
+        add_standby_and_replicas(&mut shared, &connection);
         private.start_all();
         programs.pace_cluster();
         let entrances = [(AB, &REPLICAS[..]), (CD, &[CD_NODE]), (EF, &[EF_NODE]), (GH, &[GH_NODE, REPLICAS[1]])];
@@ -177,8 +198,6 @@ impl Consortium {
             private_urls: private.nodes.iter().map(Node::url).collect(),
             first_morning: (time::now().get() / DAY + 1) * DAY + DAY / 3,
         });
-        let database = Database { directory: tempfile::tempdir().unwrap(), port: ports::lease() };
-        let connection = database.start();
         Self { gateways, database, private, shared, world, connection, ab_voter: AB_MACHINES[0], protocol: 4 }
     }
 

@@ -28,6 +28,8 @@ fn live(consortium: &mut Consortium, plan: &[Day], keeps_going: bool) -> Outcome
             consortium.back_up();
         } else if plan[number - 1].changes.contains(&Change::Protocol5) {
             block_on(consortium.adopt_protocol_5())?;
+        } else if plan[number - 1].changes.contains(&Change::Protocol6) {
+            block_on(consortium.await_protocol(6))?;
         }
         block_on(consortium.await_settlement())?;
         books.begin(number as u64);

@@ -38,7 +38,7 @@ pub(crate) const FAULTS: [(Mutation, Check); 5] = [
             why: "a core system never hears of a rejection",
             changes: &[(
                 "gateway/src/core_banking/outcomes.rs",
-                "report(write, closing, line, &references, status, vec![Rejection::new(&code, text)])",
+                "report(write, closing, reported, &references, status, vec![Rejection::new(&code, text)])",
                 "Ok(())",
             )],
         },

@@ -1,6 +1,7 @@
 //! One month in the life of a consortium. `docs/internals/testing.md` describes it.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a panic fails the run")]
 
+mod bank_store;
 mod books;
 mod changes;
 mod checks;

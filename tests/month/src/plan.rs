@@ -25,6 +25,10 @@ kinds! { Use:
     /// An officer is replaced after the approval, so the file must be stored and approved again.
     WagesWithNewOfficer,
     Invoice,
+    /// An invoice is paid by its number, without a key.
+    DeclaredInvoice,
+    /// The accounting program later exports that invoice too, under an id of its own.
+    ExportedInvoice,
     /// An invoice is paid to an account that does not exist.
     Mistyped,
     /// An invoice is paid to a bank whose gateway stays down until the end.
@@ -33,6 +37,8 @@ kinds! { Use:
     /// The shop returns a third of a sale.
     Refund,
     Voucher,
+    /// A checkout is paid with a voucher, and the rest with money.
+    VoucherAndMoney,
     Mandate,
     Collection,
     /// The customer takes a collection back.
@@ -76,6 +82,9 @@ kinds! { Change:
     Clerk,
     Teller,
     Protocol5,
+    Protocol6,
+    /// The administrator restores a dump of the bank store that lacks a change.
+    BankStoreRestored,
 }
 
 pub(crate) const VOUCHER_CENTS: i64 = 500;
@@ -132,6 +141,8 @@ struct Planner {
     last: u64,
     /// The first day of protocol 5.
     upgraded: u64,
+    /// The first day of protocol 6.
+    declared: u64,
     new_officer: u64,
     new_teller: u64,
     payments: u64,
@@ -143,13 +154,15 @@ pub(crate) fn draw(seed: u64, last: u64) -> Vec<Day> {
     let upgraded = random.between(3, last * 2 / 3);
     let (new_officer, new_teller) = (random.between(1, last), random.between(1, last - 1));
     let days = (0..last + 2).map(|_| Day::default()).collect();
-    let mut planner = Planner { random, days, last, upgraded, new_officer, new_teller, payments: 0 };
+    let declared = random.between(upgraded + 1, (upgraded + 6).min(last - 1));
+    let mut planner = Planner { random, days, last, upgraded, declared, new_officer, new_teller, payments: 0 };
     planner.disruptions();
     planner.agreements();
     planner.second_thoughts();
     for day in 1..=last {
         planner.wages(day);
         planner.trade(day);
+        planner.declared_trade(day);
     }
     planner.loose_ends();
     planner.days
@@ -165,6 +178,7 @@ impl Planner {
         for change in Change::ALL {
             let day = match change {
                 Change::Protocol5 => self.upgraded - 1,
+                Change::Protocol6 => self.declared - 1,
                 Change::Teller => self.new_teller,
                 _ => self.random.between(1, self.last - 1),
             };
@@ -181,7 +195,7 @@ impl Planner {
 
     /// The first day of each protocol has everything that is possible.
     const fn is_full(&self, day: u64) -> bool {
-        day == 1 || day == self.upgraded
+        day == 1 || day == self.upgraded || day == self.declared
     }
 
     const fn happens(&mut self, day: u64) -> bool {
@@ -308,6 +322,19 @@ impl Planner {
         }
         for bank in LEDGER_BANKS {
             self.add(day + 1, Use::Fees, Shop.at(bank), &[crate::parties::Role::Fees.at(bank)]);
+        }
+    }
+
+    /// What protocol 6 adds.
+    fn declared_trade(&mut self, day: u64) {
+        for (from, to) in [(AB, GH), (CD, CD)].into_iter().filter(|_| day >= self.declared).collect::<Vec<_>>() {
+            if self.happens(day) {
+                let invoice = self.add(day, Use::DeclaredInvoice, Firm.at(from), &[Shop.at(to)]);
+                self.later(day, Deed { kind: Use::ExportedInvoice, ..invoice });
+            }
+            if self.happens(day) {
+                self.add(day, Use::VoucherAndMoney, Alice.at(from), &[Shop.at(to)]);
+            }
         }
     }
 

@@ -16,6 +16,15 @@ order = { column = "id" }
 end_to_end_id = { column = "reference" }
 "#;
 
+pub(crate) const INVOICE_LAYOUT: &str = r#"
+version = 2
+payer = { account_column = "payer" }
+payee = { account_column = "payee" }
+amount = { column = "amount", asset_column = "currency" }
+order = { column = "id" }
+pays = { kind = "invoices", invoice = { column = "invoice" } }
+"#;
+
 pub(crate) async fn perform_all(world: &World, deeds: &[Deed]) {
     join_all(deeds.iter().map(async |deed| {
         let outcome = Actor { world, deed, payment: &deed.payments[0] }.perform().await;
@@ -51,6 +60,25 @@ impl Actor<'_> {
             Use::UnapprovedWages => self.schedule_wages(1).await,
             Use::WagesWithNewOfficer => self.replace_officer().await,
             Use::Invoice | Use::Resent => self.sign(payer, &transfer).await,
+            Use::DeclaredInvoice => {
+                let invoice = format!("--invoice {reference} --end-to-end-id {reference}");
+                let command =
+                    format!("transfer {amount} EUR --from {payer} --to {payee} {invoice} {} --json", payer.keys());
+                let said = self.attempt(payer, &command).await?;
+                // A repeat is refused. The evening's balances show whether it was one.
+                if said.status == 0 || said.out.contains("identity_paid") {
+                    Ok(())
+                } else {
+                    Err(unexpected(&command, &said))
+                }
+            }
+            Use::ExportedInvoice => {
+                let rows =
+                    format!("id,payer,payee,amount,currency,invoice\n{day},{payer},{payee},{amount},EUR,{reference}\n");
+                world.programs.write(&format!("{reference}.csv"), &rows);
+                self.sign(payer, &format!("pay-file {reference}.csv --layout invoices.toml --run export-{reference}"))
+                    .await
+            }
             Use::Mistyped => {
                 let said = self.attempt(payer, &format!("{transfer} {}", payer.keys())).await?;
                 if said.status == 1 && said.err.contains("AC01") { Ok(()) } else { Err(unexpected(&transfer, &said)) }
@@ -64,7 +92,13 @@ impl Actor<'_> {
                 })
                 .await
             }
-            Use::Sale => self.sign(payer, &format!("request pay {} --by {payer} {once}", self.request().await?)).await,
+            Use::Sale => {
+                self.sign(payer, &format!("request pay {} --by {payer} {once}", self.request("").await?)).await
+            }
+            Use::VoucherAndMoney => {
+                let link = self.request("--accept-vouchers").await?;
+                self.sign(payer, &format!("request pay {link} --by {payer} --voucher COFFEE {once}")).await
+            }
             Use::Refund => {
                 let (sale, part) = (self.find(payee).await?, decimal(self.payment.refund_cents()));
                 self.sign(payee, &format!("return {sale} {part} --code MD06")).await
@@ -133,11 +167,13 @@ impl Actor<'_> {
     }
 
     /// The link that the shop's till shows.
-    async fn request(&self) -> Outcome<String> {
+    async fn request(&self, options: &str) -> Outcome<String> {
         let Payment { payee, cents, ref reference, .. } = *self.payment;
         let (amount, pages) = (decimal(cents), self.world.public_url(payee));
-        let command =
-            format!("request create EUR {amount} --to {payee} --invoice {reference} --pages {pages} {}", payee.keys());
+        let command = format!(
+            "request create EUR {amount} --to {payee} --invoice {reference} --pages {pages} {options} {}",
+            payee.keys()
+        );
         let said = self.world.succeed(&self.world.line(payee, &command)).await?;
         let link = said.err.split_whitespace().find(|word| word.starts_with("http") && word.contains('#'));
         link.map(str::to_owned).ok_or_else(|| unexpected(&command, &said))
