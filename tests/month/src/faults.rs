@@ -50,7 +50,7 @@ pub(crate) const FAULTS: [(Mutation, Check); 5] = [
             why: "a statement names a bank in place of its customer",
             changes: &[(
                 "banking/back-office/src/statement/details.rs",
-                "booking.counterparty = Some(AccountText(party.account));",
+                "booking.counterparty = Some(line.counterparty);",
                 "",
             )],
         },
