@@ -95,6 +95,10 @@ fn is_remote(parameters: &Parameters) -> bool {
     !hosts.all(is_local)
 }
 
+fn has_several_hosts(parameters: &Parameters) -> bool {
+    ["host", "hostaddr"].iter().any(|key| parameters.get(*key).is_some_and(|list| list.contains(',')))
+}
+
 fn require_tls(parameters: &mut Parameters) -> Result<(), Error> {
     let is_remote = is_remote(parameters);
     match parameters.get("sslmode").map(String::as_str) {
@@ -120,7 +124,7 @@ impl Server {
     /// The same, but of several hosts it chooses one that takes writes, unless the settings say otherwise.
     pub fn for_writing(config: &Settings<'_>) -> Result<Self, Error> {
         let mut parameters = config.parameters()?;
-        if ["host", "hostaddr"].iter().any(|key| parameters.get(*key).is_some_and(|list| list.contains(','))) {
+        if has_several_hosts(&parameters) {
             parameters.entry("target_session_attrs".into()).or_insert_with(|| "read-write".into());
         }
         Self::of(parameters, config)
@@ -151,7 +155,10 @@ impl Server {
             parameters.insert("sslmode".into(), "verify-full".into());
         }
         parameters.insert("target_session_attrs".into(), "read-write".into());
-        parameters.entry("connect_timeout".into()).or_insert_with(|| "5".into());
+        // An only host gets the caller's whole patience: a busy machine can take seconds for a handshake.
+        if has_several_hosts(&parameters) {
+            parameters.entry("connect_timeout".into()).or_insert_with(|| "5".into());
+        }
         Self::of(parameters, config)
     }
 
