@@ -1212,6 +1212,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/epochs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the epochs, with their validators' records.
+         * @description Leader slots are counted in the same way as for jailing. The list ends where this node's chain begins.
+         */
+        get: operations["list_epochs"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/events": {
         parameters: {
             query?: never;
@@ -1677,6 +1697,26 @@ export interface paths {
         put?: never;
         /** Returns the holders' names of accounts in the caller's scope, from the records of this node's institution. */
         post: operations["query_names"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/network": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns the links to the other members, and how many more validators can fail.
+         * @description A replica is not connected to the other members, and answers with status 404.
+         */
+        get: operations["get_network"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -6942,6 +6982,44 @@ export interface components {
             /** @description The account that is paid in place of the holder. */
             to?: components["schemas"]["AccountText"];
         };
+        /** @description A page of epochs. */
+        EpochPage: {
+            /** @description The epochs, newest first. */
+            epochs: components["schemas"]["EpochRecord"][];
+            /** @description The `before` of the next page; absent if the node has no earlier epoch. A page can be short although more follow. */
+            next?: components["schemas"]["Whole"];
+        };
+        /** @description An epoch and its validators. */
+        EpochRecord: {
+            /** @description Its scheduled end, in milliseconds since 1970; absent if it never ends. */
+            ends?: components["schemas"]["Whole"];
+            /** @description The epoch. */
+            epoch: components["schemas"]["Whole"];
+            /** @description The height of its first block. */
+            first_height: components["schemas"]["Whole"];
+            /** @description The candidates that were in jail during it. */
+            jailed: components["schemas"]["JailedValidator"][];
+            /** @description The height of its last block; absent for the current epoch. */
+            last_height?: components["schemas"]["Whole"];
+            /**
+             * Format: int32
+             * @description Its protocol version.
+             */
+            protocol: number;
+            /** @description Its validators, sorted by institution code. */
+            validators: components["schemas"]["EpochSeat"][];
+        };
+        /** @description A validator's record in an epoch. */
+        EpochSeat: {
+            /** @description The institution code. */
+            institution: string;
+            /** @description Its leader slots; absent if this node lacks the epoch's blocks. */
+            views_led?: components["schemas"]["Whole"];
+            /** @description The number of those slots that ended without a block. */
+            views_missed?: components["schemas"]["Whole"];
+            /** @description Its voting weight. */
+            weight: components["schemas"]["Whole"];
+        };
         /** @description An event. */
         Event: {
             /** @description With `details`: the accounts in the credential's scope that the transaction names or posts to. */
@@ -8812,6 +8890,13 @@ export interface components {
          * @enum {string}
          */
         IssuerPower: "allow-list" | "pause" | "claw-back";
+        /** @description A candidate that missed too many leader slots. */
+        JailedValidator: {
+            /** @description The institution code. */
+            institution: string;
+            /** @description The epoch in which it missed them. */
+            since: components["schemas"]["Whole"];
+        };
         /** @description The result for one key. */
         KeyCheck: {
             /**
@@ -9701,6 +9786,23 @@ export interface components {
              */
             utc_offset?: number;
         };
+        /** @description The link to a member's node. */
+        MemberLink: {
+            /** @description The institution code. */
+            institution: string;
+            /** @description Whether it is this node's own institution. */
+            is_own: boolean;
+            /** @description Whether this node reaches it, directly or through others. */
+            is_reachable: boolean;
+            /** @description Whether there is no direct link, and other validators relay its votes. */
+            is_relayed: boolean;
+            /** @description Whether its weight counts in `weight_reachable`. */
+            is_voting: boolean;
+            /** @description The shortest round trip of the last few probes; absent without a direct link. */
+            round_trip_microseconds?: components["schemas"]["Whole"];
+            /** @description Its voting weight; absent unless it is a validator. */
+            weight?: components["schemas"]["Whole"];
+        };
         /** @description Where another member's customers have their wallets. */
         MemberWallet: {
             /** @description The member's institution code. */
@@ -9795,6 +9897,24 @@ export interface components {
         NamesRequest: {
             /** @description At most 500 accounts. */
             accounts: components["schemas"]["AccountText"][];
+        };
+        /** @description The network, as one node sees it. */
+        NetworkReport: {
+            /**
+             * Format: int32
+             * @description How many more validators can fail, whichever they are, before the chain halts.
+             */
+            failures_tolerated: number;
+            /** @description Whether the reachable weight is a quorum: more than two thirds of the total. */
+            is_quorum: boolean;
+            /** @description Whether one process signs for all validators, as `syndic-node dev` does. */
+            is_simulated: boolean;
+            /** @description The members that run a node, sorted by institution code. */
+            members: components["schemas"]["MemberLink"][];
+            /** @description The weight of the validators that vote and that this node can reach. */
+            weight_reachable: components["schemas"]["Whole"];
+            /** @description The weight of all validators. */
+            weight_total: components["schemas"]["Whole"];
         };
         /** @description A bank's profile in an instruction. */
         NewBankProfile: {
@@ -27468,6 +27588,178 @@ export interface operations {
             };
         };
     };
+    list_epochs: {
+        parameters: {
+            query?: {
+                /** @description List only the epochs before this one. By default, the list begins with the current epoch. */
+                before?: components["schemas"]["Whole"];
+                /** @description The most epochs to list: 1 to 250, and 100 by default. */
+                limit?: number;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of epochs, newest first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EpochPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     stream_events: {
         parameters: {
             query?: {
@@ -31480,6 +31772,173 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["NamesAnswer"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_network: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The network, as this node sees it. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NetworkReport"];
                 };
             };
             /** @description `malformed`: the request is invalid. */

@@ -6,6 +6,7 @@ export const CURSOR_PARAMETERS: Partial<Record<string, string>> = {
   '/v1/accounts/{account}/orders': 'before',
   '/v1/blocks': 'before',
   '/v1/blocks/{height}': 'from',
+  '/v1/epochs': 'before',
   '/v1/proposals': 'before',
   '/v1/redemptions': 'before',
 };
