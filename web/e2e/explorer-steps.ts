@@ -62,6 +62,14 @@ export async function save(page: Page, button: string): Promise<string> {
   return readFile(await download.path(), 'utf8');
 }
 
+/** Changes the node's answers to one route of the loopback API. */
+export async function edit<Answer>(page: Page, path: string, change: (answer: Answer) => object): Promise<void> {
+  await page.route(`**${path}`, async (route) => {
+    const answer = (await (await fetch(route.request().url())).json()) as Answer;
+    await route.fulfill({ json: change(answer) }).catch(() => undefined);
+  });
+}
+
 type References = Pick<Parameters<typeof sdk.transfer>[0], 'order' | 'endToEndId' | 'remittance'>;
 
 export const payment = (from: Holder, to: Holder, amount: bigint, references: References = {}): sdk.Instruction =>
@@ -123,7 +131,8 @@ async function newClearing(debtor: Holder, creditor: Holder): Promise<string> {
 /** An open proposal with the vote of AB in favour, and that of CD against. */
 async function newProposal(): Promise<string> {
   const reason = `${unique('Growth ')} ${MARKUP}`;
-  await cli('proposal', 'new', '--by', 'AB', '--stake', 'GH=2', '--reason', reason, '--key', operatorKeyFile('AB'));
+  const changes = ['--stake', 'GH=2', '--set', 'validators_max=9'];
+  await cli('proposal', 'new', '--by', 'AB', ...changes, '--reason', reason, '--key', operatorKeyFile('AB'));
   const { proposals } = await api.get('/v1/proposals');
   const { number } = proposals.find((proposal) => proposal.reason === reason) ?? assert.fail('no proposal');
   await cli('proposal', 'vote', number, '--by', 'CD', '--reject', '--key', operatorKeyFile('CD'));

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { Api } from '@syndic/sdk';
 import { objects } from './explorer-objects.ts';
 import {
+  edit,
   FORMULA,
   LONG,
   MARKUP,
@@ -55,14 +56,46 @@ async function screens(): Promise<[string, string, (string | RegExp)[], (string 
     ['market', 'market', ['2 “Coffee voucher” €8.00', '3 “Coffee voucher” Ascending €9.00'], ['增价拍']],
     ['settlement', 'settlement', [`AB Bank AB 70.00 ${clearing}`, `430.00 ${clearing}`], ['资金缺口']],
     ['report', `report/${clearing}@1`, [`−30.00 ${clearing}`, `+30.00 ${clearing}`], ['第 1 场清算报告']],
-    ['validators', 'validators', ['CD Bank CD Voting', 'a quorum needs 3'], ['投票中']],
-    ['institution', 'institution/CD', ['Bank CD', 'Vote key'], ['投票公钥']],
-    ['proposals', 'proposals', ['Set the stake of GH to 2 Open'], ['将 GH 的权益调整为 2']],
+    [
+      'validators',
+      'validators',
+      [
+        'CD Bank CD Voting',
+        '4 / 4 a quorum',
+        'Further failures tolerated 1',
+        /GH Bank GH Voting [\d.,]+ ms/,
+        'would elect 4',
+      ],
+      ['投票中', '还可容忍的故障数 1', '选出 4 个验证节点'],
+    ],
+    [
+      'election',
+      'election',
+      ['would elect 4 validators for epoch', 'CD Bank CD Elected', 'Who delegates to whom', 'Fewest validators 4'],
+      ['当选', '委托关系'],
+    ],
+    ['epochs', 'epochs', ['(current)', 'AB (1) CD (1) EF (1) GH (1)'], ['历届验证节点', '(当前)']],
+    ['record', 'record', [/GH Bank GH Active Missed \d+ of [\d,]+ leader slots/], [/应出块 [\d,]+ 次/]],
+    [
+      'institution',
+      'institution/CD',
+      ['Bank CD', 'Vote key', 'Next election Elected', 'Last 30 days'],
+      ['投票公钥', '近 30 天'],
+    ],
+    ['proposals', 'proposals', ['Set the stake of GH to 2 Change parameters Open'], ['将 GH 的权益调整为 2']],
     [
       'proposal',
       `proposal/${proposal}`,
-      [MARKUP, 'Bank AB In favour', 'Bank CD Against', 'Bank EF Not voted'],
-      ['反对'],
+      [
+        MARKUP,
+        'New value Stake 1 2',
+        /Most validators \d+ 9/,
+        'Bank AB In favour',
+        'Bank CD Against',
+        'Bank EF Not voted',
+        'Not voted yet: EF, GH.',
+      ],
+      ['反对', '权益 1 2', '尚未投票：EF, GH。', '选出 4 个验证节点'],
     ],
     ['node', 'node', [network.chain, '127.0.0.1:', 'Run audit'], ['对等节点']],
     ['search', `search/${endToEndId}`, [alice.account, '€42.50'], ['搜索结果', endToEndId]],
@@ -279,17 +312,32 @@ browserTest('follows the chain, and survives a lost connection', async ({ open }
 
 browserTest('shows the problems and warnings of a node', async ({ open }) => {
   const { page } = await open('', { ...LOOPBACK, desktop: true });
-  // Other tests need the validators, so this one edits the status instead of stopping them.
-  await page.route('**/v1/status', async (route) => {
-    const status = (await (await fetch(route.request().url())).json()) as Api['Status'];
-    const peers = status.peers.map((peer) => ({ ...peer, is_connected: peer.institution === 'CD' }));
-    const voting = { ...status.voting, weight_heard: '2' };
-    const faults = { is_synced: false, problem: 'no connected quorum', warnings: ['the disk is nearly full'] };
-    await route.fulfill({ json: { ...status, ...faults, peers, voting } }).catch(() => undefined);
-  });
+  // Other tests need the validators, so this one edits the node's answers instead of stopping them.
+  const faults = { is_synced: false, problem: 'no connected quorum', warnings: ['the disk is nearly full'] };
+  await edit(page, '/v1/status', (status: Api['Status']) => ({
+    ...status,
+    ...faults,
+    peers: status.peers.map((peer) => ({ ...peer, is_connected: peer.institution === 'CD' })),
+  }));
+  let lost = ['EF', 'GH'];
+  await edit(page, '/v1/network', (report: Api['NetworkReport']) => ({
+    ...report,
+    members: report.members.map(({ institution, weight, ...link }) => ({
+      ...(lost.includes(institution)
+        ? { is_own: false, is_reachable: false, is_relayed: false, is_voting: false }
+        : link),
+      institution,
+      weight,
+    })),
+    weight_reachable: String(4 - lost.length),
+    is_quorum: lost.length < 2,
+    failures_tolerated: 0,
+  }));
   await page.reload();
   await shows(page, 'no connected quorum', 'The node has 1 warning', '2 / 4');
-  await visit(page, 'validators', 'Too few validators are online', 'GH Bank GH Unreachable');
+  await visit(page, 'validators', 'Too few validators are online', 'GH Bank GH Unreachable Not measured');
+  lost = ['GH'];
+  await shows(page, 'one more validator failure could halt it', '3 / 4 a quorum');
   await visit(page, 'node', 'Stalled', 'the disk is nearly full');
   await checkScreen(page, 'explorer-node-problem');
 });

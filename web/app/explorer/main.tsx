@@ -7,6 +7,7 @@ import { mount } from '../shared/mount.tsx';
 import { Empty, ErrorNotice, Loading } from '../shared/ui/index.ts';
 import './frame.css';
 import './parts.css';
+import './validators.css';
 import { Frame } from './frame.tsx';
 import { BadAddress, Panel, Screen } from './parts/layout.tsx';
 import { PLACES } from './places.ts';

@@ -9,6 +9,8 @@ import { Block, Blocks } from './screens/blocks.tsx';
 import { Bundle } from './screens/bundle.tsx';
 import { Contract } from './screens/contract.tsx';
 import { Distribution } from './screens/distribution.tsx';
+import { Election } from './screens/election.tsx';
+import { Epochs } from './screens/epochs.tsx';
 import { Hold } from './screens/hold.tsx';
 import { Mandate } from './screens/mandate.tsx';
 import { Market } from './screens/market.tsx';
@@ -16,6 +18,7 @@ import { Node } from './screens/node.tsx';
 import { Objects } from './screens/objects.tsx';
 import { Payout, Run } from './screens/payout.tsx';
 import { Proposal, Proposals } from './screens/proposals.tsx';
+import { Records } from './screens/record.tsx';
 import { Search } from './screens/search.tsx';
 import { Report, Settlement } from './screens/settlement.tsx';
 import { StatementScreen } from './screens/statement.tsx';
@@ -35,6 +38,7 @@ export const MENU = [
   { id: 'market', icon: 'shop', isPublic: true },
   { id: 'settlement', icon: 'bank', isPublic: false },
   { id: 'validators', icon: 'globe', isPublic: false },
+  { id: 'election', icon: 'chart', isPublic: false },
   { id: 'proposals', icon: 'edit', isPublic: false },
   { id: 'node', icon: 'settings', isPublic: false },
   { id: 'verify', icon: 'check', isPublic: true },
@@ -75,6 +79,9 @@ export const PLACES = new Map<string, Place>([
   ['report', { Screen: Report, menu: 'settlement' }],
   ['validators', { Screen: Validators, menu: 'validators' }],
   ['institution', { Screen: Institution, menu: 'validators' }],
+  ['record', { Screen: Records, menu: 'validators' }],
+  ['election', { Screen: Election, menu: 'election' }],
+  ['epochs', { Screen: Epochs, menu: 'election' }],
   ['proposals', { Screen: Proposals, menu: 'proposals' }],
   ['proposal', { Screen: Proposal, menu: 'proposals' }],
   ['node', { Screen: Node, menu: 'node' }],

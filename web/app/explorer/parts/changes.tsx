@@ -1,12 +1,16 @@
 // The chain's parameters, and the details of what a proposal changes.
 import type { Api } from '@syndic/sdk';
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { count } from '../../shared/format.ts';
 import { defineMessages } from '../../shared/i18n.ts';
+import { changeText } from '../../shared/sentences/changes.ts';
 import { durationText, percentText, scalar, valueAt } from '../../shared/sentences/parts.ts';
 import { translate, type Vocabulary } from '../../shared/sentences/vocabulary.ts';
 import { Badge, Text } from '../../shared/ui/index.ts';
 import { Details } from './layout.tsx';
+import { Standing } from './members.tsx';
+import { Table } from './table.tsx';
+import { StateBadge } from './values.tsx';
 import { w } from '../words.ts';
 
 const t = defineMessages(
@@ -17,6 +21,10 @@ const t = defineMessages(
     voteKey: 'Vote key',
     threshold: 'Weight needed to sign',
     weight: (weight: string) => `weight ${weight}`,
+    setting: 'Setting',
+    old: 'Old value',
+    new: 'New value',
+    same: 'No parameter changes.',
     top: 'By the most stake',
     proportional: 'Proportional',
   },
@@ -27,6 +35,10 @@ const t = defineMessages(
     voteKey: '投票公钥',
     threshold: '签名门限',
     weight: (weight) => `权重 ${weight}`,
+    setting: '项目',
+    old: '原值',
+    new: '新值',
+    same: '没有参数变动。',
     top: '按权益排名',
     proportional: '比例代表制',
   },
@@ -65,30 +77,92 @@ function parameterText(name: string, value: string): string {
   return DURATIONS.test(name) && value !== '0' ? durationText(value) : count(value);
 }
 
-/** All parameters, or with `previous` only those that differ from it. */
-export function parameterItems(
-  parameters: Api['ParametersEntry'],
-  previous?: Api['ParametersEntry'],
-): [label: string, value: string][] {
-  return Object.keys(parameters).flatMap((name): [string, string][] => {
-    const now = parameterText(name, scalar(valueAt(parameters, name)));
-    if (previous === undefined) return [[translate(PARAMETERS, name), now]];
-    const before = parameterText(name, scalar(valueAt(previous, name)));
-    return before === now ? [] : [[translate(PARAMETERS, name), `${before || '—'} → ${now}`]];
+const valueText = (parameters: Partial<Api['ParametersEntry']>, name: string): string =>
+  parameterText(name, scalar(valueAt(parameters, name)));
+
+export function parameterItems(parameters: Partial<Api['ParametersEntry']>): [label: string, value: string][] {
+  return Object.keys(parameters).map((name) => [translate(PARAMETERS, name), valueText(parameters, name)]);
+}
+
+function parameterReplacements(parameters: Api['ParametersEntry'], previous: Api['ParametersEntry']): Replacement[] {
+  return Object.keys({ ...previous, ...parameters }).flatMap((name): Replacement[] => {
+    const [old, proposed] = [valueText(previous, name), valueText(parameters, name)];
+    return old === proposed ? [] : [[translate(PARAMETERS, name), old || '—', proposed || '—']];
   });
 }
 
-export function ChangeDetails({ change }: { change: Api['Change'] }): VNode | null {
+function OperatorKeys({ keys }: { keys: Api['WeightedKey'][] }): VNode {
+  return (
+    <>
+      {keys.map(({ key, weight }) => (
+        <div key={key}>
+          <span class="mono">{key}</span> <Badge>{t.weight(count(weight))}</Badge>
+        </div>
+      ))}
+    </>
+  );
+}
+
+type Replacement = [setting: string, old: ComponentChildren, proposed: ComponentChildren];
+
+const STATUS_AFTER = { suspend: 'suspended', reinstate: 'active', remove: 'removed' } as const;
+
+function memberReplacements(change: Api['Change'], member: Api['Institution']): Replacement[] | undefined {
+  const { kind, operator } = change;
+  const key = (text: string | undefined): VNode => <span class="mono">{text ?? t.noKey}</span>;
+  if (kind === 'set-stake') return [[w.stake, count(member.stake), count(change.stake ?? 0)]];
+  if (kind === 'set-node-key') return [[t.nodeKey, key(member.node_key), key(change.node_key)]];
+  if (kind === 'suspend' || kind === 'reinstate' || kind === 'remove')
+    return [[w.status, <Standing member={member} />, <StateBadge state={STATUS_AFTER[kind]} />]];
+  if (operator === undefined) return undefined;
+  return [
+    [t.operatorKeys, <OperatorKeys keys={member.operator_keys} />, <OperatorKeys keys={operator.keys} />],
+    [t.threshold, count(member.threshold), count(operator.threshold)],
+  ];
+}
+
+/** What an open proposal would replace. A closed one has old values only for its parameters. */
+export interface Present {
+  members: Api['Institution'][];
+  parameters: Api['ParametersEntry'];
+}
+
+function replacementsOf(change: Api['Change'], present: Present | undefined): Replacement[] | undefined {
+  const { parameters, previous = present?.parameters } = change;
+  if (parameters !== undefined) return previous && parameterReplacements(parameters, previous);
+  const member = present?.members.find(({ code }) => code === change.institution);
+  return member && memberReplacements(change, member);
+}
+
+export function ChangeDetails({
+  change,
+  present,
+}: {
+  change: Api['Change'];
+  present?: Present | undefined;
+}): VNode | null {
   const { kind, admission, parameters } = change;
-  if (parameters !== undefined) return <Details items={parameterItems(parameters, change.previous)} />;
+  const replacements = replacementsOf(change, present);
+  if (replacements !== undefined) {
+    return (
+      <div class="replacements">
+        <Table
+          label={changeText(change)}
+          items={replacements}
+          empty={t.same}
+          columns={[
+            { head: t.setting, cell: ([setting]) => setting },
+            { head: t.old, cell: ([, old]) => old },
+            { head: t.new, cell: ([, , proposed]) => proposed },
+          ]}
+        />
+      </div>
+    );
+  }
+  if (parameters !== undefined) return <Details items={parameterItems(parameters)} />;
   if (kind !== 'admit' && kind !== 'set-node-key' && kind !== 'set-operator-keys') return null;
   const operator = change.operator ?? admission?.operator;
   const nodeKey = change.node_key ?? admission?.node_key;
-  const keys = operator?.keys.map(({ key, weight }) => (
-    <div key={key}>
-      <span class="mono">{key}</span> <Badge>{t.weight(count(weight))}</Badge>
-    </div>
-  ));
   return (
     <Details
       items={[
@@ -96,7 +170,7 @@ export function ChangeDetails({ change }: { change: Api['Change'] }): VNode | nu
         [w.stake, admission !== undefined && count(admission.stake)],
         [t.nodeKey, kind !== 'set-operator-keys' && <span class="mono">{nodeKey ?? t.noKey}</span>],
         [t.voteKey, admission?.candidate !== undefined && <span class="mono">{admission.candidate.vote_key}</span>],
-        [t.operatorKeys, keys],
+        [t.operatorKeys, operator !== undefined && <OperatorKeys keys={operator.keys} />],
         [t.threshold, operator !== undefined && count(operator.threshold)],
       ]}
     />

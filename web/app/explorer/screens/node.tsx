@@ -7,12 +7,12 @@ import { defineMessages } from '../../shared/i18n.ts';
 import { Badge, Button, ErrorNotice, Notice, Stat } from '../../shared/ui/index.ts';
 import { HealthNotices, SyncBadge } from '../parts/health.tsx';
 import { Details, Panel, Screen } from '../parts/layout.tsx';
+import { m } from '../parts/members.tsx';
 import { SaveButton } from '../parts/save-button.tsx';
 import { Table } from '../parts/table.tsx';
 import { Age, AssetLink, Hash, InstitutionLink, NodeText } from '../parts/values.tsx';
 import { seesEverything, useSession } from '../session.ts';
 import { w } from '../words.ts';
-import { PeerBadge } from './validators.tsx';
 
 const t = defineMessages(
   {
@@ -182,6 +182,12 @@ function Audit(): VNode {
       )}
     </Panel>
   );
+}
+
+function PeerBadge({ peer }: { peer: Api['Peer'] }): VNode {
+  if (!peer.is_connected) return <Badge tone="danger">{m.unreachable}</Badge>;
+  if (!peer.is_validator || peer.is_voting === undefined) return <Badge tone="info">{m.connected}</Badge>;
+  return peer.is_voting ? <Badge tone="success">{m.voting}</Badge> : <Badge tone="warning">{m.notVoting}</Badge>;
 }
 
 function Peers({ peers }: { peers: Api['Peer'][] }): VNode {

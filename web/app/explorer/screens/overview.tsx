@@ -8,6 +8,7 @@ import { Stat } from '../../shared/ui/index.ts';
 import { activityOf, intervalsOf } from '../data/activity.ts';
 import { recentBlocks, transactionsOf } from '../data/chain.ts';
 import { useLive } from '../data/live.ts';
+import { useNetwork } from '../data/network.ts';
 import { HealthNotices } from '../parts/health.tsx';
 import { Answer, Panel, Screen } from '../parts/layout.tsx';
 import { kindsText, movementOf } from '../parts/lists.tsx';
@@ -24,6 +25,7 @@ const t = defineMessages(
     inBlocks: (blocks: string) => `in the last ${blocks} blocks`,
     connected: 'Validators online',
     seenFrom: (code: string) => `as seen from ${code}`,
+    replica: 'a replica cannot tell',
     protocol: (version: number) => `protocol version ${version}`,
     perStep: (step: string) => `Transactions per ${step.replace(/^1 /, '')}`,
     interval: 'Seconds between blocks',
@@ -39,6 +41,7 @@ const t = defineMessages(
     inBlocks: (blocks) => `最近 ${blocks} 个区块`,
     connected: '在线验证节点',
     seenFrom: (code) => `以 ${code} 节点的连接为准`,
+    replica: '只读副本无法判断',
     protocol: (version) => `协议版本 ${version}`,
     perStep: (step) => `交易笔数（每${step}）`,
     interval: '出块间隔（秒）',
@@ -52,17 +55,24 @@ const LATEST = 6;
 const INTERVALS = 40;
 const HOUR = 3_600_000;
 
+function Online(): VNode {
+  const { status } = useSession();
+  const { data: report, loading } = useNetwork();
+  if (report === 'replica') return <Stat label={t.connected} value="—" detail={t.replica} />;
+  const validators = report?.members.filter(({ weight }) => weight) ?? [];
+  const online = validators.filter((link) => link.is_voting).length;
+  const value = <span aria-busy={loading}>{report ? `${online} / ${validators.length}` : '…'}</span>;
+  return <Stat label={t.connected} value={value} detail={t.seenFrom(status.institution)} />;
+}
+
 function Figures({ blocks }: { blocks: Api['Block'][] }): VNode {
   const { status } = useSession();
-  const peers = status.peers.filter((peer) => peer.is_validator);
-  const own = status.voting.state === 'observer' ? 0 : 1;
-  const online = peers.filter((peer) => peer.is_connected).length + own;
   const transactions = blocks.reduce((sum, block) => sum + block.transactions, 0);
   return (
     <div class="figures">
       <Stat label={t.latestBlock} value={count(status.height)} detail={<Age time={status.block_time} />} />
       <Stat label={t.recent} value={count(transactions)} detail={t.inBlocks(count(blocks.length))} />
-      <Stat label={t.connected} value={`${online} / ${peers.length + own}`} detail={t.seenFrom(status.institution)} />
+      <Online />
       <Stat label={w.epoch} value={count(status.epoch)} detail={t.protocol(status.protocol.in_force)} />
     </div>
   );

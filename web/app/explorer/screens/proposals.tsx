@@ -1,12 +1,13 @@
 import type { Api } from '@syndic/sdk';
 import type { VNode } from 'preact';
 import { count, dateTime } from '../../shared/format.ts';
-import { defineMessages, language } from '../../shared/i18n.ts';
+import { defineMessages } from '../../shared/i18n.ts';
 import { changeText } from '../../shared/sentences/changes.ts';
 import { Meter } from '../../shared/ui/charts.tsx';
 import { Badge, Notice, Text } from '../../shared/ui/index.ts';
 import { useLive } from '../data/live.ts';
 import { ChangeDetails, parameterItems } from '../parts/changes.tsx';
+import { ElectionVerdict } from '../parts/election.tsx';
 import { Answer, Details, Pager, Panel, Screen } from '../parts/layout.tsx';
 import { Table } from '../parts/table.tsx';
 import { InstitutionLink, Moment, NodeText, TransactionLink } from '../parts/values.tsx';
@@ -28,7 +29,9 @@ const t = defineMessages(
     support: 'Stake in favour',
     votes: 'Votes',
     vote: 'Vote',
-    current: 'Now:',
+    undo: 'To undo:',
+    ifEnacted: 'Next election if the proposal passes',
+    awaited: (codes: string) => `Not voted yet: ${codes}.`,
     warning: 'Warning:',
     inFavour: 'In favour',
     against: 'Against',
@@ -56,7 +59,9 @@ const t = defineMessages(
     support: '赞成权益',
     votes: '投票情况',
     vote: '表决',
-    current: '当前：',
+    undo: '撤销方法（节点原文）：',
+    ifEnacted: '提案通过后的下次选举',
+    awaited: (codes) => `尚未投票：${codes}。`,
     warning: '节点提示（原文）：',
     inFavour: '赞成',
     against: '反对',
@@ -148,6 +153,7 @@ function Votes({ proposal, members }: { proposal: Api['Proposal']; members: Api[
     <Panel title={t.votes}>
       <p>{t.tally(count(inFavour), count(needed), count(against))}</p>
       <Meter label={t.support} value={Number(inFavour)} max={Number(needed)} />
+      {awaited.length > 0 && <p>{t.awaited(awaited.map(({ code }) => code).join(', '))}</p>}
       <Table
         label={t.votes}
         items={rows}
@@ -177,6 +183,7 @@ export function Proposal({ argument }: { argument: string }): VNode {
       Promise.all([
         client.get('/v1/proposals/{proposal}', { path: { proposal: argument } }),
         client.get('/v1/institutions'),
+        client.get('/v1/parameters'),
       ]),
     [client, argument],
     status.height,
@@ -184,7 +191,7 @@ export function Proposal({ argument }: { argument: string }): VNode {
   return (
     <Screen title={found.data === undefined ? t.proposal : t.title(found.data[0].number)}>
       <Answer of={found} missing={t.missing}>
-        {([proposal, { institutions }]) => (
+        {([proposal, { institutions }, parameters]) => (
           <>
             {proposal.warnings.map((warning) => (
               <Notice key={warning} tone="warning">
@@ -209,14 +216,15 @@ export function Proposal({ argument }: { argument: string }): VNode {
             <Panel title={t.changes}>
               <ol class="steps">
                 {changesOf(proposal).map((change, index) => {
-                  const { now } = proposal.differences[index] ?? {};
+                  const { undo } = proposal.differences[index] ?? {};
+                  const present = proposal.status === 'open' ? { members: institutions, parameters } : undefined;
                   return (
                     <li key={index}>
                       <strong>{changeText(change)}</strong>
-                      <ChangeDetails change={change} />
-                      {now !== undefined && language() === 'en' && (
-                        <div class="muted">
-                          {t.current} <NodeText>{now}</NodeText>
+                      <ChangeDetails change={change} present={present} />
+                      {undo !== undefined && (
+                        <div class="muted small">
+                          {t.undo} <NodeText>{undo}</NodeText>
                         </div>
                       )}
                     </li>
@@ -225,6 +233,11 @@ export function Proposal({ argument }: { argument: string }): VNode {
               </ol>
             </Panel>
             <Votes proposal={proposal} members={institutions} />
+            {proposal.election !== undefined && parameters.epoch_length !== '0' && (
+              <Panel title={t.ifEnacted}>
+                <ElectionVerdict election={proposal.election} />
+              </Panel>
+            )}
           </>
         )}
       </Answer>
