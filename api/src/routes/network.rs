@@ -1,7 +1,7 @@
 //! This node's links to the other members, and how many more failures the network can take.
 
 use super::openapi::Problems;
-use super::status::{heard, voting};
+use super::status::heard;
 use crate::context::Api;
 use axum::Json;
 use axum::extract::State;
@@ -9,7 +9,7 @@ use std::sync::Arc;
 use syndic_api_schema::network::{MemberLink, NETWORK, NetworkReport};
 use syndic_api_schema::node::NodeRole;
 use syndic_api_schema::number::Whole;
-use syndic_api_schema::status::VotingState;
+use syndic_consensus::agreement::VotingState;
 use syndic_node_core::context::health::presence;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::status::Health;
@@ -35,7 +35,10 @@ pub(crate) async fn get_network(State(api): State<Arc<Api>>) -> Result<Json<Netw
     let (epoch, topology, is_simulated) = (shared.epoch(), shared.board.topology(), shared.board.is_simulating());
     let (connections, neighbours) = (shared.peers(), presence::neighbours(shared, clock::now()));
     let heard = heard(shared, &neighbours);
-    let has_stopped_voting = voting(shared, &Health::of(shared), &neighbours).state == VotingState::NotVoting;
+    // A validator that only waits for the others still counts.
+    let has_stopped_voting = shared.board.fault().is_some()
+        || Health::of(shared).is_far_behind
+        || shared.board.agreement().is_some_and(|report| matches!(report.voting, VotingState::Stopped { .. }));
     let mut links = Vec::new();
     for (code, member) in shared.members.present().iter() {
         let seat = epoch.set.index_of(*code);

@@ -35,6 +35,9 @@ fn a_node_without_a_quorum_or_peers_is_not_healthy_and_logs_the_halt() {
     check(&network, "not connected or not voting: EF, GH", 200);
     wait_status(&network, &network.nodes[0], "disaster-recovery.md");
     network.wait_log(&network.nodes[0], "the chain is halted");
+    let report: serde_json::Value = serde_json::from_str(&network.nodes[0].get("/v1/network").unwrap().1).unwrap();
+    let voting = Vec::from_iter(report["members"].as_array().unwrap().iter().map(|link| link["is_voting"] == true));
+    assert!(report["is_quorum"] == false && voting == [true, true, false, false], "{report}");
     network.nodes[1].kill();
     check(&network, "not connected to any peer", 503);
     network.nodes[1..].iter_mut().for_each(Node::start);

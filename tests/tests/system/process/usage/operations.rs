@@ -22,6 +22,12 @@ fn the_metrics_alerts_and_dashboard_work_with_a_real_prometheus() {
 }
 
 #[test]
+#[ignore = "needs python"]
+fn the_database_procedures_invitations_and_a_fifth_member_work_as_the_manual_says() {
+    run_script("tests/operations/run");
+}
+
+#[test]
 #[ignore = "needs root"]
 fn the_production_demonstration_passes_its_own_checks() {
     let shell = Shell::installed();
