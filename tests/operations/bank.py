@@ -177,7 +177,7 @@ class Bank:
 
     def add_the_replicas(self) -> str:
         validator, replica, heading = self.validator, self.replica, "Add the replicas"
-        printed = validator.follow(manual.block(GUIDE, heading, "syndic-node certificate", {"ab.example": "127.0.0.1"}))
+        printed = validator.follow(manual.block(GUIDE, heading, "syndic-node invite"))
         keys = re.findall(r"configure replicas\+=(ed25519:[0-9a-f]{64})", printed)
         assert len(keys) == 2, printed
         self.standby.follow(manual.block(GUIDE, heading, "syndic-node configure", {"REPLICA_KEYS": ",".join(keys)}))
@@ -311,8 +311,12 @@ class Bank:
         lost = stored_request(replica)
         on_all([validator, self.standby], "marks its list", lambda machine: complete_requests(machine) is None)
         self.await_refusal([validator, self.standby])
-        validator.run("syndic-node accept-store")
+        assert "another machine of the bank is using" in validator.attempt("syndic-node accept-store").stderr
+        self.office.follow(manual.block(PAGE, "Move to another server", "psql"))
         self.await_refusal([replica])
+        validator.run("syndic-node accept-store")
+        self.first.sql("ALTER ROLE syndic_ab LOGIN")
+        eventually("the replica calls the old copy replaced", lambda: "accepted another" in warnings(replica))
         self.point_at_the_new_server(replica, f"host=127.0.0.1,127.0.0.1 port={self.second.port},{self.first.port}")
         all_ready([replica])
         self.await_service()

@@ -50,7 +50,7 @@ pub fn retention_disagreement(session: &Session, own: Retention) -> Result<Optio
     Ok(longer.map(|(key, other)| {
         format!(
             "the machine {key} has a longer `bank_retention`, of {} days, which applies to the whole bank: give all \
-             machines the same value, and restart them",
+             machines the same value, and restart them; the value of a removed machine lapses after 30 days",
             other.period.div_ceil(DAY)
         )
     }))

@@ -36,6 +36,9 @@ pub(crate) async fn run(api: Weak<Api>) {
             store.disconnect();
         }
         if store.is_shared() {
+            if result.is_err() {
+                store.save_claims();
+            }
             let told = notes::tell(api, result.is_ok());
             result = result.and(told);
         }

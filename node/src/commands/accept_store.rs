@@ -12,7 +12,7 @@ use syndic_node_core::process::run_error::{RunError, said};
 /// The database cannot be reached, is being restored, or belongs to another bank.
 pub fn execute(config: &Config, is_dry_run: bool) -> Result<(), RunError> {
     let store = store_of(config)?;
-    let Some(Missing { count, own }) =
+    let Some(Missing { count, is_unrelated, own }) =
         store.accept(is_dry_run).map_err(|error| said(format!("nothing was accepted: {error}")))?
     else {
         say!("nothing to accept: the store has every change that this machine knows of");
@@ -26,6 +26,9 @@ pub fn execute(config: &Config, is_dry_run: bool) -> Result<(), RunError> {
         return Ok(());
     };
     say!("changes that the store lacks: {count}");
+    if is_unrelated {
+        say!("it is empty or another store, so it also lacks any records from before release 0.5.0");
+    }
     if !own.is_empty() {
         say!("made on this machine:");
         own.iter().for_each(|line| say!("  {line}"));

@@ -12,17 +12,21 @@ use std::io::{self, ErrorKind, Write};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
-use std::time::SystemTime;
+use std::time::{Duration, SystemTime};
 use syndic_types::numbers::Timestamp;
 use syndic_types::time_text::utc;
 
 const DIRECTORY: &str = "bank-position";
 const POSITION: &str = "position.json";
-/// The older and the newer part of the log. A line has the change's number, its time and its description.
+/// The older and the newer part of the log. A line has the machine's id, the change's number, its time and its description.
 const LOGS: [&str; 2] = ["changes.1.log", "changes.log"];
 /// The size of one part: about 200,000 changes.
 const LOG_BYTES_MAX: u64 = 16 * 1024 * 1024;
 const MISSING: &str = "missing.txt";
+/// The positions of the stores that work for connected machines, while this machine's does not.
+const ELSEWHERE: &str = "in-use-elsewhere.json";
+/// A running node renews that file well within this time.
+const ELSEWHERE_LIFETIME: Duration = Duration::from_secs(30);
 
 pub(crate) fn now() -> u64 {
     SystemTime::UNIX_EPOCH.elapsed().map_or(0, |since| since.as_millis().try_into().unwrap_or(u64::MAX))
@@ -33,6 +37,8 @@ pub(crate) fn now() -> u64 {
 pub struct Missing {
     /// How many there are, as far as this machine knows.
     pub count: u64,
+    /// Whether the store is empty or another one, and so also lacks the records from before changes were counted.
+    pub is_unrelated: bool,
     /// The time and description of those that this machine made, as far as its log reaches.
     pub own: Vec<String>,
 }
@@ -124,8 +130,8 @@ impl Memory {
         if position.continues(&after.position) {
             after.position.join(position);
         } else if position.mismatch(&after.position).is_none() {
-            self.give_up(&after, position);
-            after.position = position.clone();
+            self.list_missing(&after.position, position);
+            after = Remembered { machine: random_id()?, position: position.clone(), ..after };
         }
         if before.as_ref() != Some(&after) || unsaved.is_some() {
             let saved = directory.and_then(|directory| self.save(&directory, &after));
@@ -145,10 +151,12 @@ impl Memory {
     }
 
     /// Adds to the log. A failure only shortens the list of lost changes.
-    pub(crate) fn log(&self, changes: &[(u64, String)]) {
+    pub(crate) fn log(&self, machine: &str, changes: &[(u64, String)]) {
         let [older, newer] = LOGS.map(|name| self.path(name));
         let time = utc(Timestamp::new(now()));
-        let line = |(number, text): &(u64, String)| format!("{number} {time}  {}\n", text.escape_debug());
+        let line = |(number, text): &(u64, String)| {
+            format!("{machine} {number} {time}  {}\n", text.replace(char::is_control, " "))
+        };
         let _ = self.lock().and_then(|_lock| {
             if fs::metadata(&newer).is_ok_and(|file| file.len() > LOG_BYTES_MAX) {
                 fs::rename(&newer, older)?;
@@ -157,46 +165,52 @@ impl Memory {
         });
     }
 
-    /// The lines of the log that a store has, and the descriptions of those that it lacks.
-    fn divide_log(&self, known: &Remembered, found: Option<&Position>) -> (String, Vec<String>) {
-        let same = found.filter(|found| found.identity == known.position.identity);
-        let stored = same.map_or(0, |found| found.count_of(&known.machine));
-        let (mut kept, mut lost) = (String::new(), Vec::new());
-        for name in LOGS {
-            for line in String::from_utf8_lossy(&fs::read(self.path(name)).unwrap_or_default()).lines() {
-                match line.split_once(' ').and_then(|(number, rest)| Some((number.parse::<u64>().ok()?, rest))) {
-                    Some((number, rest)) if number > stored => lost.push(rest.to_owned()),
-                    Some(_) => kept.extend([line, "\n"]),
-                    None => {}
-                }
-            }
+    /// The known changes that a store lacks. None stands for an empty store.
+    pub(crate) fn missing(&self, known: &Position, found: Option<&Position>) -> Missing {
+        let stored = |machine: &str| found.map_or(0, |found| found.count_of(machine));
+        let lost = |line: &str| {
+            let (machine, rest) = line.split_once(' ')?;
+            let (number, description) = rest.split_once(' ')?;
+            let number = number.parse::<u64>().ok()?;
+            (number > stored(machine) && number <= known.count_of(machine)).then(|| description.to_owned())
+        };
+        let logs =
+            LOGS.map(|name| String::from_utf8_lossy(&fs::read(self.path(name)).unwrap_or_default()).into_owned());
+        let lacking = known.changes.iter().map(|(machine, count)| count.saturating_sub(stored(machine)));
+        Missing {
+            count: lacking.fold(0, u64::saturating_add),
+            is_unrelated: found.is_none_or(|found| found.identity != known.identity),
+            own: logs.iter().flat_map(|log| log.lines()).filter_map(lost).collect(),
         }
-        (kept, lost)
     }
 
-    /// What a store lacks. None stands for an empty one.
-    pub(crate) fn missing(&self, known: &Remembered, found: Option<&Position>) -> Missing {
-        let all = || known.position.changes.values().fold(0, |sum: u64, count| sum.saturating_add(*count));
-        let count = found.map_or_else(all, |found| found.lacks(&known.position));
-        Missing { count, own: self.divide_log(known, found).1 }
-    }
-
-    /// Moves the changes that an accepted store lacks out of the log, because their numbers will be used again.
-    fn give_up(&self, known: &Remembered, accepted: &Position) {
-        let (kept, lost) = self.divide_log(known, Some(accepted));
+    fn list_missing(&self, known: &Position, accepted: &Position) {
+        let (lost, list) = (self.missing(known, Some(accepted)).own, self.path(MISSING));
         if lost.is_empty() {
             return;
         }
-        let ([older, newer], list) = (LOGS.map(|name| self.path(name)), self.path(MISSING));
-        match append(&list, &(lost.join("\n") + "\n")).and_then(|()| fs::write(newer, kept)) {
-            Ok(()) => drop(fs::remove_file(older)),
-            Err(error) => tracing::warn!("{}: {error}", list.display()),
+        if let Err(error) = append(&list, &(lost.join("\n") + "\n")) {
+            tracing::warn!("{}: {error}", list.display());
         }
         tracing::warn!(
             "the accepted bank store lacks {} of this machine's changes: see {}",
             lost.len(),
             list.display()
         );
+    }
+
+    /// Leaves the neighbours' positions for `accept-store`, which is another process.
+    pub(crate) fn save_elsewhere(&self, positions: &[Position]) {
+        let _ = self.lock().and_then(|_lock| fs::write(self.path(ELSEWHERE), serde_json::to_vec(positions)?));
+    }
+
+    /// Those positions, if the node has just saved them.
+    pub(crate) fn elsewhere(&self) -> Vec<Position> {
+        let read = self.lock().and_then(|_lock| {
+            let age = fs::metadata(self.path(ELSEWHERE))?.modified()?.elapsed().unwrap_or_default();
+            if age < ELSEWHERE_LIFETIME { fs::read(self.path(ELSEWHERE)) } else { Ok(Vec::new()) }
+        });
+        serde_json::from_slice(&read.unwrap_or_default()).unwrap_or_default()
     }
 
     /// The file that lists this machine's changes which accepted stores lacked, if there were any.

@@ -18,7 +18,8 @@ pub struct Position {
     pub(crate) accepted: u64,
     /// The identity of the store in whose place it was accepted.
     pub(crate) replaces: String,
-    /// The number of changes, by the id of the machine that made them.
+    /// The number of changes, by the id of the machine that made them. A machine takes a new id after each acceptance, so an
+    /// id and a number name one change in all copies of all stores.
     pub(crate) changes: BTreeMap<String, u64>,
 }
 
@@ -47,6 +48,11 @@ impl Position {
         self.changes.get(machine).copied().unwrap_or_default()
     }
 
+    /// Whether anything was recorded in the store, or it was accepted.
+    pub(crate) fn has_history(&self) -> bool {
+        !self.changes.is_empty() || self.accepted > 0
+    }
+
     /// Counts a change, and returns its number.
     pub(crate) fn advance(&mut self, machine: &str) -> u64 {
         let count = self.changes.entry(machine.to_owned()).or_default();
@@ -66,8 +72,10 @@ impl Position {
 
     /// How many of the known changes this store lacks.
     pub(crate) fn lacks(&self, known: &Self) -> u64 {
-        let has = |machine: &str| if self.identity == known.identity { self.count_of(machine) } else { 0 };
-        known.changes.iter().fold(0, |sum, (machine, count)| sum.saturating_add(count.saturating_sub(has(machine))))
+        known
+            .changes
+            .iter()
+            .fold(0, |sum, (machine, count)| sum.saturating_add(count.saturating_sub(self.count_of(machine))))
     }
 
     /// Adds the changes of another position of the same store.
@@ -75,6 +83,11 @@ impl Position {
         for (machine, count) in &other.changes {
             self.changes.insert(machine.clone(), self.count_of(machine).max(*count));
         }
+    }
+
+    /// [`Self::mismatch`] for a store that may have no position.
+    pub(crate) fn mismatch_of(found: Option<&Self>, known: &Self) -> Option<Mismatch> {
+        found.map_or(known.has_history().then_some(Mismatch::Other), |found| found.mismatch(known))
     }
 
     /// Why a machine that knows a position must not write into this store. It can leave a store that never had a change.
@@ -87,7 +100,7 @@ impl Position {
         } else if self.identity == known.identity || known.supersedes(self) {
             Some(Mismatch::Replaced)
         } else {
-            (!known.changes.is_empty()).then_some(Mismatch::Other)
+            known.has_history().then_some(Mismatch::Other)
         }
     }
 }

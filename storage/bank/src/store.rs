@@ -82,15 +82,21 @@ impl Session {
         let tables = Vec::from_iter(names.map(|name| format!("to_regclass('{name}')")));
         let keys = format!("pg_index WHERE indisprimary AND indrelid IN ({})", tables.join(","));
         if self.count(&keys, values![])? < tables.len() as u64 {
-            let advice = "wait until the restore has ended, or repeat it into an empty schema";
-            return Err(Error(format!("the database lacks some of the store's tables or primary keys: {advice}")));
+            let advice = "wait until the restore has ended, or repeat it into an empty schema, without --no-owner";
+            return Err(Error(format!(
+                "some of the store's tables or primary keys are missing, or the role may not use them: {advice}"
+            )));
         }
         Ok(())
     }
 }
 
-fn connect(Postgres { server, schema }: &Postgres) -> Result<Session, Error> {
-    let connected = runtime()?.block_on(server.connect(CONNECT_PATIENCE));
+/// Connects to the first host that works, or to one by its place in the list.
+fn connect(Postgres { server, schema }: &Postgres, host: Option<usize>) -> Result<Session, Error> {
+    let connected = match host {
+        Some(host) => runtime()?.block_on(server.connect_to(host, CONNECT_PATIENCE)),
+        None => runtime()?.block_on(server.connect(CONNECT_PATIENCE)),
+    };
     let (client, _driver) = connected.map_err(|error| Error(error.to_string()))?;
     let session = Session::new(Connection::Postgres { client, _driver });
     session.script(&format!("SET search_path = {schema}; {POSTGRES_SETTINGS}"))?;
@@ -183,11 +189,26 @@ impl Store {
         match &self.location {
             Location::Embedded(data) => self.open(data).map_err(|error| in_file(data, error)),
             Location::ReadOnly(data) => self.open_read_only(data).map_err(|error| in_file(data, error)),
-            Location::Postgres(own) => {
-                let session = connect(own).and_then(|session| self.prepare(session));
-                session.inspect_err(|error| *lock(&self.failure) = Some((Instant::now(), error.clone())))
-            }
+            Location::Postgres(own) => self
+                .connect_to_current(own)
+                .inspect_err(|error| *lock(&self.failure) = Some((Instant::now(), error.clone()))),
         }
+    }
+
+    /// A former primary can come back after a failover and take writes, so a host with the current store is preferred.
+    fn connect_to_current(&self, own: &Postgres) -> Result<Session, Error> {
+        let known = self.memory.recall()?.filter(|_| own.server.host_count() > 1);
+        let first = self.prepare(connect(own, None)?);
+        let Some(known) = known else { return first };
+        let is_current = |session: &Session| {
+            session.position().is_ok_and(|found| Position::mismatch_of(found.as_ref(), &known.position).is_none())
+        };
+        if first.as_ref().is_ok_and(is_current) {
+            return first;
+        }
+        let mut others =
+            (0..own.server.host_count()).filter_map(|host| self.prepare(connect(own, Some(host)).ok()?).ok());
+        others.find(is_current).map_or(first, Ok)
     }
 
     fn open(&self, data: &Path) -> Result<Session, Error> {
@@ -213,7 +234,7 @@ impl Store {
 
     /// A transaction in a database that may be empty, or not the bank's.
     pub(crate) fn begin_unchecked(&self) -> Result<Session, Error> {
-        let session = if let Location::Postgres(own) = &self.location { connect(own) } else { self.session() }?;
+        let session = if let Location::Postgres(own) = &self.location { connect(own, None) } else { self.session() }?;
         self.begin(&session)?;
         Ok(session)
     }

@@ -10,9 +10,15 @@ use crate::session::{Error, Session};
 use crate::store::{ACCEPT, Store, lock};
 use serde::{Deserialize, Serialize};
 use std::path::PathBuf;
+use std::time::{Duration, Instant};
 
 /// Release 0.4.0 counted no changes, so all its records count as one change under this name.
 const EARLIER_RELEASE: &str = "0.4.0";
+
+/// How long the other machines get to notice a restore, before `accept` believes that they use another database.
+const NOTICE_PATIENCE: Duration = Duration::from_secs(8);
+const USED_ELSEWHERE: &str = "another machine of the bank is using a database that has the changes which this one lacks: correct \
+    `bank_database` here; to go on with this database instead, first give it to all machines";
 
 /// What a machine tells the bank's other machines about the store.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -45,12 +51,7 @@ impl Store {
         let known = self.memory.recall()?.map(|known| known.position);
         session.check_complete()?;
         let found = session.position()?;
-        let mismatch = match (&found, &known) {
-            (Some(found), Some(known)) => found.mismatch(known),
-            (None, Some(known)) => (!known.changes.is_empty()).then_some(Mismatch::Other),
-            (_, None) => None,
-        };
-        if let Some(mismatch) = mismatch {
+        if let Some(mismatch) = known.as_ref().and_then(|known| Position::mismatch_of(found.as_ref(), known)) {
             return Ok(Err(describe(mismatch)));
         }
         let is_rival = |other: &Position| {
@@ -81,20 +82,19 @@ impl Store {
 
     /// Counts the changes that a transaction has noted, commits it, and remembers the new position.
     pub(crate) fn commit_at(&self, session: &Session, mut position: Position) -> Result<(), Error> {
-        let (descriptions, mut changes) = (session.take_changes(), Vec::new());
-        if !descriptions.is_empty() {
-            let machine = match self.memory.recall()? {
-                Some(known) => known.machine,
-                None => self.memory.learn(&Position::new()?)?.machine,
-            };
-            changes.extend(descriptions.into_iter().map(|text| (position.advance(&machine), text)));
-            session.set_position(&position)?;
+        let descriptions = session.take_changes();
+        if descriptions.is_empty() {
+            return session.script("COMMIT");
         }
+        let machine = match self.memory.recall()? {
+            Some(known) => known.machine,
+            None => self.memory.learn(&Position::new()?)?.machine,
+        };
+        let changes = Vec::from_iter(descriptions.into_iter().map(|text| (position.advance(&machine), text)));
+        session.set_position(&position)?;
         session.script("COMMIT")?;
-        if !changes.is_empty() {
-            self.memory.learn(&position)?;
-            self.memory.log(&changes);
-        }
+        self.memory.learn(&position)?;
+        self.memory.log(&machine, &changes);
         Ok(())
     }
 
@@ -103,7 +103,7 @@ impl Store {
         if self.is_shared() {
             return self.read(|session| Ok(self.inspect(session)?.err()));
         }
-        Ok(self.memory.recall()?.filter(|known| !known.position.changes.is_empty()).map(|_| {
+        Ok(self.memory.recall()?.filter(|known| known.position.has_history()).map(|_| {
             format!(
                 "this machine has kept the bank's records in PostgreSQL, but `bank_database` is not set: set it again and \
                  restart; to go on without those records, run {ACCEPT}"
@@ -118,7 +118,7 @@ impl Store {
 
     /// Takes the claims of all connected machines of the bank.
     pub fn hear(&self, mut claims: Vec<Claim>) -> Result<(), Error> {
-        claims.retain(|claim| !claim.position.changes.is_empty() || claim.position.accepted > 0);
+        claims.retain(|claim| claim.position.has_history());
         for claim in &claims {
             self.memory.learn(&claim.position)?;
         }
@@ -127,21 +127,37 @@ impl Store {
         Ok(())
     }
 
+    /// Records, while this machine cannot use its database, which stores work for its neighbours.
+    pub fn save_claims(&self) {
+        let positions = lock(&self.in_use_elsewhere).clone();
+        self.memory.save_elsewhere(&positions);
+    }
+
     /// Makes the database as it is the bank's store, for all machines. Returns what it lacks, or none if this machine had no
     /// doubt. A dry run changes nothing.
     pub fn accept(&self, is_dry_run: bool) -> Result<Option<Missing>, Error> {
-        let Some(known) = self.memory.recall()? else { return self.doubt().map(|_| None) };
+        let doubt = self.doubt();
+        let Some(known) = self.memory.recall()?.filter(|_| !matches!(doubt, Ok(None))) else {
+            return doubt.map(|_| None);
+        };
         if !self.is_shared() {
-            let missing = self.memory.missing(&known, None);
+            let missing = self.memory.missing(&known.position, None);
             return if is_dry_run { Ok(()) } else { self.memory.forget() }.map(|()| Some(missing));
         }
-        let session = self.begin_unchecked()?;
-        let is_empty = self.is_empty(&session)?;
-        if !is_empty && self.inspect(self.checked(&session)?)?.is_ok() {
-            return Ok(None);
-        }
-        let found = if is_empty { None } else { session.position()? };
-        let missing = self.memory.missing(&known, found.as_ref());
+        let deadline = Instant::now() + NOTICE_PATIENCE;
+        let (session, is_empty, found) = loop {
+            let session = self.begin_unchecked()?;
+            let is_empty = self.is_empty(&session)?;
+            let found = if is_empty { None } else { self.checked(&session)?.position()? };
+            if self.memory.elsewhere().iter().all(|other| Position::mismatch_of(found.as_ref(), other).is_none()) {
+                break (session, is_empty, found);
+            } else if Instant::now() >= deadline {
+                return Err(Error(USED_ELSEWHERE.to_owned()));
+            }
+            drop(session);
+            std::thread::sleep(Duration::from_millis(500));
+        };
+        let missing = self.memory.missing(&known.position, found.as_ref());
         if is_dry_run {
             return Ok(Some(missing));
         }
@@ -153,8 +169,6 @@ impl Store {
         if position.identity != known.position.identity {
             position.replaces = known.position.identity;
         }
-        // So that no machine takes a store with records for one that it can leave.
-        position.advance("accepted");
         session.set_position(&position)?;
         session.script("COMMIT")?;
         self.memory.learn(&position)?;

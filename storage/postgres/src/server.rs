@@ -183,10 +183,28 @@ impl Server {
     /// Connects to the first host that works. Each address gets `connect_timeout`, or else `patience`. As in libpq, a server
     /// that refuses the credentials ends the search.
     pub async fn connect(&self, patience: Duration) -> Result<(tokio_postgres::Client, Driver), Error> {
+        self.connect_among(self.hosts.clone(), patience).await
+    }
+
+    /// How many hosts the settings name.
+    pub fn host_count(&self) -> usize {
+        self.hosts.len()
+    }
+
+    /// Connects to one of them, by its place in the list.
+    pub async fn connect_to(&self, host: usize, patience: Duration) -> Result<(tokio_postgres::Client, Driver), Error> {
+        self.connect_among(self.hosts.get(host).into_iter().cloned().collect(), patience).await
+    }
+
+    async fn connect_among(
+        &self,
+        all: Vec<tokio_postgres::Config>,
+        patience: Duration,
+    ) -> Result<(tokio_postgres::Client, Driver), Error> {
         let connector = self.tls.connector()?;
         let password = self.password_file.as_deref().map(read_text).transpose()?;
         let mut reasons = Vec::new();
-        'hosts: for mut host in hosts::in_order(self.hosts.clone()) {
+        'hosts: for mut host in hosts::in_order(all) {
             let patience = host.get_connect_timeout().copied().unwrap_or(patience);
             if let Some(password) = &password {
                 host.password(password);

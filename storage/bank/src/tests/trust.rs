@@ -27,7 +27,7 @@ fn check_refuses(store: &Store, expected: &str) {
 }
 
 fn listed(missing: Option<Missing>) -> (u64, Vec<String>) {
-    let Missing { count, own } = missing.unwrap();
+    let Missing { count, own, .. } = missing.unwrap();
     (count, own.iter().map(|line| line.rsplit(' ').next().unwrap().to_owned()).collect())
 }
 
@@ -49,7 +49,7 @@ pub(super) fn check(database: &Database) {
     // An older copy is noticed after a restart, and by a new machine that hears of it. One acceptance serves all.
     record(&first, "one").and_then(|()| record(&second, "two")).unwrap();
     assert_eq!(first.doubt().unwrap(), None);
-    administer(&first, restore);
+    administer(&first, &format!("CREATE TABLE newer AS SELECT * FROM settings; {restore}"));
     let (first, new) = (machine("first", 100), machine("new", 100));
     check_refuses(&first, "lacks 2 of the bank's changes");
     assert_eq!(first.read(|session| session.setting("kept")).unwrap(), "recorded");
@@ -60,6 +60,18 @@ pub(super) fn check(database: &Database) {
     first.accept(false).unwrap();
     [&first, &second, &new].into_iter().for_each(|store| record(store, "after").unwrap());
     assert!(std::fs::read_to_string(second.missing_list().unwrap()).unwrap().ends_with("two\n"));
+
+    // The newer dump turns up after all. It lacks the changes since the acceptance, although it has as many.
+    administer(&first, "DELETE FROM settings; INSERT INTO settings SELECT * FROM newer");
+    check_refuses(&second, "from before an operator accepted");
+    assert_eq!(listed(new.accept(false).unwrap()), (3, vec!["after".to_owned()]));
+    record(&first, "after").unwrap();
+
+    // A machine that was given an empty database cannot take the bank off a store that works.
+    let misled = machine("new", 102);
+    tell(&first, &misled);
+    misled.save_claims();
+    assert!(misled.accept(false).unwrap_err().0.contains("another machine of the bank is using"));
 
     // A machine with a database of its own stops both, until it has the right one.
     let stray = machine("stray", 101);
@@ -78,7 +90,7 @@ pub(super) fn check(database: &Database) {
     let (first, second) = (machine("first", 100), machine("second", 100));
     check_refuses(&first, "the database is empty");
     assert!(first.is_empty(&first.begin_unchecked().unwrap()).unwrap());
-    assert_eq!(listed(first.accept(false).unwrap()).1, ["kept", "after", "joined"]);
+    assert_eq!(listed(first.accept(false).unwrap()).1, ["kept", "one", "after", "joined"]);
     record(&second, "again").unwrap();
 
     // A store of release 0.4.0 gets its identity without a step, and a dump from before that is noticed.
