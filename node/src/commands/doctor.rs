@@ -352,7 +352,8 @@ fn link(config: &Config, code: &str, is_connected: Option<bool>) -> Finding {
         }
         (_, Some(Err(reason))) => (Verdict::Failed, format!("{reason}; check that its node runs, and the firewalls")),
         (None, None) => (Verdict::Warning, "`peers` has no address for it, so it must connect to this node".to_owned()),
-        (Some(false), None) => (Verdict::Failed, "not connected, and `peers` has no address for it".to_owned()),
+        (Some(false), None) => (Verdict::Failed, "not connected: check that its node runs, and the firewalls; `peers` has no address for it, so this node's log \
+             names the published one that it dials, if there is one".to_owned()),
     };
     Finding { check: format!("link to {code}"), result, detail }
 }

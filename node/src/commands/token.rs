@@ -168,7 +168,13 @@ fn revoke(config: &Config, name: &str) -> Result<(), RunError> {
     if found.is_empty() {
         return Err(said(format!("{}: no credential is named {name:?}; see `syndic-node token list`", own.display())));
     }
-    found.iter().try_for_each(|(path, credential)| revoke_in(config, path, credential))
+    found.iter().try_for_each(|(path, credential)| revoke_in(config, path, credential))?;
+    if found.iter().any(|(path, _)| **path == copy) {
+        eprintln!(
+            "note: if another machine has a credential {name} that was created without --all-machines, revoke that there"
+        );
+    }
+    Ok(())
 }
 
 fn revoke_in(config: &Config, path: &Path, credential: &Credential) -> Result<(), RunError> {

@@ -158,12 +158,12 @@ pub fn invite(config: &Config, options: &Invite) -> Result<(), RunError> {
             machines.flat_map(|(key, _, addresses)| addresses.iter().map(move |address| format!("{key}@{address}")));
         invitation.settings.insert("upstream".to_owned(), Vec::from_iter(upstream).join(","));
         invitation.replica_key = Some(hex::encode(key.seed()));
-        if !partners.is_empty() {
-            let change = format!("syndic-node configure replicas+={}", key.public());
-            next_steps.push(format!(
-                "so that it can follow the other machine of {code} too, run this there and reload it: {change}"
-            ));
-        }
+        let change = format!("syndic-node configure replicas+={}", key.public());
+        next_steps.push(if partners.is_empty() {
+            format!("the replica's key is {}, and it follows only this machine", key.public())
+        } else {
+            format!("so that it can follow the other machine of {code} too, run this there and reload it: {change}")
+        });
     } else if config.link_key().is_some() || !config.setting("key_wrap").is_empty() {
         return Err(said(
             "an invitation cannot rebuild a first machine, or carry a wrapped node key: use `syndic-node init --standby`",
@@ -230,6 +230,9 @@ pub fn join(options: Join) -> Result<(), RunError> {
         observer: false,
         reveal_links,
     };
+    if init.dir.join("node.toml").exists() {
+        return Err(said(format!("{} already contains a node: choose another --dir", init.dir.display())));
+    }
     let needs_credentials = settings.contains_key("bank_database");
     let node_key = replica_key.is_none().then(|| init.dir.join(NODE_KEY));
     let machine =
