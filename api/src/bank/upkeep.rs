@@ -36,9 +36,7 @@ pub(crate) async fn run(api: Weak<Api>) {
             store.disconnect();
         }
         if store.is_shared() {
-            if result.is_err() {
-                store.save_claims();
-            }
+            store.save_claims(result.is_ok());
             let told = notes::tell(api, result.is_ok());
             result = result.and(told);
         }

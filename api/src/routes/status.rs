@@ -193,7 +193,12 @@ fn observer_reason(shared: &NodeContext, lacks_quorum: bool) -> String {
         _ if epoch.set.index_of(code).is_some() => explanation,
         _ => format!("{code} has no validator in epoch {}: {explanation}", epoch.set.epoch()),
     });
-    if lacks_quorum { format!("{reason}; but {WITHOUT_QUORUM}") } else { reason }
+    // The others no longer connect to such a node, so it cannot tell whether they have a quorum.
+    if lacks_quorum && !matches!(standing, Membership::Removed | Membership::Suspended) {
+        format!("{reason}; but {WITHOUT_QUORUM}")
+    } else {
+        reason
+    }
 }
 
 fn peers(

@@ -92,7 +92,8 @@ fn next_steps(arguments: &str, is_running: bool, role: Option<NodeRole>) -> Stri
     let when = match role {
         Some(NodeRole::Standby) => return format!("this machine is the standby; register its new key:\n{as_standby}"),
         _ if is_running => {
-            "the node keeps its current key; register the new key, which takes over after the next election:"
+            "the node keeps its current key; register the new key, which takes over after the next election \
+             (if the bank has a standby, add --validator):"
         }
         _ => "start the node and register the key once the node is synced; it will vote one or two epochs later:",
     };

@@ -166,7 +166,10 @@ fn revoke(config: &Config, name: &str) -> Result<(), RunError> {
         found.extend(stored?.map(|credential| (&copy, credential)));
     }
     if found.is_empty() {
-        return Err(said(format!("{}: no credential is named {name:?}; see `syndic-node token list`", own.display())));
+        return Err(said(format!(
+            "{}: no credential is named {name:?}; see `syndic-node token list`, also on the bank's other machines",
+            own.display()
+        )));
     }
     found.iter().try_for_each(|(path, credential)| revoke_in(config, path, credential))?;
     if found.iter().any(|(path, _)| **path == copy) {

@@ -23,10 +23,10 @@ const LOGS: [&str; 2] = ["changes.1.log", "changes.log"];
 /// The size of one part: about 200,000 changes.
 const LOG_BYTES_MAX: u64 = 16 * 1024 * 1024;
 const MISSING: &str = "missing.txt";
-/// The positions of the stores that work for connected machines, while this machine's does not.
-const ELSEWHERE: &str = "in-use-elsewhere.json";
+/// The positions of the stores that work for the running node and for its neighbours.
+const IN_USE: &str = "in-use.json";
 /// A running node renews that file well within this time.
-const ELSEWHERE_LIFETIME: Duration = Duration::from_secs(30);
+const IN_USE_LIFETIME: Duration = Duration::from_secs(30);
 
 pub(crate) fn now() -> u64 {
     SystemTime::UNIX_EPOCH.elapsed().map_or(0, |since| since.as_millis().try_into().unwrap_or(u64::MAX))
@@ -199,16 +199,16 @@ impl Memory {
         );
     }
 
-    /// Leaves the neighbours' positions for `accept-store`, which is another process.
-    pub(crate) fn save_elsewhere(&self, positions: &[Position]) {
-        let _ = self.lock().and_then(|_lock| fs::write(self.path(ELSEWHERE), serde_json::to_vec(positions)?));
+    /// Leaves the positions of the stores in use for `accept-store`, which is another process.
+    pub(crate) fn save_in_use(&self, positions: &[Position]) {
+        let _ = self.lock().and_then(|_lock| fs::write(self.path(IN_USE), serde_json::to_vec(positions)?));
     }
 
     /// Those positions, if the node has just saved them.
-    pub(crate) fn elsewhere(&self) -> Vec<Position> {
+    pub(crate) fn in_use(&self) -> Vec<Position> {
         let read = self.lock().and_then(|_lock| {
-            let age = fs::metadata(self.path(ELSEWHERE))?.modified()?.elapsed().unwrap_or_default();
-            if age < ELSEWHERE_LIFETIME { fs::read(self.path(ELSEWHERE)) } else { Ok(Vec::new()) }
+            let age = fs::metadata(self.path(IN_USE))?.modified()?.elapsed().unwrap_or_default();
+            if age < IN_USE_LIFETIME { fs::read(self.path(IN_USE)) } else { Ok(Vec::new()) }
         });
         serde_json::from_slice(&read.unwrap_or_default()).unwrap_or_default()
     }

@@ -17,8 +17,9 @@ const EARLIER_RELEASE: &str = "0.4.0";
 
 /// How long the other machines get to notice a restore, before `accept` believes that they use another database.
 const NOTICE_PATIENCE: Duration = Duration::from_secs(8);
-const USED_ELSEWHERE: &str = "another machine of the bank is using a database that has the changes which this one lacks: correct \
-    `bank_database` here; to go on with this database instead, first give it to all machines";
+const USED_ELSEWHERE: &str = "this or another machine of the bank is using a database that has the changes which this one \
+    lacks, or was in the last 30 seconds: correct `bank_database` here; to go on with this database instead, first set it on \
+    all machines and restart them";
 
 /// What a machine tells the bank's other machines about the store.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -127,10 +128,11 @@ impl Store {
         Ok(())
     }
 
-    /// Records, while this machine cannot use its database, which stores work for its neighbours.
-    pub fn save_claims(&self) {
-        let positions = lock(&self.in_use_elsewhere).clone();
-        self.memory.save_elsewhere(&positions);
+    /// Records which stores work for this machine and its neighbours, so that no command accepts another copy beside them.
+    pub fn save_claims(&self, is_in_use: bool) {
+        let mut positions = lock(&self.in_use_elsewhere).clone();
+        positions.extend(self.memory.recall().ok().flatten().filter(|_| is_in_use).map(|known| known.position));
+        self.memory.save_in_use(&positions);
     }
 
     /// Makes the database as it is the bank's store, for all machines. Returns what it lacks, or none if this machine had no
@@ -149,7 +151,7 @@ impl Store {
             let session = self.begin_unchecked()?;
             let is_empty = self.is_empty(&session)?;
             let found = if is_empty { None } else { self.checked(&session)?.position()? };
-            if self.memory.elsewhere().iter().all(|other| Position::mismatch_of(found.as_ref(), other).is_none()) {
+            if self.memory.in_use().iter().all(|other| Position::mismatch_of(found.as_ref(), other).is_none()) {
                 break (session, is_empty, found);
             } else if Instant::now() >= deadline {
                 return Err(Error(USED_ELSEWHERE.to_owned()));

@@ -7,8 +7,9 @@ use crate::programs::until;
 use crate::report::Outcome;
 use crate::world::get_json;
 use serde_json::{Value, json};
+use std::time::Duration;
 use syndic_tests::network::http::CLIENT;
-use syndic_tests::network::time::block_on;
+use syndic_tests::network::time::{block_on, sleep};
 
 impl Consortium {
     pub(crate) fn restore_bank_store(&self) -> Outcome {
@@ -46,6 +47,8 @@ impl Consortium {
         await_warnings(true)?;
         check_record(&lost, false, true)?;
 
+        // The machines tell each other that none of them uses the store.
+        sleep(Duration::from_secs(3));
         let listed = writer.maintain(&["accept-store"]).done().out;
         if !listed.contains(&lost) || listed.contains(&kept) {
             return Err(format!("the list of missing changes is wrong: {listed}"));
