@@ -106,7 +106,7 @@ impl Doors {
     }
 }
 
-async fn open(router: &Router, path: &str, headers: &[(&str, &str)], body: Option<&Value>) -> Response {
+pub(super) async fn open(router: &Router, path: &str, headers: &[(&str, &str)], body: Option<&Value>) -> Response {
     let mut request = Request::builder().method(if body.is_some() { "POST" } else { "GET" }).uri(path);
     for (name, value) in [("host", "bank.example"), ("content-type", "application/json")].iter().chain(headers) {
         request = match *name {

@@ -116,6 +116,12 @@ async fn a_node_opens_a_credit_only_for_its_own_bank_s_account_and_only_within_t
     assert_eq!(ask(&doors.public, "", &format!("/v1/bookings?account={firm}"), None).await.0, 401);
     let without_keys: Value = doors.world.get(&format!("/v1/bookings?account={firm}")).await;
     assert!(without_keys["bookings"][0].get("unsealed").is_none());
+    let token = doors.token(Role::Reader, "AA", |credential| "older".clone_into(&mut credential.name));
+    let (path, as_release_020) =
+        (format!("/v1/bookings?account={firm}"), [("authorization", token.as_str()), ("accept", "*/*")]);
+    let answer = crate::tests::world::access::open(&doors.api, &path, &as_release_020, None).await.into_body();
+    let page: Value = serde_json::from_slice(&axum::body::to_bytes(answer, usize::MAX).await.unwrap()).unwrap();
+    assert!(page["bookings"][0]["payment"] == paid && page["bookings"][0].get("unsealed").is_none(), "{page}");
 
     // AA's key opens this one too, but the payee is another bank's customer.
     let other = AccountId { number: 2.into(), ..settlement_account("BB") };
