@@ -42,6 +42,7 @@ pub struct Machine {
     /// With --standby or --replica: copy the bank store's settings from the validator's node.toml. A standby also gets
     /// its peers and replicas.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["operator_keys", "observer"])]
+    #[arg(hide_short_help = true)]
     settings_from: Option<PathBuf>,
     /// Comma-separated addresses at which the other members reach this machine. The node publishes them.
     #[arg(long, value_name = "HOST:PORT", conflicts_with = "replica")]
