@@ -183,7 +183,10 @@ impl Client {
         let first = nodes.first().ok_or_else(|| ClientError::Address { url: String::new() })?;
         // Release 0.2.0 sends no user agent, which is how a node recognises that release's requests for a statement.
         let agent = concat!("syndic-client/", env!("CARGO_PKG_VERSION"));
+        // It also sends `Accept: */*`, for which a node leaves out the sealed lines that it opens.
+        let accept = [(reqwest::header::ACCEPT, reqwest::header::HeaderValue::from_static("application/json, */*"))];
         let mut http = reqwest::Client::builder().user_agent(agent).connect_timeout(CONNECT_TIMEOUT).no_proxy();
+        http = http.default_headers(accept.into_iter().collect());
         if !nodes.iter().any(|node| node.starts_with("https://")) {
             // The system may have no CA certificates, and reading them takes time.
             http = http.tls_certs_only([]);

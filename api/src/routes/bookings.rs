@@ -42,22 +42,25 @@ pub(crate) async fn list_bookings(
         false => Reader::Current,
     };
     let mut page = bookings::list_unsealed_bookings(api.service.clone(), caller, query, reader).await?;
-    if is_client_of_020(&headers) {
+    if accepts_anything(&headers) {
         page.bookings.iter_mut().for_each(|booking| booking.unsealed = None);
     }
     Ok(Json(page))
 }
 
-/// Whether a request has the headers of the Rust client of release 0.2.0, which refuses a booking with an unknown field.
-fn is_client_of_020(headers: &HeaderMap) -> bool {
-    !headers.contains_key(header::USER_AGENT) && headers.get(header::ACCEPT).is_some_and(|accepted| accepted == "*/*")
+/// Whether a request has the `Accept` header of the Rust client of release 0.2.0, which refuses a booking with an unknown field.
+fn accepts_anything(headers: &HeaderMap) -> bool {
+    headers.get(header::ACCEPT).is_some_and(|accepted| accepted == "*/*")
 }
 
 /// Whether this is exactly the request of `syndic statement` of release 0.2.0, whose verifier accepts the credit of a conversion
 /// only if it names the provider. Every other request gets the originator, also from that release: its `syndic return` pays the
 /// counterparty.
 fn is_released_statement(headers: &HeaderMap, query: &BookingsQuery) -> bool {
-    is_client_of_020(headers) && query.newest_first.is_none() && is_statement_query(query)
+    !headers.contains_key(header::USER_AGENT)
+        && accepts_anything(headers)
+        && query.newest_first.is_none()
+        && is_statement_query(query)
 }
 
 /// Whether this is the query of `syndic statement` up to release 0.4.0. Later releases ask for pages of another size.

@@ -262,7 +262,8 @@ export class Transport {
 
   private async send(node: string, call: Call, signal: AbortSignal): Promise<Response> {
     const { body } = call;
-    const headers: Record<string, string> = {};
+    // For the default, a node leaves out the sealed lines that it opens.
+    const headers: Record<string, string> = { Accept: 'application/json, */*' };
     const authorization = await this.authorization(node, call, signal);
     if (authorization) headers['Authorization'] = authorization;
     if (body) headers['Content-Type'] = typeof body === 'string' ? 'application/json' : 'application/octet-stream';

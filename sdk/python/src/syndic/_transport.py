@@ -112,7 +112,7 @@ class Transport:
 
     async def _headers(self, node: Node, path: str, body: object) -> dict[str, str]:
         # A compressed body could not be bounded before it is in memory.
-        headers = {"Accept": "*/*", "Accept-Encoding": "identity", "User-Agent": "syndic-python"}
+        headers = {"Accept": "application/json, */*", "Accept-Encoding": "identity", "User-Agent": "syndic-python"}
         if (source := self._token) is not None:
             token = (source if isinstance(source, str) else await self.io.offload(partial(source, node.url))).strip()
             if not (token.isascii() and token.isprintable()):

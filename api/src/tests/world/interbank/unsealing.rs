@@ -117,11 +117,14 @@ async fn a_node_opens_a_credit_only_for_its_own_bank_s_account_and_only_within_t
     let without_keys: Value = doors.world.get(&format!("/v1/bookings?account={firm}")).await;
     assert!(without_keys["bookings"][0].get("unsealed").is_none());
     let token = doors.token(Role::Reader, "AA", |credential| "older".clone_into(&mut credential.name));
-    let (path, as_release_020) =
-        (format!("/v1/bookings?account={firm}"), [("authorization", token.as_str()), ("accept", "*/*")]);
-    let answer = crate::tests::world::access::open(&doors.api, &path, &as_release_020, None).await.into_body();
-    let page: Value = serde_json::from_slice(&axum::body::to_bytes(answer, usize::MAX).await.unwrap()).unwrap();
-    assert!(page["bookings"][0]["payment"] == paid && page["bookings"][0].get("unsealed").is_none(), "{page}");
+    let path = format!("/v1/bookings?account={firm}");
+    for (accept, is_opened) in [("*/*", false), ("application/json, */*", true)] {
+        let headers = [("authorization", token.as_str()), ("accept", accept), ("user-agent", "a proxy")];
+        let answer = crate::tests::world::access::open(&doors.api, &path, &headers, None).await.into_body();
+        let page: Value = serde_json::from_slice(&axum::body::to_bytes(answer, usize::MAX).await.unwrap()).unwrap();
+        assert_eq!(page["bookings"][0]["payment"], paid);
+        assert_eq!(page["bookings"][0].get("unsealed").is_some(), is_opened, "{page}");
+    }
 
     // AA's key opens this one too, but the payee is another bank's customer.
     let other = AccountId { number: 2.into(), ..settlement_account("BB") };
