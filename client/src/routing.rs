@@ -10,6 +10,7 @@ use crate::interbank::{Line, LineKind, Party, Uetr, clean_text};
 use futures::future::try_join_all;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use syndic_api_schema::duplicates::matching::blinded::{BLINDED_DIGITS, BLINDED_ID};
 use syndic_api_schema::families::direct::views;
 use syndic_api_schema::location::{AccountLocation, LOCATION, PayeeRoute};
 use syndic_api_schema::mirror::Read;
@@ -29,22 +30,14 @@ use syndic_types::numbers::Amount;
 use syndic_types::protocol::ProtocolConfig;
 use syndic_types::signature::Signature;
 
+pub use syndic_api_schema::duplicates::matching::blinded::is_blinded;
+
 /// How long a deposit stays open, in milliseconds: longer than a review by the payee's bank.
 const DEPOSIT_LASTS: u64 = 6 * DAY;
 /// The same if it pays a request, for which a till waits.
 const REQUEST_LASTS: u64 = 2 * 60 * 1000;
 /// How many payees are looked up at once.
 const LOOKUPS_AT_ONCE: usize = 32;
-/// How a blinded id begins.
-const BLINDED_ID: &str = "sealed-";
-/// How many hexadecimal digits follow that.
-const BLINDED_DIGITS: usize = 24;
-
-/// Whether an order id or an end-to-end id is blinded, or was derived from such an id because that was taken.
-pub fn is_blinded(id: &str) -> bool {
-    let is_hash = |rest: &str| rest.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'+');
-    id.strip_prefix(BLINDED_ID).is_some_and(|rest| rest.len() >= BLINDED_DIGITS && is_hash(rest))
-}
 
 /// Why a payment cannot be made as it was asked for.
 #[derive(Debug, thiserror::Error)]

@@ -4,6 +4,7 @@
 //! - an existing payment stands for one row, so equal rows are counted and not merged;
 //! - pairs are made from the strongest evidence to the weakest.
 
+pub mod blinded;
 mod copies;
 mod dates;
 mod declared;
@@ -92,6 +93,7 @@ pub fn check(request: &PaymentChecksRequest, evidence: &Evidence) -> Vec<Payment
     if !request.recorded_only {
         matcher.find_resemblances();
     }
+    matcher.find_blinded_payments();
     let claims: Vec<_> = matcher.rows.iter().map(|row| (row.identity, row.needs_free_order)).collect();
     let mut checks = matcher.finish(&evidence.decisions);
     for (check, row) in checks.iter_mut().zip(&terms).filter(|(check, _)| check.status == Status::Resembles) {

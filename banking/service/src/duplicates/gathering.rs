@@ -15,6 +15,7 @@ use crate::failure::Failure;
 use crate::statuses::outstanding::Filter;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use syndic_api_schema::duplicates::decisions::{self, Decision, KeyText};
+use syndic_api_schema::duplicates::matching::blinded::{has_only_plain_key, is_blinded};
 use syndic_api_schema::duplicates::matching::{self, Evidence};
 use syndic_api_schema::duplicates::{
     ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason, PaymentCheckStatus,
@@ -83,6 +84,7 @@ impl Service {
         found.read_identities()?;
         found.read_unpaid()?;
         if request.recorded_only {
+            found.read_blinded_orders()?;
             found.open.retain(|(place, _)| found.decisions.contains_key(place));
         }
         if !request.recorded_only {
@@ -264,6 +266,17 @@ impl<'a> Gathering<'a> {
                 others.contains(&paid.details.counterparty) || ids.contains(&id_prefix(paid.order.id.as_str()))
             };
             self.read_orders(owner, run_prefix(owner, is_collection, run), usize::MAX, &is_wanted)?;
+        }
+        Ok(())
+    }
+
+    /// Reads the orders with blinded ids in the open rows' runs.
+    fn read_blinded_orders(&mut self) -> Result<(), Failure> {
+        for ((owner, _, run), rows) in self.open_runs() {
+            if rows.into_iter().any(has_only_plain_key) {
+                let is_wanted = |paid: &Paid| is_blinded(paid.order.id.as_str());
+                self.read_orders(owner, run_prefix(owner, false, run), usize::MAX, &is_wanted)?;
+            }
         }
         Ok(())
     }

@@ -4,7 +4,9 @@
 use serde_json::json;
 use std::time::Duration;
 use syndic_client::api::instruction::InstructionFields;
+use syndic_client::signer::Signer;
 use syndic_client::submission::{fresh_reference, valid_for};
+use syndic_client::tasks::{Call, PayOut, PayoutLine, TaskOutcome};
 use syndic_client::test_network::TestNetwork;
 use syndic_tests::network::processes::{Said, programs};
 use syndic_tests::network::shell::Shell;
@@ -171,6 +173,26 @@ async fn a_sealed_invoice_is_not_paid_again_under_another_secret() {
     assert_eq!(pay("the-first-long-secret").json()["code"], "identity_paid");
     assert_eq!(pay("another-long-secret").json()["code"], "identity_secret_differs");
     declared_ids_are_blinded_and_earlier_payments_are_still_found(&bank);
+    a_list_without_the_secret_does_not_repeat_a_blinded_row(&bank).await;
+}
+
+async fn a_list_without_the_secret_does_not_repeat_a_blinded_row(bank: &Bank) {
+    let (client, bob) = (bank.network.client(), bank.network.account("bob").unwrap());
+    let outcome = async |run: &str, amount: &str| {
+        let lines = [PayoutLine::new("Salary Erika", account(112), amount)];
+        let signers: [&dyn Signer; 1] = [&bob.key];
+        let call = Call::new(run, &signers).timeout(Duration::from_secs(2));
+        client.pay_out(PayOut::new(bob.account, "DEM".parse().unwrap(), &lines), call).await.unwrap().outcome
+    };
+    assert_eq!(outcome("jan", "12.00").await, TaskOutcome::KeyConflict);
+    assert_eq!(outcome("jan", "13.00").await, TaskOutcome::Pending);
+    assert_eq!(outcome("feb", "12.00").await, TaskOutcome::Pending);
+
+    // This is how `pay-file` of release 0.4.0 asks.
+    let row = json!({"payer": bob.account.to_string(), "payee": account(9000).to_string(), "asset": "DEM", "amount": "1200",
+        "run": "jan", "order": "INV-12", "end_to_end_id": "INV-12"});
+    let request = serde_json::from_value(json!({"payments": [row], "file": true})).unwrap();
+    assert_eq!(json!(client.check_payments(&request).await.unwrap().checks[0].status), "resembles");
 }
 
 fn declared_ids_are_blinded_and_earlier_payments_are_still_found(bank: &Bank) {
