@@ -6,6 +6,7 @@ use crate::submission::acting::{Signed, SigningArguments, act, act_signed, with_
 use clap::Args;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::failure::{Failure, parse};
+use syndic_back_office::sending::instructions_of;
 use syndic_client::api::families::idempotency::IdempotencyKeyText;
 use syndic_client::api::number::Whole;
 use syndic_client::api::tenders::{
@@ -13,8 +14,9 @@ use syndic_client::api::tenders::{
 };
 use syndic_client::api::text::{AccountText, PaymentText};
 use syndic_client::client::Client;
+use syndic_types::asset::AssetCode;
 use syndic_types::hash::{self, Context};
-use syndic_types::instruction::Instruction;
+use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::Amount;
 use syndic_types::signature::SecretKey;
 use syndic_types::voucher::SHOWN_MILLISECONDS_MAX;
@@ -36,26 +38,47 @@ pub(crate) struct Refund {
 pub(super) async fn pay(global: &GlobalArguments, client: &Client, book: &AssetBook, pay: &Pay) -> Result<(), Failure> {
     let request = id_of(&pay.request)?;
     let from = parse("--by", &pay.by)?;
-    let asked = client.checkout(&request.to_string()).await?;
-    if let Some(payer) = &asked.payer {
-        return Err(
-            Failure::usage(format!("this request has been paid by {payer}")).hint("see `syndic request outcome`")
-        );
-    }
     let mut query = PaymentPlanQuery::new(AccountText(from), PaymentText(request));
     query.vouchers = Some(pay.voucher.join(","));
-    let plan: PaymentPlan = client.fetch(PAYMENT_PLAN, &query).await?;
+    // The request is read second, because an earlier attempt that pays it meanwhile makes the plan fail.
+    let plan = client.fetch::<PaymentPlan>(PAYMENT_PLAN, &query).await;
+    let asked = client.checkout(&request.to_string()).await?;
     let signing = with_reference(client, &pay.signing).await?;
     let mut keys = signing.keys()?;
     // The codes follow from the reference, so that a repeated command is the same transaction.
     let secret = signing.secret(&keys)?;
+    let code_key = |number: u8| {
+        SecretKey::from_seed(hash::hash_of(Context::Name, &("redemption code", secret, number)).as_bytes())
+    };
+    if let Some(payer) = &asked.payer {
+        let mut first = match &asked.payment {
+            Some(payment) => instructions_of(client, parse::<PaymentId>("payment", payment)?.transaction).await?,
+            None => Vec::new(),
+        };
+        first.retain(|each| !matches!(each, Instruction::Idempotency(_)));
+        let shown = Vec::from_iter(first.iter().filter_map(|each| match each {
+            Instruction::VoucherShow { from: holder, asset, code, .. } if *holder == from => Some((asset, *code)),
+            _ => None,
+        }));
+        let is_own = |(number, (asset, code)): (u8, &(&AssetCode, _))| {
+            code_key(number).public() == *code && pay.voucher.iter().any(|named| named.parse().ok() == Some(**asset))
+        };
+        if shown.is_empty() || !(0_u8..).zip(&shown).all(is_own) {
+            let failure = Failure::usage(format!("this request has been paid by {payer}"));
+            return Err(failure.hint("see `syndic request outcome`"));
+        }
+        keys.extend((0_u8..).take(shown.len()).map(|number| code_key(number).into()));
+        let signed = Signed { signing: &signing, keys, secret: None };
+        return act_signed(global, client, &signed, &book.paying_in(&asked.asset), first).await.map(drop);
+    }
+    let plan = plan?;
     let until =
         signing.begun().saturating_add(signing.valid_for.saturating_mul(1000).min(SHOWN_MILLISECONDS_MAX - 60_000));
     let by = parse("payee", &asked.to)?;
     let spend = Amount::new(asked.amount.unwrap_or_default().0);
     let mut instructions = Vec::new();
     for (number, part) in (0_u8..).zip(&plan.parts) {
-        let key = SecretKey::from_seed(hash::hash_of(Context::Name, &("redemption code", secret, number)).as_bytes());
+        let key = code_key(number);
         let code = key.public();
         instructions.push(Instruction::VoucherShow {
             from,

@@ -73,7 +73,9 @@ fn a_checkout_is_paid_with_a_voucher_a_card_and_money_and_refunded_to_each() {
     office.refused(&pay(&ask("")), "accepts only money");
     let request = ask("--accept-vouchers");
     assert_eq!(office.json(&format!("syndic request show {request} --json"))["status"], "open");
-    office.run(&pay(&request)).done();
+    let once = format!("{} --idempotency-key $EMPLOYER/cake --json", pay(&request));
+    assert_eq!(text(&office.json(&once), "transaction"), text(&office.json(&once), "transaction"));
+    office.refused(&pay(&request), "has been paid by");
     let held = || ["EUR", "CARD", "TEA"].map(|asset| balance(&office, asset)).join(" ");
     assert_eq!(held(), "98700 0 0");
     let totals = || report(&office, "")["totals"][0].clone();
