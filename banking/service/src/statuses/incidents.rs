@@ -2,6 +2,7 @@
 
 use crate::Service;
 use crate::access::caller::Scope;
+use crate::duplicates::order_keys::UsedKey;
 use crate::failure::Failure;
 use crate::history::bookings::Posted;
 use syndic_api_schema::instruction::explain;
@@ -11,12 +12,15 @@ use syndic_api_schema::payment_status::{PaymentStatus, TrackedPayment};
 use syndic_api_schema::text::AccountText;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::families::payment_order::{Paid, remittance_digest};
 use syndic_types::families::payment_return::{Action, Original};
 use syndic_types::families::{direct, mandate, payment_return, payout, standing_order};
+use syndic_types::identity::Identity;
 use syndic_types::instruction::{Instruction, PaymentId, TransferAmount};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::payment_record::{Payment, PaymentKind, PaymentRecordId, References};
 use syndic_types::receipt::{Event, EventKind, Outcome};
+use syndic_types::used_keys;
 
 /// The code of a payment that was refused because of another instruction of its transaction.
 const TRANSACTION_REFUSED: &str = "transaction_refused";
@@ -238,8 +242,12 @@ impl Service {
                 continue;
             }
             // The claim of an identity stands for the only payment of its transaction.
-            let is_cause = refusal.reason.code() == "identity_paid"
-                || payment.instruction().is_some_and(|id| id.instruction == refusal.instruction);
+            let is_identity_paid = refusal.reason.code() == "identity_paid";
+            if is_identity_paid && self.was_paid_alike(sender, &payment, instructions)? {
+                continue;
+            }
+            let is_cause =
+                is_identity_paid || payment.instruction().is_some_and(|id| id.instruction == refusal.instruction);
             let (code, reason) = if is_cause {
                 let explained =
                     || explain(&refusal.reason, instructions.get(usize::from(refusal.instruction)), posted.state);
@@ -250,5 +258,24 @@ impl Service {
             found.push(TrackedPayment { reason_code: Some(code.to_owned()), reason: Some(reason), ..payment });
         }
         Ok(found)
+    }
+
+    /// Whether the payment that has a transaction's identity is this very payment, as when a command's retry overtakes it.
+    fn was_paid_alike(
+        &self,
+        sender: AccountId,
+        payment: &TrackedPayment,
+        instructions: &[Instruction],
+    ) -> Result<bool, Failure> {
+        let Some(identity) = Identity::of_transaction(sender, instructions) else { return Ok(false) };
+        let snapshot = self.shared.store.snapshot()?;
+        let stored = snapshot.get(&used_keys::paid(sender, identity.slot()))?;
+        let first = stored.and_then(|value| UsedKey::of(value, snapshot.head().timestamp)?.paid);
+        let other = if payment.creditor.is_some() { &payment.originator } else { &payment.beneficiary };
+        Ok(first.is_some_and(|Paid { details, .. }| {
+            other.as_ref().is_some_and(|other| other.0 == details.counterparty)
+                && (payment.asset.0, payment.amount.0) == (details.asset, details.amount.get())
+                && remittance_digest(payment.remittance.as_deref()) == details.remittance
+        }))
     }
 }

@@ -223,3 +223,19 @@ async fn posing_as_a_creditor_reveals_no_payment_between_two_other_accounts() {
         assert!(status == 200 && answer.contains("April") == is_shown, "{answer}");
     }
 }
+
+#[tokio::test]
+async fn an_invoice_that_is_refused_as_paid_is_listed_only_if_it_differs_from_the_payment() {
+    let mut genesis = genesis();
+    genesis.parameters.protocol = 6;
+    let world = World::of(genesis).await;
+    let key = "identity:e7a6086ee64e3d1992eccd1bb8528d90d059dc3000010000";
+    for amount in ["7", "7", "8"] {
+        let transfer = json!({"kind": "transfer", "from": name(1), "to": name(2), "asset": "CZK", "amount": amount});
+        apply(&world, &json!([transfer, {"kind": "idempotency-key", "by": name(1), "key": key}]));
+        world.execute(Vec::new(), world.shared.store.head().timestamp.saturating_add(1_000));
+    }
+    let page: Value = world.get(&format!("/v1/refused-payments?account={}", name(1))).await;
+    let listed = page["payments"].as_array().unwrap().iter().map(|each| [&each["amount"], &each["reason_code"]]);
+    assert_eq!(Vec::from_iter(listed), [["8", "identity_paid"]], "{page}");
+}
