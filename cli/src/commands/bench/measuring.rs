@@ -45,21 +45,25 @@ impl Bench {
         drop(sender);
         let collecting = async {
             let mut seen = Seen::default();
-            let mut last_block = Instant::now();
+            let mut last_outcome = Instant::now();
             loop {
                 match tokio::time::timeout(LOOK, blocks.recv()).await {
                     Ok(Some((node, height, count, time))) => {
                         let entry = seen.nodes.entry(height).or_insert((0, time));
                         *entry = (entry.0.saturating_add(1), entry.1.max(time));
                         if node == 0 && count > 0 {
-                            last_block = Instant::now();
+                            // Other senders' transactions must not prolong the wait for a transfer that was lost.
+                            let known = seen.transfers.len();
                             seen.read_block(client, height, sendings, progress).await?;
+                            if seen.transfers.len() > known {
+                                last_outcome = Instant::now();
+                            }
                         }
                     }
                     Ok(None) => break,
                     Err(_) => {}
                 }
-                let is_late = last_block.elapsed() > Duration::from_secs(self.timeout);
+                let is_late = last_outcome.elapsed() > Duration::from_secs(self.timeout);
                 if is_late || seen.is_complete(sendings, nodes) {
                     break;
                 }
