@@ -1,8 +1,8 @@
 //! The scenario's own books. They follow from the plan and the manual's rules, and never from an answer of the product.
 
-use crate::parties::Role::{Broke, Fees, Guarantee, Position, Settlement, Shop, Sponsor};
-use crate::parties::{Home, Party};
-use crate::plan::{Deed, Mishap, Payment, UNAFFORDABLE_CENTS, Use, VOUCHER_CENTS};
+use crate::parties::Role::{Alice, Broke, Fees, Guarantee, Position, Settlement, Shop, Sponsor};
+use crate::parties::{AB, CD, GH, Home, Party};
+use crate::plan::{Deed, Mishap, POINTS, Payment, UNAFFORDABLE_CENTS, Use, VOUCHER_CENTS, VOUCHERS};
 use std::collections::BTreeMap;
 
 /// The options of `syndic billing offer` that [`fee`] computes.
@@ -38,7 +38,10 @@ pub(crate) struct Books {
     day: u64,
     pub(crate) lines: BTreeMap<Party, Vec<Line>>,
     pub(crate) unfinished: BTreeMap<Party, Vec<Item>>,
-    pub(crate) redeemed: BTreeMap<Party, i64>,
+    /// The vouchers and points that each party can use.
+    pub(crate) units: BTreeMap<(Party, &'static str), i64>,
+    /// Today's highest bids, whose money is reserved.
+    pub(crate) bids: Vec<Payment>,
     /// By shop and day: its sales, refunds and fees.
     pub(crate) takings: BTreeMap<(Party, u64), Takings>,
     /// What the nodes pay by themselves, by day.
@@ -49,15 +52,29 @@ pub(crate) struct Books {
 
 impl Books {
     pub(crate) fn open() -> Self {
-        Self { lines: Party::all().into_iter().map(|party| (party, Vec::new())).collect(), ..Self::default() }
+        let lines = Party::all().into_iter().map(|party| (party, Vec::new())).collect();
+        let units = [
+            ((Alice.at(AB), "COFFEE"), VOUCHERS),
+            ((Alice.at(CD), "COFFEE"), VOUCHERS),
+            ((Shop.at(GH), "STARS"), POINTS),
+        ];
+        Self { lines, units: units.into(), ..Self::default() }
     }
 
     pub(crate) fn balance(&self, party: Party) -> i64 {
         party.opening_cents() + self.lines[&party].iter().map(|line| line.cents).sum::<i64>()
     }
 
+    pub(crate) fn available(&self, party: Party) -> i64 {
+        self.balance(party) - self.bids.iter().filter(|bid| bid.payer == party).map(|bid| bid.cents).sum::<i64>()
+    }
+
     pub(crate) fn begin(&mut self, day: u64) {
         self.day = day;
+        for bid in std::mem::take(&mut self.bids) {
+            *self.units.entry((bid.payer, "COFFEE")).or_default() += 1;
+            self.pay(&Payment { reference: String::new(), ..bid });
+        }
         for payment in self.due.remove(&day).unwrap_or_default() {
             match payment.payer.role {
                 Broke => self.list(payment.payer, "standing-order-failed", payment.cents),
@@ -98,7 +115,18 @@ impl Books {
                 let items = self.unfinished.entry(payer).or_default();
                 items.remove(items.iter().position(|item| *item == ("returned".to_owned(), cents)).unwrap());
             }
-            Use::Mandate | Use::ExportedInvoice => {}
+            Use::Mandate | Use::ExportedInvoice | Use::ExportedBlindedInvoice => {}
+            Use::BlindedInvoice => self.record_one(Use::Invoice, payment),
+            Use::SaleWithPoints => {
+                self.record_one(Use::Sale, payment);
+                for (party, gain) in [(payer, cents / 100), (payee, -cents / 100)] {
+                    *self.units.entry((party, "STARS")).or_default() += gain;
+                }
+            }
+            Use::Auction => {
+                *self.units.entry((payee, "COFFEE")).or_default() -= 1;
+                self.bids.push(payment.clone());
+            }
             Use::VoucherAndMoney => {
                 self.record_one(Use::Voucher, payment);
                 self.record_one(Use::Sale, &between(payer, payee, cents - VOUCHER_CENTS));
@@ -131,7 +159,7 @@ impl Books {
                 self.list(payee, "recalled", cents);
             }
             Use::Voucher => {
-                *self.redeemed.entry(payer).or_default() += 1;
+                *self.units.entry((payer, "COFFEE")).or_default() -= 1;
                 self.takings_of(payee).gross += VOUCHER_CENTS;
                 let (sponsor, debtor, creditor) =
                     (Sponsor.at(payer.bank), Settlement.at(payer.bank), Settlement.at(payee.bank));

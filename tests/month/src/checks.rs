@@ -2,7 +2,6 @@
 
 use crate::books::{Books, Item, Line, Takings};
 use crate::parties::{CD, EF, Home, LEDGER_BANKS, Party, Role, cents_of};
-use crate::plan::VOUCHERS;
 use crate::programs::{PATIENCE, within};
 use crate::report::{Check, Outcome};
 use crate::world::{World, get_json, list};
@@ -34,9 +33,9 @@ async fn balance(world: &World, party: Party, asset: &str) -> Outcome<i64> {
 
 /// Waits until the day's payments have arrived.
 pub(crate) async fn balances(world: &World, books: &Books) {
-    let money = books.lines.keys().map(|party| (*party, "EUR", books.balance(*party)));
-    let vouchers = books.redeemed.iter().map(|(party, count)| (*party, "COFFEE", VOUCHERS - count));
-    let expected: Vec<(Party, &str, i64)> = money.chain(vouchers).collect();
+    let money = books.lines.keys().map(|party| (*party, "EUR", books.available(*party)));
+    let units = books.units.iter().map(|((party, asset), count)| (*party, *asset, *count));
+    let expected: Vec<(Party, &str, i64)> = money.chain(units).collect();
     let patience = if world.report.has_passed() { PATIENCE } else { PATIENCE / 15 };
     let agreed = within(patience, async || {
         world.core.read_outbox().await?;

@@ -3,7 +3,7 @@
 use crate::books::TARIFF;
 use crate::core_system::{CoreSystem, TOKEN};
 use crate::parties::{AB, BANKS, CD, EF, GH, Home, LEDGER_BANKS, Party, Role, decimal};
-use crate::plan::{VOUCHER_CENTS, VOUCHERS};
+use crate::plan::{POINTS, VOUCHER_CENTS, VOUCHERS};
 use crate::programs::{Programs, Running, until};
 use crate::report::{Outcome, Report};
 use crate::uses::{INVOICE_LAYOUT, LAYOUT};
@@ -262,6 +262,7 @@ impl Consortium {
             try_join_all(BANKS.map(|bank| join_clearing(world, bank))),
             try_join_all(LEDGER_BANKS.map(|bank| serve_shop(world, bank))),
             try_join_all([(AB, GH), (CD, CD)].map(|(bank, shop)| issue_vouchers(world, bank, Role::Shop.at(shop)))),
+            issue_points(world, Role::Shop.at(GH)),
         )?;
         world.sign(issuer, "settlement voucher COFFEE EUR --by AB").await?;
         world
@@ -403,4 +404,13 @@ async fn issue_vouchers(world: &World, bank: &'static str, shop: Party) -> Outco
     let terms = format!("--name Coffee --worth '{worth} EUR' --for 60d --redeemers {shop} --fund {fund}");
     world.operate(fund, &format!("voucher create COFFEE --issuer {bank} {terms} {}", fund.keys())).await?;
     world.operate(fund, &format!("asset mint COFFEE {VOUCHERS} --to {}", Role::Alice.at(bank))).await
+}
+
+async fn issue_points(world: &World, shop: Party) -> Outcome {
+    let terms = format!("--issuer {} --name Stars --kind points --decimals 0", shop.bank);
+    world.operate(shop, &format!("asset create STARS {terms}")).await?;
+    world.operate(shop, &format!("asset mint STARS {POINTS} --to {shop}")).await?;
+    let points = get_json(&format!("{}/v1/shop-points?account={shop}", world.public_url(shop))).await?;
+    let rule = format!("--hash blake3:{} --topic 'earn 1 STARS per 100 EUR'", text(&points, "next_record"));
+    world.sign(shop, &format!("notarise {rule} --by {shop}")).await
 }

@@ -29,6 +29,9 @@ kinds! { Use:
     DeclaredInvoice,
     /// The accounting program later exports that invoice too, under an id of its own.
     ExportedInvoice,
+    /// The same two for a supplier at a bank with its own books, so that the ids are blinded.
+    BlindedInvoice,
+    ExportedBlindedInvoice,
     /// An invoice is paid to an account that does not exist.
     Mistyped,
     /// An invoice is paid to a bank whose gateway stays down until the end.
@@ -39,6 +42,10 @@ kinds! { Use:
     Voucher,
     /// A checkout is paid with a voucher, and the rest with money.
     VoucherAndMoney,
+    /// A sale at a till, which then awards the points that are due.
+    SaleWithPoints,
+    /// A voucher is auctioned. The payer outbids another customer, and wins overnight.
+    Auction,
     Mandate,
     Collection,
     /// The customer takes a collection back.
@@ -90,6 +97,8 @@ kinds! { Change:
 pub(crate) const VOUCHER_CENTS: i64 = 500;
 /// What each holder has at first.
 pub(crate) const VOUCHERS: i64 = 100;
+/// The shop's stock of points. A purchase earns one for each whole euro.
+pub(crate) const POINTS: i64 = 100_000;
 /// More than any bank can settle.
 pub(crate) const UNAFFORDABLE_CENTS: i64 = 900_000_000;
 /// The share of the possible deeds that an ordinary day has, in thousandths.
@@ -335,6 +344,24 @@ impl Planner {
             if self.happens(day) {
                 self.add(day, Use::VoucherAndMoney, Alice.at(from), &[Shop.at(to)]);
             }
+        }
+        if day < self.declared {
+            return;
+        }
+        for (from, to) in [(AB, CD), (GH, EF)] {
+            if self.happens(day) {
+                let invoice = self.add(day, Use::BlindedInvoice, Firm.at(from), &[Firm.at(to)]);
+                self.later(day, Deed { kind: Use::ExportedBlindedInvoice, ..invoice });
+            }
+        }
+        if self.happens(day) {
+            let mut sale = self.deed(Use::SaleWithPoints, Alice.at(AB), &[Shop.at(GH)]);
+            // A till's tag.
+            sale.payments[0].reference += "~9F3A-K7M2QX";
+            self.days[day as usize].deeds.push(sale);
+        }
+        if self.happens(day) {
+            self.add(day, Use::Auction, Bob.at(GH), &[Alice.at(AB)]);
         }
     }
 

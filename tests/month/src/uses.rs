@@ -1,10 +1,10 @@
 //! How people carry out the plan's deeds, as the guides tell them to.
 
-use crate::parties::{Home, Party, decimal};
+use crate::parties::{GH, Home, Party, Role, decimal};
 use crate::plan::{Deed, Mishap, Payment, Use};
 use crate::programs::until;
 use crate::report::Outcome;
-use crate::world::{UNKNOWN, World, list, unexpected};
+use crate::world::{UNKNOWN, World, get_json, list, unexpected};
 use futures::future::join_all;
 use syndic_tests::network::processes::{Said, text};
 
@@ -24,6 +24,9 @@ amount = { column = "amount", asset_column = "currency" }
 order = { column = "id" }
 pays = { kind = "invoices", invoice = { column = "invoice" } }
 "#;
+
+/// Only sealed payees need it, and it outlasts every change of keys.
+const SECRET: &str = "--identity-secret the-secret-of-the-month";
 
 pub(crate) async fn perform_all(world: &World, deeds: &[Deed]) {
     join_all(deeds.iter().map(async |deed| {
@@ -60,8 +63,8 @@ impl Actor<'_> {
             Use::UnapprovedWages => self.schedule_wages(1).await,
             Use::WagesWithNewOfficer => self.replace_officer().await,
             Use::Invoice | Use::Resent => self.sign(payer, &transfer).await,
-            Use::DeclaredInvoice => {
-                let invoice = format!("--invoice {reference} --end-to-end-id {reference}");
+            Use::DeclaredInvoice | Use::BlindedInvoice => {
+                let invoice = format!("--invoice {reference} --end-to-end-id {reference} {SECRET}");
                 let command =
                     format!("transfer {amount} EUR --from {payer} --to {payee} {invoice} {} --json", payer.keys());
                 let said = self.attempt(payer, &command).await?;
@@ -72,12 +75,15 @@ impl Actor<'_> {
                     Err(unexpected(&command, &said))
                 }
             }
-            Use::ExportedInvoice => {
+            Use::ExportedInvoice | Use::ExportedBlindedInvoice => {
                 let rows =
                     format!("id,payer,payee,amount,currency,invoice\n{day},{payer},{payee},{amount},EUR,{reference}\n");
                 world.programs.write(&format!("{reference}.csv"), &rows);
-                self.sign(payer, &format!("pay-file {reference}.csv --layout invoices.toml --run export-{reference}"))
-                    .await
+                self.sign(
+                    payer,
+                    &format!("pay-file {reference}.csv --layout invoices.toml --run export-{reference} {SECRET}"),
+                )
+                .await
             }
             Use::Mistyped => {
                 let said = self.attempt(payer, &format!("{transfer} {}", payer.keys())).await?;
@@ -95,6 +101,11 @@ impl Actor<'_> {
             Use::Sale => {
                 self.sign(payer, &format!("request pay {} --by {payer} {once}", self.request("").await?)).await
             }
+            Use::SaleWithPoints => {
+                self.sign(payer, &format!("request pay {} --by {payer} {once}", self.request("").await?)).await?;
+                self.award_points().await
+            }
+            Use::Auction => self.auction().await,
             Use::VoucherAndMoney => {
                 let link = self.request("--accept-vouchers").await?;
                 self.sign(payer, &format!("request pay {link} --by {payer} --voucher COFFEE {once}")).await
@@ -177,6 +188,39 @@ impl Actor<'_> {
         let said = self.world.succeed(&self.world.line(payee, &command)).await?;
         let link = said.err.split_whitespace().find(|word| word.starts_with("http") && word.contains('#'));
         link.map(str::to_owned).ok_or_else(|| unexpected(&command, &said))
+    }
+
+    /// Transfers what the node says is due for this sale, as a till does.
+    async fn award_points(&self) -> Outcome {
+        let Payment { payer: customer, payee: shop, ref reference, .. } = *self.payment;
+        let url = format!("{}/v1/shop-points?account={shop}&customer={customer}", self.world.public_url(shop));
+        let award = until(async || {
+            let awards = list(&get_json(&url).await?, "awards");
+            let own = awards.iter().find(|award| award["sale"] == *reference);
+            own.cloned().ok_or_else(|| format!("no points are due for the sale: {awards:?}"))
+        });
+        let award = award.await?;
+        let (due, order) = (text(&award, "due"), text(&award, "order"));
+        self.sign(shop, &format!("transfer {due} STARS --from {shop} --to {customer} --run points --order {order}"))
+            .await
+    }
+
+    async fn auction(&self) -> Outcome {
+        let Payment { payer: winner, payee: seller, cents, ref reference } = *self.payment;
+        let terms = format!("--from {seller} --lot '1 COFFEE' --least '1 EUR' --step 1 --for 12h --note {reference}");
+        self.sign(seller, &format!("auction create {terms} --idempotency-key {seller}/{reference}")).await?;
+        let id = until(async || {
+            let auctions = list(&self.world.ask(winner, "auction list").await?, "auctions");
+            let own = auctions.iter().find(|auction| auction["note"] == *reference);
+            own.map(|auction| text(auction, "auction")).ok_or_else(|| format!("it is not listed: {auctions:?}"))
+        });
+        let id = id.await?;
+        for (bidder, cents) in [(Role::Alice.at(GH), cents / 2), (winner, cents)] {
+            let bid =
+                format!("auction bid {id} {} --by {bidder} --idempotency-key {bidder}/{reference}", decimal(cents));
+            self.sign(bidder, &bid).await?;
+        }
+        Ok(())
     }
 
     /// Writes the payroll, and returns the command that pays it.
