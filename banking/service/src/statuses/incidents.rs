@@ -2,7 +2,6 @@
 
 use crate::Service;
 use crate::access::caller::Scope;
-use crate::duplicates::order_keys::UsedKey;
 use crate::failure::Failure;
 use crate::history::bookings::Posted;
 use syndic_api_schema::instruction::explain;
@@ -12,7 +11,7 @@ use syndic_api_schema::payment_status::{PaymentStatus, TrackedPayment};
 use syndic_api_schema::text::AccountText;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::families::payment_order::{Paid, remittance_digest};
+use syndic_types::families::payment_order::{Paid, State, remittance_digest};
 use syndic_types::families::payment_return::{Action, Original};
 use syndic_types::families::{direct, mandate, payment_return, payout, standing_order};
 use syndic_types::identity::Identity;
@@ -20,6 +19,7 @@ use syndic_types::instruction::{Instruction, PaymentId, TransferAmount};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::payment_record::{Payment, PaymentKind, PaymentRecordId, References};
 use syndic_types::receipt::{Event, EventKind, Outcome};
+use syndic_types::state::StateValue;
 use syndic_types::used_keys;
 
 /// The code of a payment that was refused because of another instruction of its transaction.
@@ -268,14 +268,14 @@ impl Service {
         instructions: &[Instruction],
     ) -> Result<bool, Failure> {
         let Some(identity) = Identity::of_transaction(sender, instructions) else { return Ok(false) };
-        let snapshot = self.shared.store.snapshot()?;
-        let stored = snapshot.get(&used_keys::paid(sender, identity.slot()))?;
-        let first = stored.and_then(|value| UsedKey::of(value, snapshot.head().timestamp)?.paid);
+        let stored = self.shared.store.snapshot()?.get(&used_keys::paid(sender, identity.slot()))?;
+        let Some(StateValue::PaymentOrder(state)) = stored else { return Ok(false) };
+        let (State::Paid(Paid { details, .. }) | State::Identified(Paid { details, .. }, _)) = *state else {
+            return Ok(false);
+        };
         let other = if payment.creditor.is_some() { &payment.originator } else { &payment.beneficiary };
-        Ok(first.is_some_and(|Paid { details, .. }| {
-            other.as_ref().is_some_and(|other| other.0 == details.counterparty)
-                && (payment.asset.0, payment.amount.0) == (details.asset, details.amount.get())
-                && remittance_digest(payment.remittance.as_deref()) == details.remittance
-        }))
+        Ok(other.as_ref().is_some_and(|other| other.0 == details.counterparty)
+            && (payment.asset.0, payment.amount.0) == (details.asset, details.amount.get())
+            && remittance_digest(payment.remittance.as_deref()) == details.remittance)
     }
 }
