@@ -2,7 +2,8 @@
 //!
 //! Authentication reads only this copy, and never waits for the bank store. The file is only appended to, a line for each.
 
-use super::credentials::{Credential, Proof};
+use super::credentials::{self, Credential, Proof};
+use super::shared_credentials;
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{self, ErrorKind, Write};
@@ -32,6 +33,11 @@ fn name_of(proof: &Proof) -> String {
         Proof::TokenSha256(hash) => format!("token {hash}"),
         Proof::CertificateName(name) => format!("certificate {name}"),
     }
+}
+
+/// Stands for every shared credential of a name, also those that the revoking machine has never seen.
+fn shared_name(name: &str) -> String {
+    format!("shared {name}")
 }
 
 impl Revocations {
@@ -94,8 +100,34 @@ impl Revocations {
 
     /// Whether a credential is revoked. A certificate's name can be granted again afterwards.
     pub fn has(&self, credential: &Credential) -> bool {
-        let name = name_of(&credential.proof);
+        self.covers(name_of(&credential.proof), credential)
+    }
+
+    /// Whether the name of a shared credential was revoked since it was created.
+    pub(super) fn has_shared_name(&self, credential: &Credential) -> bool {
+        self.covers(shared_name(&credential.name), credential)
+    }
+
+    fn covers(&self, name: String, credential: &Credential) -> bool {
         self.known().range((name.clone(), credential.created.0)..=(name, u64::MAX)).next().is_some()
+    }
+
+    /// Revokes every shared credential that has this one's name, on each machine that has a copy. After a restore of the store,
+    /// a name can have several.
+    ///
+    /// # Errors
+    /// As for [`Self::add`].
+    pub fn add_shared_name(&self, credential: &Credential) -> io::Result<()> {
+        self.append(&[(shared_name(&credential.name), super::real_time().get().max(credential.created.0))])
+    }
+
+    /// Revokes this machine's copies of the shared credentials whose names are revoked.
+    fn apply_shared_names(&self) -> io::Result<()> {
+        let Some(data) = self.path.as_deref().and_then(Path::parent) else { return Ok(()) };
+        // A damaged file is reported where it is used.
+        let copies = credentials::read(&shared_credentials::file(data)).unwrap_or_default();
+        let ended = copies.iter().filter(|each| self.has_shared_name(each) && !self.has(each));
+        self.append(&Vec::from_iter(ended.map(|each| (name_of(&each.proof), each.created.0))))
     }
 
     /// Revokes a credential on this machine.
@@ -114,7 +146,7 @@ impl Revocations {
         let (stored, known) = (self.reread()?, self.known().clone());
         let mut new = store.exchange_revocations(&known)?;
         new.extend(known.difference(&stored).cloned());
-        let appended = self.append(&new);
+        let appended = self.append(&new).and(self.apply_shared_names());
         self.lacks_copy.store(false, Ordering::SeqCst);
         Ok(appended?)
     }

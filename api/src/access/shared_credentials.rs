@@ -50,6 +50,11 @@ pub fn create(store: &Store, data: &Path, credential: &Credential) -> Result<(),
     std::fs::create_dir_all(data)?;
     let revoked = Revocations::read(data)?;
     revoked.exchange(store)?;
+    if revoked.has_shared_name(credential) {
+        return Err(failed(format!(
+            "{name} was just revoked on a machine whose clock is ahead: wait, or choose another name"
+        )));
+    }
     store.write(|session| {
         let valid = Vec::from_iter(stored(session)?.into_iter().filter(|other| !revoked.has(other)));
         if let Some(other) = valid.iter().find(|other| other.name == *name || other.proof == credential.proof) {
@@ -148,5 +153,16 @@ mod tests {
         assert_eq!(copied().unwrap(), std::slice::from_ref(&app));
         revoked.add(&app).unwrap();
         assert_eq!((copied().unwrap(), find(&store, "app").unwrap()), (Vec::new(), None));
+
+        // Only the first machine has this one, as after a restore of the store. The second revokes its namesake.
+        let lost = credential("late", Role::Reader);
+        create(&store, first, &lost).unwrap();
+        store.write(|session| session.unset(&format!("{PREFIX}late"))).unwrap();
+        revoked.add_shared_name(&Credential { proof: Proof::of_token("another"), ..lost.clone() }).unwrap();
+        revoked.exchange(&store).unwrap();
+        let elsewhere = Revocations::read(first).unwrap();
+        assert!(!elsewhere.has(&lost));
+        elsewhere.exchange(&store).unwrap();
+        assert!(elsewhere.has(&lost));
     }
 }

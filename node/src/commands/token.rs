@@ -161,9 +161,13 @@ fn revoke(config: &Config, name: &str) -> Result<(), RunError> {
         let named = credentials::read(path).map_err(said)?.into_iter().filter(|credential| credential.name == name);
         found.extend(named.map(|credential| (path, credential)));
     }
-    if found.is_empty() && !config.setting("bank_database").is_empty() {
-        let stored = store_of(config).and_then(|store| shared_credentials::find(&store, name).map_err(said));
-        found.extend(stored?.map(|credential| (&copy, credential)));
+    if !config.setting("bank_database").is_empty() {
+        // This machine's copy may be stale. If the store fails, the revocation of what was found warns of that.
+        match store_of(config).and_then(|store| shared_credentials::find(&store, name).map_err(said)) {
+            Ok(Some(stored)) if !found.iter().any(|(_, other)| *other == stored) => found.push((&copy, stored)),
+            Err(error) if found.is_empty() => return Err(error),
+            _ => {}
+        }
     }
     if found.is_empty() {
         return Err(said(format!(
@@ -183,7 +187,9 @@ fn revoke(config: &Config, name: &str) -> Result<(), RunError> {
 fn revoke_in(config: &Config, path: &Path, credential: &Credential) -> Result<(), RunError> {
     // Either record is enough here: the disk may be full, and the credentials may be a read-only Secret.
     let revocations = Revocations::read(&config.data).unwrap_or_default();
-    let is_recorded = revocations.add(credential).is_ok() && revocations.exist();
+    let is_shared = *path == shared_credentials::file(&config.data);
+    let by_name = if is_shared { revocations.add_shared_name(credential) } else { Ok(()) };
+    let is_recorded = revocations.add(credential).and(by_name).is_ok() && revocations.exist();
     let removed = credentials::update(path, |all| {
         all.retain(|other| other != credential);
         Ok(())
