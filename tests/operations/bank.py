@@ -228,8 +228,18 @@ class Bank:
         assert refused.returncode != 0
         assert "operator" in refused.stderr, refused
         on_all(self.machines, "lists the token", lambda machine: "payments" in machine.run("syndic-node token list"))
-        self.standby.run("syndic-node token revoke payments")
+        # The standby misses the token's replacement, so its copy is stale.
+        self.standby.stop()
+        self.validator.run("syndic-node token revoke payments")
         eventually("the replica refuses the token", lambda: status_of(token) == 401)
+        second = self.validator.run("syndic-node token create payments --role reader --all-machines").strip()
+        eventually("the replica accepts the second token", lambda: status_of(second) == 200)
+        self.standby.run("syndic-node token revoke payments")
+        eventually("the replica refuses the second token", lambda: status_of(second) == 401)
+        without_ca = self.standby.attempt("syndic-node invite --replica --with-ca --out third.invitation")
+        assert "a second CA" in without_ca.stderr, without_ca
+        self.standby.start()
+        all_ready([self.standby])
         return "a token from the validator works on the replica until the standby revokes it"
 
     def lose_the_database_and_restore_it(self) -> str:
@@ -268,11 +278,16 @@ class Bank:
         for machine, own, other in ((validator, ALICE, lost), (replica, lost, ALICE)):
             listed = machine.follow(dry_run)
             assert (own in listed, other in listed) == (True, False), listed
+        self.standby.stop()
+        self.standby.run("touch --date '1 minute ago' data/bank-position/in-use.json")
+        assert "is not running" in self.standby.attempt("syndic-node accept-store").stderr
+        self.standby.start()
         assert sign_up(validator)[0] == 503, "the dry run accepted the store"
         assert ALICE in validator.follow(manual.block(PAGE, heading, "syndic-node accept-store\n"))
         self.await_service()
         assert lost in replica.read("data/bank-position/missing.txt")
         assert lost in replica.run("syndic-node accept-store")
+        assert "lacked changes" in advice(replica)[1]
         assert not finds(validator, "renamed")
         self.requests.add(stored_request(self.standby))
         return "an older store is refused until one machine accepts it, and each machine lists what it lost"

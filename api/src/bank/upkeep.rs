@@ -36,7 +36,7 @@ pub(crate) async fn run(api: Weak<Api>) {
             store.disconnect();
         }
         if store.is_shared() {
-            store.save_claims(result.is_ok());
+            store.save_claims(result.is_ok(), clock::now());
             let told = notes::tell(api, result.is_ok());
             result = result.and(told);
         }

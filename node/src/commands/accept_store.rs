@@ -1,5 +1,6 @@
 //! `syndic-node accept-store`: makes a restored, emptied or other database the bank's store, and lists what it lacks.
 
+use super::move_records::has_other_machines;
 use crate::output::say;
 use syndic_api::access::bank_store::store_of;
 use syndic_bank_store::Missing;
@@ -12,6 +13,13 @@ use syndic_node_core::process::run_error::{RunError, said};
 /// The database cannot be reached, is being restored, or belongs to another bank.
 pub fn execute(config: &Config, is_dry_run: bool) -> Result<(), RunError> {
     let store = store_of(config)?;
+    let is_blind = store.is_shared() && has_other_machines(config) && !store.has_current_claims();
+    if is_blind && !is_dry_run && matches!(store.accept(true), Ok(Some(_))) {
+        return Err(said(
+            "nothing was accepted: this node is not running, so it cannot tell whether the bank's other machines use a better \
+             database; check `bank_database`, start the node, wait until it is connected, and run this command again",
+        ));
+    }
     let Some(Missing { count, is_unrelated, own }) =
         store.accept(is_dry_run).map_err(|error| said(format!("nothing was accepted: {error}")))?
     else {

@@ -200,17 +200,20 @@ impl Memory {
     }
 
     /// Leaves the positions of the stores in use for `accept-store`, which is another process.
-    pub(crate) fn save_in_use(&self, positions: &[Position]) {
-        let _ = self.lock().and_then(|_lock| fs::write(self.path(IN_USE), serde_json::to_vec(positions)?));
+    pub(crate) fn save_in_use(&self, positions: &[Position], now: Timestamp) {
+        let _ = self.lock().and_then(|_lock| {
+            let mut file = File::create(self.path(IN_USE))?;
+            file.write_all(&serde_json::to_vec(positions)?)?;
+            // The reader judges its age by the machine's clock, which a network file system does not share.
+            file.set_modified(SystemTime::UNIX_EPOCH + Duration::from_millis(now.get()))
+        });
     }
 
     /// Those positions, if the node has just saved them.
-    pub(crate) fn in_use(&self) -> Vec<Position> {
-        let read = self.lock().and_then(|_lock| {
-            let age = fs::metadata(self.path(IN_USE))?.modified()?.elapsed().unwrap_or_default();
-            if age < IN_USE_LIFETIME { fs::read(self.path(IN_USE)) } else { Ok(Vec::new()) }
-        });
-        serde_json::from_slice(&read.unwrap_or_default()).unwrap_or_default()
+    pub(crate) fn in_use(&self) -> Option<Vec<Position>> {
+        let _lock = self.lock().ok()?;
+        let age = fs::metadata(self.path(IN_USE)).ok()?.modified().ok()?.elapsed().unwrap_or_default();
+        serde_json::from_slice(&fs::read(self.path(IN_USE)).ok().filter(|_| age < IN_USE_LIFETIME)?).ok()
     }
 
     /// The file that lists this machine's changes which accepted stores lacked, if there were any.

@@ -11,6 +11,7 @@ use crate::store::{ACCEPT, Store, lock};
 use serde::{Deserialize, Serialize};
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
+use syndic_types::numbers::Timestamp;
 
 /// Release 0.4.0 counted no changes, so all its records count as one change under this name.
 const EARLIER_RELEASE: &str = "0.4.0";
@@ -129,10 +130,15 @@ impl Store {
     }
 
     /// Records which stores work for this machine and its neighbours, so that no command accepts another copy beside them.
-    pub fn save_claims(&self, is_in_use: bool) {
+    pub fn save_claims(&self, is_in_use: bool, now: Timestamp) {
         let mut positions = lock(&self.in_use_elsewhere).clone();
         positions.extend(self.memory.recall().ok().flatten().filter(|_| is_in_use).map(|known| known.position));
-        self.memory.save_in_use(&positions);
+        self.memory.save_in_use(&positions, now);
+    }
+
+    /// Whether this machine's node has just recorded that. Otherwise nothing shows what the other machines use.
+    pub fn has_current_claims(&self) -> bool {
+        self.memory.in_use().is_some()
     }
 
     /// Makes the database as it is the bank's store, for all machines. Returns what it lacks, or none if this machine had no
@@ -151,7 +157,8 @@ impl Store {
             let session = self.begin_unchecked()?;
             let is_empty = self.is_empty(&session)?;
             let found = if is_empty { None } else { self.checked(&session)?.position()? };
-            if self.memory.in_use().iter().all(|other| Position::mismatch_of(found.as_ref(), other).is_none()) {
+            if self.memory.in_use().iter().flatten().all(|other| Position::mismatch_of(found.as_ref(), other).is_none())
+            {
                 break (session, is_empty, found);
             } else if Instant::now() >= deadline {
                 return Err(Error(USED_ELSEWHERE.to_owned()));

@@ -45,5 +45,9 @@ impl Doctor<'_> {
             _ => (Verdict::Ok, "embedded".to_owned()),
         };
         self.add("bank store", verdict, detail);
+        if store.missing_list().is_some() {
+            let detail = "an accepted store lacked changes of this machine: `syndic-node accept-store` lists them";
+            self.add("lost changes", Verdict::Warning, detail.to_owned());
+        }
     }
 }

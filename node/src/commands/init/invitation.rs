@@ -113,6 +113,14 @@ fn common_part(config: &Config, options: &Invite) -> Result<Invitation, RunError
         }
     }
     if options.with_ca {
+        let key = config.access.certificate.chain.with_file_name("ca.key");
+        if !key.exists() && config.link_key().is_some() {
+            return Err(said(format!(
+                "--with-ca: {} is missing, and clients would not trust a second CA: copy ca.pem and ca.key from the bank's \
+                 other machine, or create a CA with `syndic-node certificate new` if the bank has none",
+                key.display()
+            )));
+        }
         certificate::create_authority(config)?;
         for name in ["ca.pem", "ca.key"] {
             files.insert(format!("tls/{name}"), read_text(&config.access.certificate.chain.with_file_name(name))?);

@@ -69,10 +69,11 @@ pub(super) fn check(database: &Database) {
 
     // A machine that was given an empty database cannot take the bank off a store that works.
     let misled = machine("new", 102);
-    machine("new", 100).save_claims(true);
+    let now = syndic_types::numbers::Timestamp::new(crate::memory::now());
+    machine("new", 100).save_claims(true, now);
     assert!(misled.accept(true).unwrap_err().0.contains("is using a database"), "its own node uses the right one");
     tell(&first, &misled);
-    misled.save_claims(false);
+    misled.save_claims(false, now);
     assert!(misled.accept(false).unwrap_err().0.contains("another machine of the bank is using"));
 
     // A machine with a database of its own stops both, until it has the right one.
