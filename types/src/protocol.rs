@@ -249,7 +249,7 @@ const V5: ProtocolConfig = ProtocolConfig {
     ..V4
 };
 
-/// Not released: every new or corrected rule belongs here.
+/// Released with 0.5.0. A new or corrected rule needs a new version.
 const V6: ProtocolConfig = ProtocolConfig {
     version: 6,
     customer_payments_are_not_the_banks: true,
