@@ -37,6 +37,14 @@ pub async fn send_all(
     Ok(status)
 }
 
+/// Takes a refusal with this code as success: an earlier attempt or another command has done the step.
+pub(crate) fn unless_done(result: Result<(), Failure>, code: &str) -> Result<(), Failure> {
+    match result {
+        Err(failure) if failure.code.as_deref() == Some(code) => Ok(()),
+        other => other,
+    }
+}
+
 /// An answer, or none if its subject or route does not exist, or is outside the scope of the credential or listener.
 pub fn visible<T>(answer: Result<T, ClientError>) -> Result<Option<T>, Failure> {
     match answer {

@@ -9,7 +9,6 @@ use syndic_back_office::assets::AssetBook;
 use syndic_back_office::duplicates::{Checker, finding, refusal, secret};
 use syndic_back_office::failure::{Exit, Failure};
 use syndic_back_office::pay_file::input::SECRET_BYTES_MIN;
-use syndic_back_office::sending::send_all;
 use syndic_client::api::duplicates::identities::{Namespace, Party};
 use syndic_client::api::duplicates::{
     IntendedPayment, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status, PaymentChecksRequest,
@@ -126,7 +125,8 @@ pub(super) async fn check(
     {
         let claims = secret::check(client, payment.payer, payment.asset, own).await?;
         if !claims.is_empty() && signing.unsigned.is_none() {
-            send_all(client, &signing.keys()?, claims, Duration::from_secs(signing.timeout)).await?;
+            secret::claim(client, (payment.payer, &signing.keys()?), claims, Duration::from_secs(signing.timeout))
+                .await?;
         }
     }
     let checker = Checker { client, patience: Duration::from_secs(signing.timeout), accepts_gaps: false };

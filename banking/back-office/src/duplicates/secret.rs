@@ -6,11 +6,15 @@
 use super::{Checker, used_keys};
 use crate::clock::now;
 use crate::failure::Failure;
+use crate::sending::send_all;
+use crate::signing_key::SigningKey;
 use std::collections::BTreeMap;
+use std::time::Duration;
 use syndic_client::api::duplicates::decisions::KeyText;
 use syndic_client::api::duplicates::{
     IntendedPayment, PAYMENT_CHECKS_MAX, PaymentCheck, PaymentCheckReason, PaymentCheckStatus, PaymentChecksRequest,
 };
+use syndic_client::api::families::idempotency::{CONFLICT, REPEATED};
 use syndic_client::api::text::IdentityText;
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
@@ -30,6 +34,12 @@ fn keys_of(payer: AccountId, secret: &str, day: u64) -> [KeyText; 2] {
         .map(|key| key.parse().unwrap_or_default())
 }
 
+fn other_secret(payer: AccountId) -> Failure {
+    Failure::usage(format!("{payer} has paid sealed payees with another secret; nothing was paid"))
+        .hint("use the `secret` under [pays] in its other layouts: with this one, paid invoices would be paid again")
+        .code("identity_secret_differs")
+}
+
 /// Fails if the payer has used another secret. Gives the claims that must be made before anything is paid with this one.
 pub async fn check(
     client: &Client,
@@ -42,15 +52,30 @@ pub async fn check(
     let keys = (0..=earlier).flat_map(|age| keys_of(payer, secret, present.saturating_sub(age)));
     let used = used_keys(client, payer, asset, keys).await?;
     if used.chunks(2).any(|pair| pair == [true, false]) {
-        let error = format!("{payer} has paid sealed payees with another secret; nothing was paid");
-        return Err(Failure::usage(error)
-            .hint(
-                "use the `secret` under [pays] in its other layouts: with this one, paid invoices would be paid again",
-            )
-            .code("identity_secret_differs"));
+        return Err(other_secret(payer));
     }
     let claims = keys_of(payer, secret, present).map(|key| Claim { by: Actor::Account(payer), key }.into());
     Ok(if used.first() == Some(&true) { Vec::new() } else { claims.to_vec() })
+}
+
+/// Makes the claims that [`check`] gave, which another command may have made since.
+///
+/// They are alone in their transaction, so the ledger answers with a repeat for the same secret, and a conflict for another.
+pub async fn claim(
+    client: &Client,
+    (payer, keys): (AccountId, &[SigningKey]),
+    claims: Vec<Instruction>,
+    patience: Duration,
+) -> Result<(), Failure> {
+    let Err(failure) = send_all(client, keys, claims, patience).await else { return Ok(()) };
+    match failure.code.as_deref() {
+        Some(REPEATED) => Ok(()),
+        Some(CONFLICT) => Err(other_secret(payer)),
+        _ => {
+            let error = format!("the use of the secret could not be recorded, so nothing was paid: {}", failure.error);
+            Err(Failure { error, ..failure })
+        }
+    }
 }
 
 /// A deposit as it was paid while its payee was on the shared ledger, without any text.

@@ -192,9 +192,6 @@ async fn pay(connect: Connect<'_>, command: &PayFile, purpose: Purpose) -> Resul
     warnings.extend(command.track(&payments, &distant, &input, &mut pulled_before).await);
     let Judged { mut outcomes, mut earlier, edited, mut decided, review, verdict: judged } =
         command.judge(&payments, &mut orders, (&input, &plan, &written.questions), traits).await?;
-    for (payer, claims) in secret_claims {
-        decided.claims.entry(payer).or_default().splice(..0, claims);
-    }
     decided.claims.retain(|_, claims| !claims.is_empty());
     plan.check_dates(&outcomes)?;
     let judged = match judged {
@@ -267,8 +264,9 @@ async fn pay(connect: Connect<'_>, command: &PayFile, purpose: Purpose) -> Resul
     warnings.extend(lacking);
     note_opened(&opened, "will be opened first");
     command.rejection.rule_out();
-    let unrecorded =
-        command.record(&client, &decided.claims, (&accounts.signers(&orders, &keys), &keys), protocol).await?;
+    let unrecorded = command
+        .record(&client, [&secret_claims, &decided.claims], (&accounts.signers(&orders, &keys), &keys), protocol)
+        .await?;
     note_warnings(unrecorded.as_slice());
     warnings.extend(unrecorded);
     command.open_accounts(&client, &to_send, &mut accounts, &keys).await?;

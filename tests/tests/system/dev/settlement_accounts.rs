@@ -3,6 +3,7 @@
 
 use serde_json::json;
 use std::time::Duration;
+use syndic_back_office::duplicates::secret;
 use syndic_client::api::instruction::InstructionFields;
 use syndic_client::signer::Signer;
 use syndic_client::submission::{fresh_reference, valid_for};
@@ -174,6 +175,21 @@ async fn a_sealed_invoice_is_not_paid_again_under_another_secret() {
     assert_eq!(pay("another-long-secret").json()["code"], "identity_secret_differs");
     declared_ids_are_blinded_and_earlier_payments_are_still_found(&bank);
     a_list_without_the_secret_does_not_repeat_a_blinded_row(&bank).await;
+}
+
+#[tokio::test]
+async fn commands_that_race_for_the_first_use_of_a_secret_continue_only_if_it_is_the_same() {
+    let network = TestNetwork::start_with(programs().join("syndic-node"), &[]).unwrap();
+    let (client, bob) = (network.client(), network.account("bob").unwrap());
+    let (payer, keys) = (bob.account, [bob.key.into()]);
+    let check = async |text: &str| secret::check(&client, payer, "DEM".parse().unwrap(), text).await.unwrap();
+    let claim = async |claims| secret::claim(&client, (payer, &keys), claims, Duration::from_secs(30)).await;
+
+    let (first, same, other) = (check("a-secret").await, check("a-secret").await, check("another-secret").await);
+    claim(first).await.unwrap();
+    claim(same).await.unwrap();
+    assert_eq!(claim(other).await.unwrap_err().code.as_deref(), Some("identity_secret_differs"));
+    assert!(check("a-secret").await.is_empty());
 }
 
 async fn a_list_without_the_secret_does_not_repeat_a_blinded_row(bank: &Bank) {

@@ -8,7 +8,7 @@ use crate::approvals::key_of;
 use crate::assets::AssetBook;
 use crate::clock::now;
 use crate::duplicates::rows::Findings;
-use crate::duplicates::{Checker, finding, knows_identities, payment_text, refusal};
+use crate::duplicates::{Checker, finding, knows_identities, payment_text, refusal, secret};
 use crate::failure::Failure;
 use crate::ordering::Payment;
 use crate::pay_file::input::Input;
@@ -16,7 +16,7 @@ use crate::pay_file::orders::Order;
 use crate::pay_file::outcome::{CANCELLED, Outcome};
 use crate::pay_file::paid::Payments;
 use crate::pay_file::questions::{self, Answer, Question, Topic};
-use crate::sending::send_all;
+use crate::sending::{send_all, unless_done};
 use crate::signing_key::SigningKey;
 use futures::{StreamExt, TryStreamExt};
 use std::collections::{BTreeMap, BTreeSet, HashSet};
@@ -28,6 +28,7 @@ use syndic_client::api::duplicates::{
     ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason,
     PaymentCheckStatus as Status, PaymentChecksRequest,
 };
+use syndic_client::api::families::idempotency::REPEATED;
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_check::RECENT_PERIOD;
 use syndic_client::api::text::{AccountText, IdText, IdentityText};
@@ -467,22 +468,31 @@ impl PayFile {
         Ok(Some(refusal(&format!("{}: {} order(s) {found}", self.input.file.display(), open.len()), &hint)))
     }
 
-    /// Records the decisions, before anything is paid. Gives a warning if the protocol does not let these keys do that.
+    /// Records the use of a secret and the decisions, before anything is paid. Gives a warning if the protocol does not let
+    /// these keys do that.
     pub(super) async fn record(
         &self,
         client: &Client,
-        claims: &BTreeMap<AccountId, Vec<Instruction>>,
+        [secrets, decisions]: [&BTreeMap<AccountId, Vec<Instruction>>; 2],
         (signers, keys): (&BTreeMap<AccountId, Vec<SigningKey>>, &[SigningKey]),
         protocol: u32,
     ) -> Result<Option<String>, Failure> {
         let mut jobs = Vec::new();
         let mut warning = None;
-        for (owner, claims) in claims {
-            let mut own = signers.get(owner).filter(|_| protocol >= super::checking::PAYOUTS_SINCE).cloned();
+        let keys_of = async |owner: AccountId| {
+            let mut own = signers.get(&owner).filter(|_| protocol >= super::checking::PAYOUTS_SINCE).cloned();
             if own.is_none() && ProtocolConfig::for_version(protocol).one_key_can_record_decisions {
-                own = key_of(client, Actor::Account(*owner), keys).await?.map(|key| vec![key]);
+                own = key_of(client, Actor::Account(owner), keys).await?.map(|key| vec![key]);
             }
-            match own {
+            Ok::<_, Failure>(own)
+        };
+        for (&payer, claims) in secrets.iter().filter(|(_, claims)| !claims.is_empty()) {
+            // Without a key of the payer, none of its rows can be paid or stored.
+            let Some(own) = keys_of(payer).await? else { continue };
+            secret::claim(client, (payer, &own), claims.clone(), Duration::from_secs(self.timeout)).await?;
+        }
+        for (owner, claims) in decisions {
+            match keys_of(*owner).await? {
                 Some(own) => jobs.extend(claims.chunks(KEYS_AT_ONCE).map(|some| (own.clone(), some))),
                 None => {
                     warning = Some(format!(
@@ -492,7 +502,10 @@ impl PayFile {
             }
         }
         let send = async |(own, some): &(Vec<SigningKey>, &[Instruction])| {
-            send_all(client, own, some.to_vec(), Duration::from_secs(self.timeout)).await.map(drop)
+            unless_done(
+                send_all(client, own, some.to_vec(), Duration::from_secs(self.timeout)).await.map(drop),
+                REPEATED,
+            )
         };
         let sent =
             futures::stream::iter(&jobs).map(send).buffer_unordered(TRANSACTIONS_AT_ONCE).try_collect::<()>().await;
@@ -516,7 +529,7 @@ impl PayFile {
             let failure = send_all(client, signers.get(&payer)?, vec![claim.into()], Duration::from_secs(self.timeout))
                 .await
                 .err()?;
-            (failure.code.as_deref() != Some("idempotency_key_repeated")).then_some(failure.error)
+            (!failure.has_code(REPEATED)).then_some(failure.error)
         };
         let errors: Vec<_> =
             futures::stream::iter(payers).map(send).buffer_unordered(TRANSACTIONS_AT_ONCE).collect().await;

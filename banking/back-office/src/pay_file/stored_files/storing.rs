@@ -17,7 +17,7 @@ use crate::feedback;
 use crate::feedback::Progress;
 use crate::pay_file::outcome::Outcome;
 use crate::pay_file::routes::publish;
-use crate::sending::{send, send_all};
+use crate::sending::{send, send_all, unless_done};
 use crate::signing_key::{SigningKey, random};
 use futures::{StreamExt, TryStreamExt, stream};
 use jiff::tz::TimeZone;
@@ -321,14 +321,6 @@ impl Storer<'_> {
             }
             _ => failure,
         })
-    }
-}
-
-/// Takes the refusal with this code for success: an earlier attempt has done the step.
-fn unless_done(result: Result<(), Failure>, code: &str) -> Result<(), Failure> {
-    match result {
-        Err(failure) if failure.code.as_deref() == Some(code) => Ok(()),
-        other => other,
     }
 }
 
