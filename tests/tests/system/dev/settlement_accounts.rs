@@ -182,8 +182,8 @@ async fn commands_that_race_for_the_first_use_of_a_secret_continue_only_if_it_is
     let network = TestNetwork::start_with(programs().join("syndic-node"), &[]).unwrap();
     let (client, bob) = (network.client(), network.account("bob").unwrap());
     let (payer, keys) = (bob.account, [bob.key.into()]);
-    let check = async |text: &str| secret::check(&client, payer, "DEM".parse().unwrap(), text).await.unwrap();
-    let claim = async |claims| secret::claim(&client, (payer, &keys), claims, Duration::from_secs(30)).await;
+    let check = async |text: &str| secret::check(client, payer, "DEM".parse().unwrap(), text).await.unwrap();
+    let claim = async |claims| secret::claim(client, (payer, &keys), claims, Duration::from_secs(30)).await;
 
     let (first, same, other) = (check("a-secret").await, check("a-secret").await, check("another-secret").await);
     claim(first).await.unwrap();
