@@ -2,9 +2,11 @@
 # How scripts/test runs its steps, counts them and reports them. Source it after scripts/environment.sh and
 # scripts/test-tools.sh, in the root of the checkout. tests/setup/run tests it.
 
-passed=0 failed=0 skipped=0 notes=() left_out=() durations=() failed_logs=() started_names=() started_pids=()
+passed=0 failed=0 skipped=0 notes=() durations=() failed_logs=() started_names=() started_pids=()
 earlier_seconds=0
 logs=target/test-logs
+# The tests to run, as lines `package test`. A list of tests is always a file, because Linux limits an argument to 128 KiB.
+selection=$PWD/$logs/selection
 # The data sets that tests read and that are not in the repository.
 data_sets=(bank-exports berka berka-loans coupons iso20022 points vectors)
 
@@ -90,15 +92,37 @@ cannot_run() {
   fi
 }
 
-# lacks NEED REASON: leaves out the tests that are marked #[ignore = "needs NEED"]. If `selected` is set, it lists the
-# tests of this run, one a line, and only those count.
+# selecting FILE COMMAND...: replaces FILE with the output of one part of the selection. If it fails, the run ends here,
+# because it would otherwise run the wrong tests.
+selecting() {
+  local file=$1 name='the selection of tests'
+  mkdir -p "$logs"
+  if "${@:2}" > "$file.new" 2> "$(log_of "$name")"; then mv "$file.new" "$file"; return; fi
+  echo "error: failed: ${*:2}" >> "$(log_of "$name")"
+  count_failure "$name"
+  finish_steps
+  closing_report 'stopped: no further test was run' || exit 1
+}
+
+# tests_that are|are-not FILE REASON...: prints the tests of FILE that are, or are not, marked #[ignore = "REASON"].
+tests_that() {
+  syndic_ignored_tests "${@:3}" > "$logs/.marked" &&
+    awk -v wanted="$1" 'FILENAME == ARGV[1] { marked[$0]; next }
+      { name = $2; sub(/.*::/, "", name) }
+      (name in marked) == (wanted == "are")' "$logs/.marked" "$2"
+}
+
+# leave_out REASON...: removes the tests that are marked #[ignore = "REASON"] from the selection.
+leave_out() { selecting "$selection" tests_that are-not "$selection" "$@"; }
+
+# lacks NEED REASON: leaves out the selected tests that are marked #[ignore = "needs NEED"], and reports them.
 lacks() {
-  local names
-  mapfile -t names < <(syndic_ignored_tests "needs $1")
-  [ -z "${selected+set}" ] || mapfile -t names < <(printf '%s\n' "${names[@]}" | grep -Fx -- "$selected" | grep .)
-  [ "${#names[@]}" -gt 0 ] || return 0
-  left_out+=("${names[@]}")
-  cannot_run "${#names[@]}" "tests that need $1 (${#names[@]})" "$2"
+  local count
+  selecting "$logs/.lacking" tests_that are "$selection" "needs $1"
+  count=$(wc -l < "$logs/.lacking")
+  [ "$count" -gt 0 ] || return 0
+  leave_out "needs $1"
+  cannot_run "$count" "tests that need $1 ($count)" "$2"
 }
 
 # Leaves out the tests of other people's data unless all of it is there. CI requires the data only where it is
@@ -133,7 +157,7 @@ logged_tests() {
   local status=0
   times=$PWD/$(log_of "$1").tests
   mkdir -p "$logs" && : > "$times"
-  SYNDIC_TEST_TIMES=$times logged "$@" || status=$?
+  SYNDIC_TEST_TIMES=$times SYNDIC_TEST_SELECTION=$selection logged "$@" || status=$?
   printf 'The ten slowest tests (elapsed, CPU):\n'
   LC_ALL=C sort -k 2rn "$times" | awk 'NR <= 10 { printf "%6d s %6d s  %s %s\n", $2, $3 + $4, $5, $6 } END { print "" }'
   mapfile -t -O "${#durations[@]}" durations < <(LC_ALL=C awk '{ group = $5 }
@@ -174,8 +198,8 @@ cargo_test_step() {
   [[ "$status" = 0 && -s "$times" ]] || [ "$failed" != "$before" ] || count_failure "$name"
 }
 
-# without_extra_tools COMMAND...: runs a command for which the tools that a newcomer may lack fail, on every machine.
-without_extra_tools() {
+# as_a_newcomer COMMAND...: runs a command without the outside data and the tools that a newcomer may lack, on every machine.
+as_a_newcomer() {
   local tool directory=$PWD/$logs/.absent
   mkdir -p "$directory"
   for tool in curl go java jq node openssl python3; do
@@ -183,7 +207,7 @@ without_extra_tools() {
       > "$directory/$tool"
   done
   chmod +x "$directory"/*
-  PATH=$directory:$PATH "$@"
+  PATH=$directory:$PATH SYNDIC_DATA=$directory/data "$@"
 }
 
 # excerpt FILE LINES: prints at most that many lines of a log: its end, and what follows its first sign of a failure.

@@ -33,12 +33,13 @@ syndic_missing_test_packages() {
   for tool in "${tools[@]}"; do command -v "${tool%:*}" > /dev/null || echo "${tool#*:}"; done
 }
 
-# syndic_ignored_tests REASON: prints the names of the tests that are marked #[ignore = "REASON"], one a line.
+# syndic_ignored_tests REASON...: prints the names of the tests that are marked #[ignore = "REASON"], one a line.
 syndic_ignored_tests() {
+  local IFS='|'
   # shellcheck disable=SC2016 # awk expands it.
   find . \( -name target -o -name node_modules -o -name .git \) -prune -o -type f -name '*.rs' -print0 |
-    xargs -0 -r awk -v mark="#[ignore = \"$1\"]" '{ sub(/^ +/, "") }
-      $0 == mark { is_marked = 1 }
+    xargs -0 -r awk -v mark="^#.ignore = \"($*)\".\$" '{ sub(/^ +/, "") }
+      $0 ~ mark { is_marked = 1 }
       is_marked && /^(pub )?(async )?fn / { sub(/^(pub )?(async )?fn /, ""); sub(/\(.*/, ""); print; is_marked = 0 }'
 }
 
@@ -51,10 +52,4 @@ syndic_artifacts_are_among() {
     { count++ }
     !($0 in whole) { others++; gsub(/"manifest_path".*"profile"/, "\"profile\""); print "error: not shared: " $0 }
     END { printf "%d of %d artifacts are shared\n", count - others, count; exit others > 0 || count == 0 }' "$2" "$1"
-}
-
-# syndic_filterset NAME...: prints the nextest expression that selects the tests with these names.
-syndic_filterset() {
-  local IFS='|'
-  printf 'test(/(^|::)(%s)$/)' "$*"
 }

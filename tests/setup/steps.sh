@@ -10,6 +10,8 @@ run_steps() {
   tail -n 1 "$machine/out" > "$machine/last"
 }
 
+select_tests() { printf '%s\n' "$@" > "$machine/checkout/target/test-logs/selection"; }
+
 # Two tests that need data, in crates at different depths, and one that does not.
 tests_that_need_data() {
   local tree=$machine/checkout
@@ -18,39 +20,38 @@ tests_that_need_data() {
   printf '#[ignore = "needs data"]\n#[allow(unused)]\nasync fn second() {}\n' > "$tree/tests/sim/tests/deep/main.rs"
   cp "$tree/types/src/lib.rs" "$tree/target/"
   ln -s types "$tree/link"
+  mkdir "$tree/target/test-logs"
+  select_tests 'types tests::first' 'types tests::other' 'sim second'
 }
 
 test_ci_skips_the_data_tests_in_a_clone_without_the_shared_folder() {
   tests_that_need_data
-  run_steps 'CI=true; check_data; printf "%s\n" "${left_out[@]}" | sort > "$MACHINE/left"'
-  exits 0
-  is last '0 passed, 0 failed, 2 skipped'
-  is left $'first\nsecond'
   run_steps 'CI=true; check_data; cannot_run 1 pages "no browser"'
   is last '0 passed, 1 failed, 2 skipped'
+  is checkout/target/test-logs/selection 'types tests::other'
 }
 
 test_ci_requires_the_data_where_it_is_expected() {
   tests_that_need_data
-  run_steps 'CI=true SYNDIC_DATA=/nonexistent; check_data'
+  check() { select_tests 'types tests::first' 'sim second'; run_steps "$1; check_data"; is last "$2"; }
+  check 'CI=true' '0 passed, 0 failed, 2 skipped'
+  exits 0
+  check 'CI=true SYNDIC_DATA=/nonexistent' '0 passed, 2 failed, 0 skipped'
   exits 1
-  is last '0 passed, 2 failed, 0 skipped'
   mkdir -p "$machine"/shared/data/{bank-exports,berka,berka-loans,coupons,points,vectors}
-  run_steps 'CI=true; check_data'
-  exits 1
+  check 'CI=true' '0 passed, 2 failed, 0 skipped'
   has closing 'could not run: iso20022 not found'
-  run_steps check_data
-  is last '0 passed, 0 failed, 2 skipped'
+  check 'CI=' '0 passed, 0 failed, 2 skipped'
   mkdir "$machine/shared/data/iso20022"
-  run_steps 'CI=true; check_data'
-  is last '0 passed, 0 failed, 0 skipped'
+  check 'CI=true' '0 passed, 0 failed, 0 skipped'
 }
 
 test_only_selected_tests_count_as_skipped() {
   tests_that_need_data
-  run_steps 'selected=$(printf "other\nsecond"); check_data'
+  select_tests 'types tests::other' 'sim second'
+  run_steps check_data
   is last '0 passed, 0 failed, 1 skipped'
-  run_steps 'selected=""; check_data'
+  run_steps check_data
   is last '0 passed, 0 failed, 0 skipped'
 }
 

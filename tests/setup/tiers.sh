@@ -32,11 +32,42 @@ test_a_newcomer_installs_nothing_and_is_told_what_was_left_out() {
   run_suite 'scripts/test --schedules 7; sort -o "$MACHINE/ran" "$MACHINE/ran"'
   exits 0
   is ran $'cluster::votes\ndev::pays\n'$tour
-  is last '5 passed, 0 failed, 1 skipped'
+  is last '5 passed, 0 failed, 0 skipped'
   for text in 'left out: ' 'scripts/test all' ' cluster (1)' ' process::usage (1)'; do has closing "$text"; done
   for text in apt- sudo 'cargo install' 'cargo clippy'; do lacks calls "$text"; done
   has calls 'simulate --schedules 7 --seed 1'
   ! grep -E '^cargo (build|test)' "$machine/calls" | grep -v 'exclude syndic-bridge' || failed 'it built the bridge'
+}
+
+test_lists_of_tests_may_be_longer_than_an_argument() {
+  local long=a_test_whose_name_is_a_whole_sentence_about_the_behaviour_of_the_ledger_number_
+  newcomer dev::pays "$(seq -f "dev::$long%g" 3000)"
+  seq -f '#[ignore = "needs data"]'$'\n'"fn $long%g() {}" 3000 > "$machine/checkout/more.rs"
+  run_suite scripts/test
+  exits 0
+  is ran dev::pays
+}
+
+test_the_default_tier_does_not_see_the_outside_data() {
+  newcomer dev::reads_data
+  mkdir -p "$machine/shared/data"
+  run_suite scripts/test
+  has closing 'FAILED: syndic-tests dev::reads_data'
+  run_suite 'SYNDIC_DATA=$MACHINE/shared/data scripts/test'
+  has closing 'FAILED: syndic-tests dev::reads_data'
+}
+
+test_a_failure_while_selecting_tests_stops_the_run() {
+  local broken
+  newcomer dev::pays
+  for broken in bin/xargs test-program; do
+    rm -f "$machine"/{bin/xargs,"$broken"}
+    stub "$broken" 'echo the cause >&2; exit 1'
+    run_suite scripts/test
+    exits 1
+    for text in 'FAILED: the selection of tests' 'the cause'; do has closing "$text"; done
+    [ ! -e "$machine/ran" ] || failed 'a test ran'
+  done
 }
 
 test_without_nextest_every_kind_of_failure_is_counted_and_not_retried() {

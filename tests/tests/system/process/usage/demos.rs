@@ -96,22 +96,25 @@ fn check_orders(shell: &Shell, environment: &str, orders: &str) -> Said {
 }
 
 #[test]
+fn generated_orders_are_paid_once_with_the_totals_of_the_file_and_the_suggested_commands_work() {
+    let shell = Shell::in_checkout();
+    let orders = shell.run("scripts/sample-data berka sample >&2 && cat sample/berka/order.csv").done().out;
+    check_first_demonstration(&shell, Input::Generated, &orders);
+}
+
+#[test]
+#[ignore = "needs data"]
 fn a_banks_orders_are_paid_once_with_the_totals_of_the_file_and_the_suggested_commands_work() {
-    for input in has_data(ORDERS).then_some(Input::Outside).into_iter().chain([Input::Generated]) {
-        let shell = Shell::in_checkout();
-        let orders = match input {
-            Input::Outside => std::fs::read_to_string(data(ORDERS)).unwrap(),
-            Input::Generated => {
-                shell.run("scripts/sample-data berka sample >&2 && cat sample/berka/order.csv").done().out
-            }
-        };
-        let said = check_orders(&shell, &input.environment(), &orders);
-        assert_eq!(said.err.contains("using generated data"), input == Input::Generated, "{}", said.err);
-        let (_, next) = said.err.split_once("What to type next:\n").unwrap();
-        let commands: Vec<&str> = next.lines().take_while(|line| line.starts_with("  ")).collect();
-        let typed = shell.run(&format!("set -e\n{}", commands.join("\n"))).done();
-        assert!(typed.out.contains("true: "), "{typed:?}");
-    }
+    check_first_demonstration(&Shell::in_checkout(), Input::Outside, &std::fs::read_to_string(data(ORDERS)).unwrap());
+}
+
+fn check_first_demonstration(shell: &Shell, input: Input, orders: &str) {
+    let said = check_orders(shell, &input.environment(), orders);
+    assert_eq!(said.err.contains("using generated data"), input == Input::Generated, "{}", said.err);
+    let (_, next) = said.err.split_once("What to type next:\n").unwrap();
+    let commands: Vec<&str> = next.lines().take_while(|line| line.starts_with("  ")).collect();
+    let typed = shell.run(&format!("set -e\n{}", commands.join("\n"))).done();
+    assert!(typed.out.contains("true: "), "{typed:?}");
 }
 
 #[test]
