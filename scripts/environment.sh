@@ -9,8 +9,8 @@
 # tests/setup/run tests this file. It sets SYNDIC_SYSTEM_ROOT, a directory that is searched for libraries instead of /.
 
 # This comes first, because the rest needs a newer bash than macOS has. In zsh, $0 names this file.
-# shellcheck source=scripts/require-linux.sh
-. "$(dirname "${BASH_SOURCE[0]:-$0}")/require-linux.sh" || return 1
+# shellcheck source=scripts/lib/require-linux.sh
+. "$(dirname "${BASH_SOURCE[0]:-$0}")/lib/require-linux.sh" || return 1
 
 syndic_root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
@@ -312,7 +312,7 @@ syndic_claim_target_directory() {
   root=$(cd "$syndic_root" && pwd -P)
   previous=$(cat "$owner" 2> /dev/null) || true
   [ "$previous" != "$root" ] || return 0
-  "$root/scripts/adopt-builds" "$previous" 2> /dev/null || rm -rf "$CARGO_TARGET_DIR"/{debug,release}/.fingerprint/syndic-*
+  "$root/scripts/lib/adopt-builds" "$previous" 2> /dev/null || rm -rf "$CARGO_TARGET_DIR"/{debug,release}/.fingerprint/syndic-*
   mkdir -p "$CARGO_TARGET_DIR" && printf '%s\n' "$root" > "$owner"
 }
 

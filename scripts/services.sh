@@ -12,8 +12,8 @@
 # scripts that source this file after scripts/environment.sh. Settings in DIR/extra.properties override Kafka's.
 # With DIR/require-tls.crt and DIR/require-tls.key, PostgreSQL accepts only TLS connections.
 
-# shellcheck source=scripts/require-linux.sh
-. "$(dirname "${BASH_SOURCE[0]}")/require-linux.sh"
+# shellcheck source=scripts/lib/require-linux.sh
+. "$(dirname "${BASH_SOURCE[0]}")/lib/require-linux.sh"
 
 syndic_services_cache=${XDG_CACHE_HOME:-$HOME/.cache}/syndic/tools
 syndic_kafka_version=4.4.0

@@ -31,7 +31,7 @@ class Loan:
     def mandate(self) -> str:
         return f"loan-{self.number}"
 
-    # The last digit of the loan's number selects what goes wrong. scripts/demo-debits relies on the same rule.
+    # The last digit of the loan's number selects what goes wrong. examples/debits/demo relies on the same rule.
 
     @property
     def is_revoked(self) -> bool:

@@ -1,11 +1,11 @@
 # shellcheck shell=bash disable=SC2016,SC2154
-# Tests of scripts/test-steps.sh and scripts/test-tools.sh. Part of tests/setup/run, which defines the machine.
+# Tests of scripts/lib/test-steps.sh and scripts/lib/test-tools.sh. Part of tests/setup/run, which defines the machine.
 
 # Runs commands as scripts/test does, and then its closing report.
 run_steps() {
   with_flock
-  cp "$checkout"/scripts/test-{steps,tools}.sh "$machine/checkout/scripts/"
-  run 'cd "$MACHINE/checkout"; . scripts/test-tools.sh; . scripts/test-steps.sh'$'\n'"$1"$'\necho CLOSING; closing_report'
+  cp "$checkout"/scripts/lib/test-{steps,tools}.sh "$machine/checkout/scripts/lib/"
+  run 'cd "$MACHINE/checkout"; . scripts/lib/test-tools.sh; . scripts/lib/test-steps.sh'$'\n'"$1"$'\necho CLOSING; closing_report'
   sed '0,/^CLOSING$/d' "$machine/out" > "$machine/closing"
   tail -n 1 "$machine/out" > "$machine/last"
 }
@@ -58,7 +58,7 @@ test_only_selected_tests_count_as_skipped() {
 test_the_list_of_data_sets_is_complete() {
   run_steps 'printf "%s\n" "${data_sets[@]}" > "$MACHINE/listed-data"'
   is listed-data "$({
-    grep -hoE '(syndic|find)_data "?[a-z0-9-]+' "$checkout"/scripts/demo*
+    grep -hoE '(syndic|find)_data "?[a-z0-9-]+' "$checkout"/{scripts/demo*,examples/*/demo}
     grep -rhoE --include='*.rs' --exclude-dir={target,node_modules,.git} 'testkit::data\((&format!\()?"[a-z0-9-]+' "$checkout"
   } | sed 's/.*[ "]//' | LC_ALL=C sort -u)"
 }

@@ -14,12 +14,13 @@ every_script_stops() {
   local script
   given system "$1"
   cp -r "$checkout/scripts" "$machine/checkout/"
+  for script in "$checkout"/examples/*/demo; do install -D "$script" "$machine/checkout/${script#"$checkout"/}"; done
   # bash 3.2 lacks mapfile and most of shopt's options.
   echo 'enable -n mapfile readarray shopt' > "$machine/old-bash"
-  for script in "$machine"/checkout/scripts/*; do
+  for script in "$machine"/checkout/{scripts/{,lib/}*,examples/*/demo}; do
     # Only Cargo starts test-runner, and only after scripts/test has passed the check.
-    [[ -x "$script" && "$(sed -n 1p "$script")" == *bash && "$script" != */test-runner ]] || continue
-    echo "${script##*/}"
+    [[ -f "$script" && -x "$script" && "$(sed -n 1p "$script")" == *bash && "$script" != */test-runner ]] || continue
+    echo "${script#"$machine"/checkout/}"
     status=0
     (cd "$machine/home" && on_machine BASH_ENV="$machine/old-bash" "$script") > "$machine/out" 2> "$machine/err" < /dev/null || status=$?
     stops_with_advice "$2"

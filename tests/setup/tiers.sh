@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2016,SC2154
-# Tests of scripts/test, scripts/test-runner and .ci/run. Part of tests/setup/run, which defines the machine.
+# Tests of scripts/test, scripts/lib/test-runner and .ci/run. Part of tests/setup/run, which defines the machine.
 
 # newcomer TEST...: a user without root or nextest, whose first demonstration has worked, in a checkout with these tests.
 newcomer() {
@@ -96,7 +96,7 @@ test_a_run_without_tests_or_with_a_broken_build_fails() {
 
 test_ci_runs_both_parts_and_fails_if_either_does() {
   newcomer
-  stub checkout/scripts/test-install
+  stub checkout/scripts/lib/test-install
   for case in 'true:0' '[ $# = 0 ]:1' '[ $# != 0 ]:1'; do
     stub checkout/scripts/test "${case%:*}"
     : > "$machine/calls"

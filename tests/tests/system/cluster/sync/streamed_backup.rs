@@ -1,4 +1,4 @@
-//! A backup that travels through standard output and input. `scripts/soak-backups` does the same with object storage.
+//! A backup that travels through standard output and input. `scripts/lib/soak-backups` does the same with object storage.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
 use std::fs::File;

@@ -1,6 +1,5 @@
 # shellcheck shell=bash
-# What the demonstrations share. Source it after environment.sh, with `here` set to this directory, and call
-# parse_options first.
+# What the demonstrations share. Source it after environment.sh, and call parse_options first.
 # shellcheck disable=SC2034,SC2154 # The scripts and this file read each other's variables.
 
 # ---- options and errors ----
@@ -20,7 +19,7 @@ parse_options() {
   local variable
   while [ $# -gt 0 ]; do
     if [[ "$1" == -h || "$1" == --help ]]; then
-      sed -n '2,/^set /s/^# \{0,1\}//p' "$here/demo"
+      sed -n '2,/^set /s/^# \{0,1\}//p' "$syndic_root/scripts/demo"
       exit 0
     elif [ "$1" = --json ]; then
       json=1 options=(--json)
@@ -49,7 +48,11 @@ check_network_options() {
     wrong "--base-port must be from 1024 to 65000, not $base_port"
   fi
   printf -v typed_dir '%q' "${dir%/}"
-  printf -v typed_testnet '%q' "$(dirname "$0")/testnet"
+  # The way to scripts/ as the user typed it. scripts/demo starts an example's script as scripts/../examples/NAME/demo.
+  local typed_scripts
+  typed_scripts=$(dirname "${0/\/..\/examples\/$demo_name\/demo//demo}")
+  [ -f "$typed_scripts/testnet" ] || typed_scripts=$syndic_root/scripts
+  printf -v typed_testnet '%q' "$typed_scripts/testnet"
   case "$dir" in /*) ;; *) dir=$PWD/${dir#./} ;; esac
 }
 
@@ -90,7 +93,7 @@ say_generated() {
 find_data() {
   data=$(syndic_data "$1") && return 0
   say_generated "$1"
-  "$here/sample-data" "${1%/*}" "$2"
+  "$syndic_root/scripts/sample-data" "${1%/*}" "$2"
   data=$2/$1 options+=(--generated)
 }
 
@@ -100,7 +103,7 @@ find_data() {
 # Its link is in `temporary`, so the nodes return to the machine's time on exit.
 start_clock() {
   command -v cc > /dev/null || syndic_apt_install 'to compile the simulated clock' gcc libc6-dev
-  cc -shared -fPIC -o "$temporary/clock.so" "$here/clock.c"
+  cc -shared -fPIC -o "$temporary/clock.so" "$syndic_root/scripts/clock.c"
   ln -s -- "$(($(date -u -d "$1" +%s) - $(date +%s)))" "$temporary/ahead"
   export SYNDIC_NODE_CLOCK_JUMPS=follow LD_PRELOAD="$temporary/clock.so" CLOCK_AHEAD_LINK="$temporary/ahead"
   # The examples count days in UTC, and `collect-file` compares the collection date of a pain.008 with the local date.
@@ -111,7 +114,7 @@ start_clock() {
 # start_network OPTION...: starts the nodes, and sets `node` to the URL of the first one of a new network. Standard output
 # of `testnet up` is its own "What to type next", which does not belong in the middle of a demonstration.
 start_network() {
-  "$here/testnet" up --dir "$dir" --no-payment "$@" > /dev/null
+  "$syndic_root/scripts/testnet" up --dir "$dir" --no-payment "$@" > /dev/null
   node=http://127.0.0.1:$((base_port + 100))
 }
 

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # How scripts/test runs its steps, counts them and reports them. Source it after scripts/environment.sh and
-# scripts/test-tools.sh, in the root of the checkout. tests/setup/run tests it.
+# scripts/lib/test-tools.sh, in the root of the checkout. tests/setup/run tests it.
 
 passed=0 failed=0 skipped=0 notes=() durations=() failed_logs=() started_names=() started_pids=()
 earlier_seconds=0
@@ -151,7 +151,7 @@ test_output() {
     sed "s/&quot;/\"/g; s/&apos;/'/g; s/&lt;/</g; s/&gt;/>/g; s/&amp;/\&/g"
 }
 
-# logged_tests NAME COMMAND...: `logged` for tests that scripts/test-runner measures into the file `times`. It adds a row
+# logged_tests NAME COMMAND...: `logged` for tests that scripts/lib/test-runner measures into the file `times`. It adds a row
 # to the closing report for each group of tests: a package, or a module of the system tests.
 logged_tests() {
   local status=0
@@ -188,7 +188,7 @@ test_step() {
   [ "$status" = 0 ] || [ "${#broken[@]}" -gt 0 ] || count_failure "$name"
 }
 
-# cargo_test_step COMMAND...: the same for `cargo test`, where scripts/test-runner keeps the results and the logs.
+# cargo_test_step COMMAND...: the same for `cargo test`, where scripts/lib/test-runner keeps the results and the logs.
 cargo_test_step() {
   local name='tests: default' status=0 result test before=$failed
   logged_tests "$name" "$@" || status=$?
