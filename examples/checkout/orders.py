@@ -7,6 +7,16 @@ from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
+#: Kept in the database's `user_version`. The shops of releases 0.4.0 and 0.5.0 left that at 0.
+SCHEMA_VERSION = 1
+#: The columns of `orders` that one of those two lacks.
+ADDED_COLUMNS = {
+    "version": "INTEGER NOT NULL DEFAULT 0",
+    "payer": "TEXT NOT NULL DEFAULT ''",
+    "request": "TEXT NOT NULL DEFAULT ''",
+    "link": "TEXT NOT NULL DEFAULT ''",
+}
+
 
 @dataclass(frozen=True)
 class Product:
@@ -36,6 +46,9 @@ class Order:
     version: int
     shipped: int
     due: int
+    payer: str
+    request: str
+    link: str
 
 
 @contextmanager
@@ -51,8 +64,22 @@ def run(statement: str, *values: object) -> list[sqlite3.Row]:
 
 
 def create_tables() -> None:
+    """Creates the database or migrates it, in one transaction: after a crash it is either old or new."""
     with transaction() as database:
-        database.executescript(Path(__file__).with_name("schema.sql").read_text())
+        database.execute("BEGIN IMMEDIATE")
+        (found,) = database.execute("PRAGMA user_version").fetchone()
+        if found > SCHEMA_VERSION:
+            raise SystemExit(f"error: the database has version {found}, but this shop reads only {SCHEMA_VERSION}")
+        if found == SCHEMA_VERSION:
+            return
+        # `executescript` would end the transaction.
+        for statement in Path(__file__).with_name("schema.sql").read_text().split(";\n"):
+            database.execute(statement)
+        present = {column["name"] for column in database.execute("PRAGMA table_info(orders)")}
+        for name, definition in ADDED_COLUMNS.items():
+            if name not in present:
+                database.execute(f"ALTER TABLE orders ADD COLUMN {name} {definition}")
+        database.execute(f"PRAGMA user_version = {SCHEMA_VERSION}")
 
 
 def place(order_id: str, customer: str, product: Product) -> None:

@@ -2,6 +2,7 @@
 
 import logging
 import os
+from dataclasses import replace
 from datetime import datetime, timezone
 from functools import partial
 
@@ -44,7 +45,23 @@ def sweep() -> None:
 
 
 def state_of(order: Order) -> syndic.OrderState:
-    return client.get_order(payee=ACCOUNT, order=order.id)
+    state = client.get_order(payee=ACCOUNT, order=order.id)
+    return with_earlier_link(state, order) if order.request else state
+
+
+def with_earlier_link(state: syndic.OrderState, order: Order) -> syndic.OrderState:
+    """The shop of release 0.4.0 named no order, so the node knows its links only by their requests."""
+    outcome = client.request_outcome(request=order.request)
+    if outcome.status != "done":
+        return replace(state, status="open", link=order.link) if outcome.status == "open" else state
+    if order.is_weekly:
+        return replace(state, status="authorised", payer=outcome.payer)
+    if not outcome.payment:
+        raise syndic.SyndicError(f"it is paid, but the node lacks its block or the token does not cover {ACCOUNT}")
+    found = client.get(f"/v1/payments?account={ACCOUNT}&counterparty={outcome.payer}&limit=10000")["payments"]
+    units = sum(int(each["amount"]) for each in found if each.get("returns") == outcome.payment)
+    refunded = syndic.from_minor_units(units, client.get(f"/v1/assets/{ASSET}")["decimals"])
+    return replace(state, status="paid", payment=outcome.payment, refunded=refunded)
 
 
 def request(order: Order) -> None:
@@ -62,7 +79,7 @@ def request(order: Order) -> None:
     )
     if result.code != "order_paid":
         result.require_done()
-    orders.change(order, status="open")
+    orders.change(order, status="open", request="", link="")
 
 
 def fulfil(order: Order) -> None:
@@ -70,7 +87,7 @@ def fulfil(order: Order) -> None:
     if state.status == "paid":
         orders.change(order, status="paid", ship_for=state.payment)
     elif state.status == "authorised":
-        orders.change(order, status="subscribed")
+        orders.change(order, status="subscribed", payer=str(state.payer or ""))
     elif state.status != "open":
         orders.change(order, status="expired" if state.status == "unpaid" else "cancelled")
 
@@ -90,7 +107,7 @@ def collect(order: Order) -> None:
     now = int(client.get("/v1/status")["node_time"])
     if now < order.due:
         return
-    payer = state_of(order).payer
+    payer = order.payer or str(state_of(order).payer or "")
     mandate = client.get_mandate(payer=payer, creditor=ACCOUNT, reference=order.id) if payer else None
     if not payer or not mandate or not mandate.period_end:
         log.error("order %s: the mandate cannot be read: check that the token covers %s", order.id, ACCOUNT)
@@ -113,9 +130,9 @@ def collect(order: Order) -> None:
         orders.change(order, status="cancelled")
         return
     if result.outcome is syndic.TaskOutcome.REFUSED:
-        orders.change(order, due=now + DAY_MILLISECONDS)
+        orders.change(order, payer=payer, due=now + DAY_MILLISECONDS)
     result.require_done()
-    orders.change(order, due=round(mandate.period_end.timestamp() * 1000), ship_for=result.transaction)
+    orders.change(order, payer=payer, due=round(mandate.period_end.timestamp() * 1000), ship_for=result.transaction)
 
 
 def refund(payment: str, amount: str, credit_note: str) -> None:
