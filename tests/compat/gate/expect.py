@@ -3,14 +3,18 @@
 import json
 import time
 from collections.abc import Callable, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any, TypeAlias, TypeVar
 
 Json: TypeAlias = Any
 T = TypeVar("T")
+Item = TypeVar("Item")
 
 # The limit for every wait. It only ends a run that hangs: the gate asserts nothing about latency.
 DEADLINE_SECONDS = 300
 FAULTS_SHOWN_MAX = 100
+PAUSE_SECONDS_MIN, PAUSE_SECONDS_MAX = 0.03, 0.25
+THREADS = 4
 
 
 class GateError(Exception):
@@ -55,7 +59,7 @@ def expect_no_faults(faults: Sequence[str]) -> None:
 
 def eventually(attempt: Callable[[], T], seconds: float = DEADLINE_SECONDS) -> T:
     """Repeats `attempt` until it raises no `GateError`, and returns its result."""
-    deadline = time.monotonic() + seconds
+    deadline, pause = time.monotonic() + seconds, PAUSE_SECONDS_MIN
     while True:
         try:
             return attempt()
@@ -64,4 +68,11 @@ def eventually(attempt: Callable[[], T], seconds: float = DEADLINE_SECONDS) -> T
         except GateError as error:
             if time.monotonic() > deadline:
                 raise FatalError(f"still failing after {seconds:.0f} s: {error}") from None
-        time.sleep(0.25)
+        time.sleep(pause)
+        pause = min(2 * pause, PAUSE_SECONDS_MAX)
+
+
+def concurrently(work: Callable[[Item], T], items: Sequence[Item]) -> list[T]:
+    """For independent work that mostly waits. Raises the error of the first item that fails."""
+    with ThreadPoolExecutor(THREADS) as pool:
+        return list(pool.map(work, items))

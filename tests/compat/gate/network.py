@@ -10,7 +10,7 @@ from typing import TypeVar
 
 from gate.api import Api
 from gate.binaries import Binaries
-from gate.expect import DEADLINE_SECONDS, FatalError, GateError, Json, eventually, expect, require
+from gate.expect import DEADLINE_SECONDS, FatalError, GateError, Json, concurrently, eventually, expect, require
 
 T = TypeVar("T")
 
@@ -114,8 +114,7 @@ class Network:
                 node.start(binaries)
             self.wait_until_voting()
             yield
-            for node in self.nodes:
-                node.stop()
+            concurrently(Node.stop, self.nodes)
         except GateError as error:
             raise GateError(str(error) + "".join(node.log_tail() for node in self.nodes)) from None
         finally:
@@ -151,8 +150,8 @@ class Network:
         require(len(set(roots)) == 1, f"the state roots at height {height} differ: {roots}")
 
     def expect_sound_audit(self, binaries: Binaries) -> None:
-        for node in self.nodes:
-            audit = binaries.syndic_json("audit", "--node", node.api.url)
+        audits = concurrently(lambda node: binaries.syndic_json("audit", "--node", node.api.url), self.nodes)
+        for node, audit in zip(self.nodes, audits, strict=True):
             expect(f"audit of {node.name}", audit, {"findings": [], "is_sound": True, "history": {}})
 
     def _require_free_ports(self) -> None:
