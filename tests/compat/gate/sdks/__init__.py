@@ -8,7 +8,7 @@ from gate.binaries import Binaries
 from gate.expect import GateError, Json, expect_no_faults, require
 from gate.release import Context, Release
 from gate.sdks import stored_tasks
-from gate.sdks.languages import Go, Java, Python, Sdk, TypeScript
+from gate.sdks.languages import Command, Go, Java, Python, Sdk, TypeScript
 
 LANGUAGES: tuple[type[Sdk], ...] = (Python, TypeScript, Go, Java)
 
@@ -25,8 +25,8 @@ def check(context: Context, releases: Sequence[Release]) -> str:
             released = {name for each in releases for name in each.text(f"sdk/{sdk.name}.names").splitlines()}
             names |= released
             faults += name_faults(sdk.name, released, sdk.public_names())
-            for release in releases:
-                programs[release][sdk.name] = compile_program(sdk, release)
+            for release, command in zip(releases, compile_programs(sdk, releases), strict=True):
+                programs[release][sdk.name] = command
         except GateError as error:
             faults.append(f"{sdk.name}: {error}")
     expect_no_faults(faults)
@@ -42,10 +42,11 @@ def check(context: Context, releases: Sequence[Release]) -> str:
     return f"{len(names)} public names, {len(releases) * len(LANGUAGES)} programs"
 
 
-def compile_program(sdk: Sdk, release: Release) -> Sequence[str | Path]:
-    built = sdk.workdir / release.version
-    built.mkdir(exist_ok=True)
-    return sdk.compile(release.directory / "sdk", built)
+def compile_programs(sdk: Sdk, releases: Sequence[Release]) -> list[Command]:
+    folders = {release.directory / "sdk": sdk.workdir / release.version for release in releases}
+    for built in folders.values():
+        built.mkdir(exist_ok=True)
+    return sdk.compile(folders)
 
 
 def name_faults(language: str, old: Collection[str], new: Collection[str]) -> list[str]:
@@ -55,7 +56,7 @@ def name_faults(language: str, old: Collection[str], new: Collection[str]) -> li
 
 def record_tasks(release: Release, directory: Path, binaries: Binaries) -> dict[str, Json]:
     sdks = (language(directory, binaries.workdir) for language in LANGUAGES)
-    programs = {sdk.name: compile_program(sdk, release) for sdk in sdks}
+    programs = {sdk.name: compile_programs(sdk, [release])[0] for sdk in sdks}
     return stored_tasks.record(binaries, programs, Python(directory, binaries.workdir))
 
 

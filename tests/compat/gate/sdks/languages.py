@@ -1,12 +1,13 @@
-"""How each SDK is built, how its public names are listed, and how a program is compiled against it."""
+"""How each SDK is built, how its public names are listed, and how programs are compiled against it."""
 
 import os
 import re
 import shutil
 import zipfile
 from abc import ABC, abstractmethod
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from functools import cached_property
+from itertools import chain
 from pathlib import Path
 
 from gate.binaries import output
@@ -16,6 +17,10 @@ from gate.release import CACHE
 HERE = Path(__file__).parent
 # These make short runs start faster.
 JAVA_OPTIONS = ("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
+
+Command = list[str | Path]
+# The folder of each release's programs, and the folder for what is built from them.
+Folders = Mapping[Path, Path]
 
 
 class Sdk(ABC):
@@ -28,8 +33,8 @@ class Sdk(ABC):
     def public_names(self) -> list[str]: ...
 
     @abstractmethod
-    def compile(self, programs: Path, built: Path) -> list[str | Path]:
-        """Compiles or type-checks this language's program in `programs` into `built`, and returns its command."""
+    def compile(self, folders: Folders) -> list[Command]:
+        """Compiles or type-checks this language's program in each folder, and returns their commands."""
 
 
 class Python(Sdk):
@@ -38,16 +43,23 @@ class Python(Sdk):
     def public_names(self) -> list[str]:
         return output([*self.interpreter, HERE / "python_names.py", "syndic"]).splitlines()
 
-    def compile(self, programs: Path, built: Path) -> list[str | Path]:
+    def compile(self, folders: Folders) -> list[Command]:
+        # One run of mypy takes each module name only once.
+        copies = [
+            shutil.copy(programs / "program.py", built / f"program_{built.name.replace('.', '_')}.py")
+            for programs, built in folders.items()
+        ]
         # The SDK's own linter reports errors inside it.
         flags = ["--strict", "--config-file=", "--follow-imports=silent", f"--cache-dir={CACHE / 'mypy-gate'}"]
         variables = {"MYPYPATH": str(self.directory / "src")}
-        output([self._tools / "mypy", *flags, programs / "program.py"], variables=variables)
-        return [*self.interpreter, programs / "program.py"]
+        output([self._tools / "mypy", *flags, *copies], variables=variables)
+        return [[*self.interpreter, programs / "program.py"] for programs in folders]
 
     @property
-    def interpreter(self) -> list[str | Path]:
-        return ["env", f"PYTHONPATH={self.directory / 'src'}", self._tools / "python", "-B"]
+    def interpreter(self) -> Command:
+        # Bytecode stays out of the checkout, but the SDK is not compiled again for each program.
+        variables = [f"PYTHONPATH={self.directory / 'src'}", f"PYTHONPYCACHEPREFIX={CACHE / 'bytecode-gate'}"]
+        return ["env", *variables, self._tools / "python"]
 
     @cached_property
     def _tools(self) -> Path:
@@ -61,10 +73,10 @@ class TypeScript(Sdk):
     def public_names(self) -> list[str]:
         return output(["node", HERE / "typescript.mjs", "names", self._installed]).splitlines()
 
-    def compile(self, programs: Path, built: Path) -> list[str | Path]:
-        bundle = built / "program.mjs"
-        output(["node", HERE / "typescript.mjs", "compile", self._installed, programs / "program.mts", bundle])
-        return ["node", bundle]
+    def compile(self, folders: Folders) -> list[Command]:
+        pairs = [(programs / "program.mts", built / "program.mjs") for programs, built in folders.items()]
+        output(["node", HERE / "typescript.mjs", "compile", self._installed, *chain.from_iterable(pairs)])
+        return [["node", bundle] for _, bundle in pairs]
 
     @cached_property
     def _installed(self) -> Path:
@@ -78,10 +90,11 @@ class Go(Sdk):
     def public_names(self) -> list[str]:
         return output(["go", "-C", self.directory, "run", HERE / "go_names.go"]).splitlines()
 
-    def compile(self, programs: Path, built: Path) -> list[str | Path]:
-        # A file outside the module is compiled with the module of the working directory.
-        output(["go", "-C", self.directory, "build", "-o", built / "go-program", programs / "program.go"])
-        return [built / "go-program"]
+    def compile(self, folders: Folders) -> list[Command]:
+        for programs, built in folders.items():
+            # A file outside the module is compiled with the module of the working directory.
+            output(["go", "-C", self.directory, "build", "-o", built / "go-program", programs / "program.go"])
+        return [[built / "go-program"] for built in folders.values()]
 
 
 class Java(Sdk):
@@ -90,7 +103,10 @@ class Java(Sdk):
     def public_names(self) -> list[str]:
         return [name for jar in self._jars for name in java_names(javap(jar))]
 
-    def compile(self, programs: Path, built: Path) -> list[str | Path]:
+    def compile(self, folders: Folders) -> list[Command]:
+        return [self._compile(programs, built) for programs, built in folders.items()]
+
+    def _compile(self, programs: Path, built: Path) -> Command:
         classes, libraries = built / "classes", (self._built / "classpath").read_text(encoding="utf-8").strip()
         path = os.pathsep.join([str(classes), *map(str, self._jars), libraries])
         options = [f"-J{option}" for option in JAVA_OPTIONS]

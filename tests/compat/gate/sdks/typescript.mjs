@@ -1,12 +1,12 @@
-// Lists the public names of the TypeScript SDK, or compiles a program against it, with the SDK's own tools.
+// Lists the public names of the TypeScript SDK, or compiles programs against it, with the SDK's own tools.
 //
 //   node typescript.mjs names SDK_DIR
-//   node typescript.mjs compile SDK_DIR PROGRAM OUTPUT
+//   node typescript.mjs compile SDK_DIR PROGRAM OUTPUT [PROGRAM OUTPUT]...
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
-const [command, directory, programPath, outfile] = process.argv.slice(2);
+const [command, directory, ...files] = process.argv.slice(2);
 const require = createRequire(join(directory, 'package.json'));
 const ts = require('typescript');
 const manifest = JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8'));
@@ -80,17 +80,22 @@ function printNames() {
 }
 
 function compile() {
-  const program = ts.createProgram([programPath], options);
-  const source = program.getSourceFile(programPath);
+  // Each program is a module with a scope of its own, so all can share one reading of the SDK.
+  const paths = files.filter((_, index) => index % 2 === 0);
+  const program = ts.createProgram(paths, options);
+  const sources = paths.map((path) => program.getSourceFile(path));
   // The SDK's own linter reports errors inside it.
-  const errors = [...program.getSyntacticDiagnostics(source), ...program.getSemanticDiagnostics(source)];
+  const errors = sources.flatMap((each) => [...program.getSyntacticDiagnostics(each), ...program.getSemanticDiagnostics(each)]);
   if (errors.length > 0) {
     console.error(ts.formatDiagnostics(errors, ts.createCompilerHost(options)));
     process.exitCode = 1;
     return;
   }
   const alias = Object.fromEntries(entries);
-  require('esbuild').buildSync({ entryPoints: [programPath], outfile, alias, bundle: true, platform: 'node', format: 'esm' });
+  for (const [index, path] of paths.entries()) {
+    const outfile = files[2 * index + 1];
+    require('esbuild').buildSync({ entryPoints: [path], outfile, alias, bundle: true, platform: 'node', format: 'esm' });
+  }
 }
 
 ({ names: printNames, compile })[command]();
