@@ -8,10 +8,10 @@ import shutil
 from collections.abc import Sequence
 from functools import partial
 
-from gate import bank_store, events, strict_answers
+from gate import bank_store, events, strict_answers, transactions
 from gate.api import Api
 from gate.clock import DAY_MILLISECONDS, HOUR_MILLISECONDS
-from gate.expect import DEADLINE_SECONDS, Json, expect, expect_no_faults, require
+from gate.expect import DEADLINE_SECONDS, Json, concurrently, expect, expect_no_faults, require
 from gate.release import PROJECT, Context
 from gate.stored import StoredNetwork
 
@@ -41,7 +41,7 @@ class RecordedNetwork(StoredNetwork):
         self.clock.set(self.start_time)
         with self.network.running(self.binaries):
             self.expect_clock_is_set()
-            compared = sum(self.compare_answers(node.api) for node in nodes) + self.compare_events()
+            compared = sum(concurrently(self.compare_answers, [node.api for node in nodes])) + self.compare_events()
             self.network.eventually(self.expect_reservations_follow_the_clock)
             if self.has_open_objects:
                 self.expect_scheduled_payments()
@@ -142,17 +142,27 @@ class RecordedNetwork(StoredNetwork):
         before = self.api.available(payee, asset)
         height = self.apply_all(actions["payments"])
         if self.has_open_objects:
-            for action in [*actions["repetitions"], *actions.get("reads", [])]:
-                self.run_action(action)
+            self.run_without_effect([*actions["repetitions"], *actions.get("reads", [])])
             path = f"/v1/accounts/{accounts[actions['unchanged_account']]}/balances"
             expect("balances after repeating old orders", self.api.get(path), self.expected["lasting"][path])
         expect("amount received", self.api.available(payee, asset) - before, actions["received"])
         return self.complete_open_objects() if self.has_open_objects else height
 
+    def run_without_effect(self, actions: Sequence[Json]) -> None:
+        """They change nothing, so they run concurrently. Only those of `pay-file` can share a journal."""
+        files = [action for action in actions if action["command"].startswith("pay-file")]
+        sequences = [files, *([action] for action in actions if action not in files)]
+        concurrently(lambda sequence: [self.run_action(action) for action in sequence], sequences)
+
     def complete_open_objects(self) -> int:
+        for action in self.actions.get("instructions", []):
+            key = transactions.read_key(self.workdir / f"keys/{action['signer']}.key")
+            transactions.apply(self.api, key, action["instruction"])
         for action in self.actions.get("approvals", []):
             self.run_action(action)
         height = self.apply_all(self.actions["open_objects"])
+        for action in self.actions.get("afterwards", []):
+            self.run_action(action)
         for name, amount in self.actions.get("balances", {}).items():
             payment = {"name": name, "payee": self.expected["accounts"][name], "asset": self.actions["asset"]}
             self.network.eventually(partial(self.expect_available, payment, amount))

@@ -12,7 +12,10 @@ from gate.scenario import Scenario
 from gate.scenario.session import Session
 from gate.stored import run_action
 
-ACTION_GROUPS = ("offline", "transaction_files", "payments", "repetitions", "reads", "approvals", "open_objects")
+ACTION_GROUPS = (
+    *("offline", "transaction_files", "payments", "repetitions", "reads"),
+    *("approvals", "open_objects", "afterwards"),
+)
 READS = """
     status; validators; candidates; proposal list; audit; asset list; asset show BOND; asset holder STARS {alice};
     account list; account show {alice}; balance {alice}; history {alice} --limit 100; payments --account {bob};
@@ -32,6 +35,10 @@ READS_OF_PROTOCOL_5 = """
     shop list AB; directory list; billing {billing_date}; approval show AB over-limit; history {cafe} --limit 100;
     restricted-key list {cafe}; exceptions {guest}
 """
+READS_OF_PROTOCOL_6 = """
+    scheduled list {pool}; request outcome {mixed_order}; request outcome {new_plan}; voucher check BOOKSIX;
+    mandate list --payer {subscriber}; history {bookshop} --limit 100; payments --account {mill}; exceptions {mill}
+"""
 
 
 def check(context: Context) -> str:
@@ -49,11 +56,15 @@ def check(context: Context) -> str:
         delivered = [each for each in scenario.bridge.events(bridge.WEBHOOK) if ".booking." in each["type"]]
         require(bookings > 0, "the node's events have no bookings")
         expect("bookings as CloudEvents and rows", [len(delivered), len(scenario.rows["postings"])], [bookings] * 2)
+        for action in actions.get("instructions", []):
+            session.submit(action["signer"], action["instruction"])
         for action in (action for group in ACTION_GROUPS for action in actions.get(group, [])):
             run_action(session.binaries, action, session.words(action["command"]))
         for command in READS_OF_PROTOCOL_4.split(";") if scenario.has_protocol_4 else []:
             session.text(command)
         for command in READS_OF_PROTOCOL_5.split(";") if scenario.has_protocol_5 else []:
+            session.text(command)
+        for command in READS_OF_PROTOCOL_6.split(";") if scenario.has_protocol_6 else []:
             session.text(command)
         transactions = read_everything(session)
     return f"protocol {protocol}: {transactions} transactions made and read, {bookings} bookings delivered and mirrored"

@@ -25,7 +25,10 @@ LASTING_DAYS = 13
 # Wording may improve, and attestations depend on what reached a node when.
 UNRECORDED_FIELDS = ("meaning", "message", "description", "is_attested", "attested_by")
 # The accounts that change after the recording: by the clock, or by a transaction file.
-GROWING = ("tenant", "landlord", "builder", "joint", "vendor", "desk_ab", "desk_cd", "employer", "employee", "cleaner")
+GROWING = (
+    *("tenant", "landlord", "builder", "joint", "vendor", "desk_ab", "desk_cd"),
+    *("employer", "employee", "cleaner", "pool", "swimmer"),
+)
 LASTING_PATHS = """
     /v1/accounts/{still_lost}/key-recovery /v1/agreements?account={alice} /v1/aliases?owner={bob} /v1/aliases?owner=CD
     /v1/assets /v1/attestations?institution=EF&topic=delivery-1 /v1/bookings?account={alice}
@@ -43,9 +46,20 @@ LASTING_PATHS = """
     /v1/checkouts?account={cafe} /v1/checkouts/{paid_checkout} /v1/checkouts/{box_checkout} /v1/shop-grants?owner=AB
     /v1/checkouts/{cancelled_checkout} /v1/fee-tariffs?account={cafe} /v1/payments?account={cafe}
     /v1/restricted-keys?owner={cafe}
+    /v1/payments?account={mill} /v1/payments?account={club} /v1/payments?account={bookshop}
+    /v1/shop-order?account={bookshop}&order=atlas /v1/shop-order?account={bookshop}&order=poems
+    /v1/shop-order?account={bookshop}&order=paper /v1/shop-order?account={bookshop}&order=thick-paper
+    /v1/checkout-plan?account={bookshop}&order=poems&asset=DEM&amount=1700&reference=POEMS&accept_vouchers=true
+    /v1/checkout-plan?account={bookshop}&order=poems&asset=DEM&amount=1800&reference=POEMS
+    /v1/checkouts?account={bookshop} /v1/payment-plan?account={reader}&request={open_order}&vouchers=BOOKSIX
+    /v1/shop-report?account={bookshop}&from={first_date}&to={billing_date}&lines=100
+    /v1/shop-points?account={bookshop}&customer={collector} /v1/point-conversions?account={collector}
+    /v1/settlement/points?institution=AB
 """
 # `gate.interbank` records these on networks of their own.
 INTERBANK_FAMILIES = ("interbank-", "direct-", "notice-")
+# A transaction's content has its instructions in one of these.
+INSTRUCTION_LISTS = ("instructions_v6", "instructions_v5", "all_instructions", "instructions")
 EVENT_QUERIES = ("transactions=true", "details=true")
 
 
@@ -87,8 +101,10 @@ def expected_answers(session: Session, height: int) -> Json:
     for answer in lasting.values():
         answer.pop("height", None)
         # A checkout's link has the port of the node that answers.
-        for checkout in answer.get("checkouts", [answer]):
+        for checkout in answer.get("checkouts", [answer.get("checkout") or answer]):
             checkout.pop("link", None)
+        # Only the nodes of a shop's own bank have its tills' records, so the others note a gap in its report.
+        answer.pop("gaps", None)
         # A ceiling's usage starts again with each calendar month.
         for ceiling in answer.get("ceilings", []):
             ceiling["usage"] = {"limit": ceiling["usage"]["limit"]}
@@ -125,6 +141,7 @@ def expected_answers(session: Session, height: int) -> Json:
             {"name": "the escrow", "due": due, "payee": accounts["builder"], "asset": "DEM", "amount": 60_00},
             {"name": "the stored file", "due": due, "payee": accounts["employee"], "asset": "DEM", "amount": 83_00},
             {"name": "the dated order", "due": due, "payee": accounts["cleaner"], "asset": "DEM", "amount": 17_00},
+            {"name": "the stored debits", "due": due, "payee": accounts["pool"], "asset": "DEM", "amount": 19_00},
         ],
     }
 
@@ -150,7 +167,7 @@ def instruction_kinds(outcomes: dict[str, Json]) -> Iterator[str]:
     for outcome in outcomes.values():
         if outcome["state"] == "applied":
             content = outcome["content"]
-            instructions = content.get("instructions_v5") or content.get("all_instructions") or content["instructions"]
+            instructions = next(filter(None, map(content.get, INSTRUCTION_LISTS)))
             yield from (each["kind"] for each in instructions)
 
 

@@ -1,7 +1,7 @@
 """The `gateway` check: the current gateways and nodes continue the payments between two banks of a release.
 
 The recording ends with one payment that waits for its gateway, and one in a bundle that nobody has answered. From
-release 0.4.0, a deposit waits for the gateway too.
+release 0.4.0, a deposit waits for the gateway too, and from 0.5.0 a second one with blinded ids.
 """
 
 from gate import archive, metrics, table_keys, transactions
@@ -9,7 +9,7 @@ from gate.archive import RECORDED_BASE_PORT
 from gate.binaries import Binaries
 from gate.clock import Clock
 from gate.expect import Json, eventually, expect, expect_no_faults, require
-from gate.interbank import direct
+from gate.interbank import blinded, direct
 from gate.interbank.banks import DUMP, OPERATOR, SCHEMA, ULTIMATE_PAYEE, Banks
 from gate.interbank.core_system import ALICE, BOB
 from gate.protocol_3 import transaction_ids
@@ -36,7 +36,7 @@ def record(binaries: Binaries) -> dict[str, Json]:
         with banks.gateway("CD"):
             banks.core.report_accounts()
             with banks.gateway("AB"):
-                banks.wait_for_line_2()
+                banks.wait_for_line_3()
                 banks.at_ab(f"payee add {BOB} --from {ALICE} --name Bob")
                 ended = [each["transaction"] for each in (banks.pay(SETTLED), banks.pay(REJECTED, NOBODY, status=1))]
                 banks.core.pay(RECEIVED)
@@ -47,9 +47,11 @@ def record(binaries: Binaries) -> dict[str, Json]:
                 reads = [f"payments --run gate --order {order}" for order in (SETTLED, REJECTED)]
                 payments = {command: essence(banks.at_ab(command)["payments"]) for command in reads}
                 direct_ids = direct.pay_and_recall(banks)
+                blinded_ids = blinded.pay(banks)
                 families = banks.metric_families()
             expect("a payment without a gateway", banks.pay(WAITING, status=4, timeout=10), {"state": "pending"})
             direct.leave_deposit_open(banks)
+            blinded.leave_deposit_open(banks)
             banks.core.pay(UNANSWERED)
             session.wait_for("/v1/interbank/bundles?from=CD", {"bundles": [{"total": str(UNANSWERED * 100)}]})
             outbox = banks.core.outbox()
@@ -68,6 +70,7 @@ def record(binaries: Binaries) -> dict[str, Json]:
             "made": made,
             "instruction_kinds": kinds,
             "direct": direct_ids,
+            "blinded": blinded_ids,
             "shared": shared,
             "private": private,
             "outbound": outbound,
@@ -97,11 +100,13 @@ def check(context: Context) -> str:
             if "direct" in recorded:
                 expect_details(banks, recorded["outbox"]["next"])
                 direct.continue_payments(banks, recorded["direct"])
+            if "blinded" in recorded:
+                blinded.continue_payments(banks, recorded["blinded"])
             compared = compare_answers(banks, recorded)
             expect_no_faults(metrics.faults(release.load("gateway.json")["metrics"], banks.metric_families()))
             for bank in (f"AB --private-node {banks.books.url}", "CD"):
                 banks.session.text(f"interbank audit {bank} --sealing-key keys/auditor.key")
-    ended, repeats = (3, 8) if "direct" in recorded else (2, 5)
+    ended, repeats = (4, 13) if "blinded" in recorded else (3, 8) if "direct" in recorded else (2, 5)
     return (
         f"2 ledgers replayed, {ended} open payments ended, {repeats} repeats paid nothing, {compared} answers compared"
     )

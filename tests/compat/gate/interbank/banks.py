@@ -101,12 +101,14 @@ class Banks:
             eventually(is_ready)
             yield
 
-    def wait_for_line_2(self) -> None:
-        """Waits until the private ledger's copy of the directory has line version 2 for both gateways."""
+    def wait_for_line_3(self) -> None:
+        """Waits until both gateways have published it. The profiles, which the private ledger copies, then say 2."""
 
         def copied() -> None:
             profiles = {each["institution"]: each.get("profile") for each in self.books.get("/v1/banks")["banks"]}
             expect("the profiles", profiles, {bank: {"line_version": 2} for bank in GATEWAYS})
+            listed = {each["institution"]: each for each in self.session.api.get("/v1/banks")["banks"]}
+            expect("the records", listed, {bank: {"resolves_ibans": True} for bank in GATEWAYS})
 
         self.shared.eventually(copied)
 

@@ -20,6 +20,7 @@ HASH = re.compile(r"\b[0-9a-f]{64}\b")
 # Ids that are derived from transaction ids, by their surroundings.
 DERIVED_IDS = {
     r"^Q[0-9a-f]{16}$": "<question id>",
+    r"^(decision:[0-9a-f]{26}:)[0-9a-f]{26}$": r"\1<earlier payment>",
     r"(?<=^:20:)[0-9a-f]{16}\b": "<statement id>",
     r"(?<=\d{8}-[A-Z]{3}-)[0-9a-f]{13}$": "<statement id>",
     r"(?<=SYNDIC-\d{13}-)[0-9a-f]{12}$": "<statement id>",

@@ -9,13 +9,17 @@ from gate import transactions
 from gate.binaries import Binaries
 from gate.expect import GateError, require
 from gate.network import Network
-from gate.open_objects import accounts, agreements, payments, protocol_4, securities
+from gate.open_objects import accounts, agreements, payments, protocol_4, protocol_6, securities
 from gate.open_objects.case import MONEY, Case
 
 # Long enough for a key recovery. Whatever else should fall due does so after two days.
 PAUSE_DAYS = 4
 # By the first protocol that can open their objects.
-STORIES = {3: (*payments.STORIES, *agreements.STORIES, *securities.STORIES, *accounts.STORIES), 4: protocol_4.STORIES}
+STORIES = {
+    3: (*payments.STORIES, *agreements.STORIES, *securities.STORIES, *accounts.STORIES),
+    4: protocol_4.STORIES,
+    6: protocol_6.STORIES,
+}
 THREADS = 8
 
 

@@ -73,12 +73,6 @@ class Case(Session):
         self.submit("EF", transactions.mint(asset, self.accounts[holder], units))
         self.expected[holder][asset] += units
 
-    def submit(self, signer: str, *instructions: Json) -> Json:
-        key = transactions.read_key(self.binaries.workdir / f"keys/{signer}.key")
-        outcome = transactions.apply(self.api, key, *instructions)
-        self.height = max(self.height, int(outcome["height"]))
-        return outcome
-
     def refuse(self, command: str, code: str) -> None:
         answer = json.loads(self.text(f"{command} --json", status=2))
         expect(command, answer, {"code": code})

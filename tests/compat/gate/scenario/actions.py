@@ -4,11 +4,13 @@ from gate.expect import Json
 from gate.scenario.first_day import MANDATE, PAY
 from gate.scenario.protocol_4 import BILL, OFFICERS, pay_file
 from gate.scenario.protocol_5 import COLLECTION, INVOICES, REFUND
+from gate.scenario.protocol_6 import CREDIT_NOTE, INVOICE, OBLIGATION, PAPER, collect_source, pay_source, tariff
 from gate.scenario.session import with_key_flags
 
 GENESIS = "--genesis genesis.json"
 TLS = "--node {tls_url} --ca node-1/tls/ca.pem"
 SEALED = "--from {first_date} --format csv --sealing-key"
+SAME_PERIOD = "--run again --period {period_again} --date {payday}"
 
 
 def action(command: str, **wanted: Json) -> Json:
@@ -18,6 +20,14 @@ def action(command: str, **wanted: Json) -> Json:
 
 def refused(command: str, code: str) -> Json:
     return action(command, status=2, answer={"code": code})
+
+
+def repeated_file(command: str, rows: int) -> Json:
+    return action(command, answer={"orders": rows, "paid": 0, "paid_before": rows})
+
+
+def paid_identity(command: str) -> Json:
+    return action(command, status=1, answer={"code": "identity_paid"})
 
 
 ACTIONS = {
@@ -34,6 +44,10 @@ ACTIONS = {
         "check-backup files/backup.age --identity files/backup.key",
         "check-config --config standby/node.toml",
         "check-config --config replica/node.toml",
+        "join files/replica.invitation --dir invited-replica",
+        "check-config --config invited-replica/node.toml",
+        "join files/standby.invitation --dir invited-standby --reveal-links 1024",
+        "check-config --config invited-standby/node.toml",
     ],
     "transaction_files": [
         refused("transfer 4 DEM --from {employer} --to {tenant} @used_code", "payment_code_used"),
@@ -77,6 +91,18 @@ ACTIONS = {
         refused("card pay {lost_card} 1 --by {cafe} @online", "card_ended"),
         refused("card pay {cancelled_card} 1 --by {cafe} @online", "card_ended"),
         refused("card refund {redemption} 2 --of 12 @cafe", "card_changed"),
+        repeated_file(f"{pay_source('sacks')} --run sacks", 2),
+        # These have another run, order or spelling, so only their identities can stop them.
+        repeated_file(f"{pay_source('grain', 'grain-again')} --run again", 3),
+        repeated_file(f"{pay_source('millers', 'millers-again')} {SAME_PERIOD}", 2),
+        repeated_file(f"{collect_source('dues', 'club', 'dues-again')} {SAME_PERIOD}", 1),
+        paid_identity(f"transfer 64 DEM {INVOICE} gr2027-15"),
+        paid_identity(f"transfer 8 DEM {INVOICE} gr2027-15 --part 2"),
+        paid_identity(f"transfer 32 DEM {INVOICE} gr2027-16 --allow-similar"),
+        action(f"{OBLIGATION} 'net 42'"),
+        action(CREDIT_NOTE),
+        refused("request pay {replaced_order} --by {reader} @reader", "request_over"),
+        refused("request cancel {mixed_order} @bookshop", "request_paid"),
     ],
     "reads": [
         action(f"balance {{alice}} {TLS} --token-file files/shop.token", output="DEM"),
@@ -129,7 +155,24 @@ ACTIONS = {
         action("card pay {new_card} 25 --by {cafe} @online"),
         action("card pay {link_card} 7 --by {cafe} @online"),
         action("asset mint CAFECARD 1 --to {cafe} @cafe"),
+        action(f"transfer 4 DEM {INVOICE} GR-2027/015 --part 3"),
+        action("request refund {mixed_order} --name credit-note-2 @bookshop"),
+        action("request pay {open_order} --by {reader} --voucher BOOKSIX @reader"),
+        # The arrears of two days survive the change of plan.
+        action("request accept {new_plan} --by {subscriber} @subscriber"),
+        *(action(f"mandate collect PAPER {units} {PAPER} --run late-{day}") for day, units in enumerate((2, 2, 3))),
+        action("settlement convert 8 PAGES --into LEAVES --account {collector} @collector"),
+        action("settlement convert 4 LEAVES --into PAGES --account {collector} @collector"),
     ],
+    "afterwards": [
+        refused(f"mandate collect PAPER 0.01 {PAPER} --run beyond", "mandate_period_limit"),
+        action("balance {reader} BOOKCARD", answer={"balances": [{"available": "2000"}]}),
+        action("balance {reader} BOOKSIX", answer={"balances": [{"available": "1"}]}),
+        action("balance {collector} PAGES", answer={"balances": [{"available": str(24 - 8 - 8 + 2)}]}),
+        action("balance {collector} LEAVES", answer={"balances": [{"available": str(4 + 4 - 4)}]}),
+    ],
+    # Transactions that no command sends. They come before `approvals` and `open_objects`.
+    "instructions": [{"signer": "AB", "instruction": tariff("accept", "AB", "LEAVES", "PAGES")}],
     "approvals": [
         action("approval approve {firm} open --yes @sm2"),
         action(f"approval approve {{firm}} {{file_request}} --count 2 --total '63.00 DEM' --yes {OFFICERS}"),
@@ -147,5 +190,12 @@ ACTIONS = {
         "fees": 1_07 + 40,
         # The guest paid the bakery, the printer and four checkouts. The fifth was refunded in full.
         "guest": 1000_00 - 30_00 - 83_00 - 9_00 - 31_00 - 35_00 - 8_00,
+        "farmer": 64_00 + 32_00 + 16_00 + 8_00 + 1_00 + 4_00,
+        "miller": 70_00 + 2_00,
+        "miller_savings": 20_00,
+        "club": 15_00,
+        # One order was refunded in full, and a voucher paid a part of the other.
+        "reader": 200_00 - (17_00 - 6_00),
+        "subscriber": 100_00 - 2_00 - 2_00 - 2_00 - 3_00,
     },
 }

@@ -1,4 +1,4 @@
-"""The files of release 0.3.0 that an operator keeps beside a validator: a standby, a replica, an encrypted backup."""
+"""The files that an operator keeps beside a validator: a standby, a replica, an encrypted backup, invitations."""
 
 import json
 
@@ -26,3 +26,11 @@ def create(servers: Binaries, network: Network, base_port: int) -> None:
         )
     (servers.workdir / "files/backup.key").write_text(f"{IDENTITY}\n", encoding="utf-8")
     servers.run("syndic-node", "backup", "files/backup.age", "--encrypt-to", RECIPIENT, "--config", str(node.config))
+
+
+def invite(servers: Binaries, network: Network) -> None:
+    """Writes the invitations of a standby and a replica. They need release 0.5.0."""
+    node = network.nodes[1]
+    for role in ("standby", "replica"):
+        flags = ("--address", f"127.0.0.1:{node.port}", "--out", f"files/{role}.invitation")
+        servers.run("syndic-node", "invite", f"--{role}", *flags, "--config", f"{node.name}/node.toml")

@@ -38,6 +38,12 @@ class Session:
             self.height = max(self.height, int(outcome["height"]))
         return outcome
 
+    def submit(self, signer: str, *instructions: Json) -> Json:
+        key = transactions.read_key(self.binaries.workdir / f"keys/{signer}.key")
+        outcome = transactions.apply(self.api, key, *instructions)
+        self.height = max(self.height, int(outcome["height"]))
+        return outcome
+
     def new_key(self, name: str, flags: str = "") -> str:
         """Its public key becomes the object `NAME_key`."""
         self.objects[f"{name}_key"] = self.text(f"keys new --unprotected --out keys/{name}.key {flags}").strip()

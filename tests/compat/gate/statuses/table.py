@@ -13,6 +13,8 @@ GENESIS = "--genesis dev/genesis.json"
 # One of the check's own ports, on which nothing listens.
 CLOSED = f"http://127.0.0.1:{RECORDED_BASE_PORT + 1}"
 RECONCILE = f"--account {CAROL} --asset DEM"
+PAY_INVOICES = "pay-file invoices.csv --layout invoices.toml @alice"
+COLLECT_DUES = "mandate collect-file dues.csv --layout dues.toml @bob"
 GATEWAY = f"""bank = "AB"
 other_banks = ["CD"]
 currencies = {{ DEM = 2 }}
@@ -128,6 +130,23 @@ SHOPS = [
     *exits(2, "directory publish CD --bic AAAADEFFXXX @CD"),
     *exits(3, f"shop list AB --node {CLOSED}", f"billing 2020-01-01 --node {CLOSED}"),
 ]
+IDENTITIES = [
+    file("invoices.csv", f"Invoice no,Account,Amount\nINV-19,{BOB},19.00\nINV-20,{BOB},20.00\n"),
+    *exits(0, f"file inspect invoices.csv --payer {ALICE} --asset DEM --pays invoices --save-layout invoices.toml"),
+    *exits(0, f"transfer 19 DEM {PAY} --invoice INV-19 @alice", *[PAY_INVOICES] * 2),
+    *exits(1, f"transfer 20 DEM {PAY} --invoice 'inv 020' @alice"),
+    *exits(2, f"transfer 21 DEM {PAY} --invoice N/A @alice"),
+    file("invoices.csv", f"Invoice no,Account,Amount\nINV-20,{BOB},22.00\n"),
+    *exits(2, f"{PAY_INVOICES} --run changed"),
+    file("dues.csv", f"Mandate,Payer account,Amount\nGYM,{ALICE},23.00\n"),
+    *exits(0, f"file inspect dues.csv --payee {BOB} --asset DEM --pays periods --source dues --save-layout dues.toml"),
+    *exits(2, COLLECT_DUES),
+    file("future.toml", f"version = 1000\n{PAYOUT_LAYOUT}"),
+    *exits(2, "file inspect good.csv --layout future.toml", f"request refund {'0' * 64}:0 @bob", "voucher check NONE"),
+    *exits(3, f"{PAY_INVOICES} --timeout 1 --node {CLOSED}"),
+    *exits(1, "syndic-node join damaged.json --dir joined"),
+    *exits(2, "syndic-node invite --out invitation"),
+]
 SERVERS = [
     file("unknown.toml", "no_such_key = 1\n"),
     file("gateway.toml", GATEWAY),
@@ -152,5 +171,5 @@ UNKNOWN_AND_EXPIRED = [
 ]
 STEPS = [
     *(*SUCCESS, *REFUSED_BY_THE_LEDGER, *REFUSED_BEFORE_SENDING, *UNREACHABLE),
-    *(*PAYMENT_FILES, *VERDICTS, *SHOPS, *SERVERS, *UNKNOWN_AND_EXPIRED),
+    *(*PAYMENT_FILES, *VERDICTS, *SHOPS, *IDENTITIES, *SERVERS, *UNKNOWN_AND_EXPIRED),
 ]

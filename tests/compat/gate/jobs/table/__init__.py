@@ -4,6 +4,7 @@ from datetime import date
 
 from gate.expect import Json
 from gate.jobs.table import (
+    declared_sources,
     direct_debits,
     iso_20022,
     payment_files,
@@ -19,7 +20,7 @@ from gate.jobs.table.job import Job
 FIRST_MONDAY = date(2027, 2, 1)
 SUBJECTS = (
     *(payment_files, stopped_files, iso_20022, stored_files, single_payments),
-    *(direct_debits, statements, reconciliations, work_lists),
+    *(direct_debits, statements, reconciliations, work_lists, declared_sources),
 )
 
 
