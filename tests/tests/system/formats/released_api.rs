@@ -14,3 +14,7 @@ mod release_0_3_0 {
 mod release_0_4_0 {
     include!("../../../compat/releases/0.4.0/rust-api.rs");
 }
+
+mod release_0_5_0 {
+    include!("../../../compat/releases/0.5.0/rust-api.rs");
+}
