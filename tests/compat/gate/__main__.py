@@ -26,6 +26,7 @@ from gate import (
     statuses,
     surface,
     upgrade,
+    verdicts,
     wrapped_keys,
 )
 from gate.binaries import Binaries
@@ -66,11 +67,12 @@ CHECKS = {
     "wrapped-keys": Check(each(wrapped_keys.check), 85, wrapped_keys.ARCHIVE),
     "semver": Check(semver.check, 0, is_shared=True),
 }
+VERDICTS_PORT_OFFSET = 98
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="scripts/gate")
-    parser.add_argument("checks", nargs="+", choices=["selftest", *CHECKS])
+    parser.add_argument("checks", nargs="+", choices=["selftest", "verdicts", *CHECKS])
     parser.add_argument("--bin", type=Path, required=True)
     parser.add_argument("--base-port", type=int, required=True)
     parser.add_argument("--days-ahead", type=float, required=True)
@@ -78,6 +80,7 @@ def main() -> int:
     parser.add_argument("--old-bin", type=lambda path: Path(path).resolve())
     parser.add_argument("--sdk-dir", type=lambda path: Path(path).resolve(), default=PROJECT / "sdk")
     parser.add_argument("--package")
+    parser.add_argument("--pair")
     options = parser.parse_args()
     releases = [release for release in all_releases() if options.release in (None, release.version)]
     if not releases:
@@ -89,6 +92,9 @@ def main() -> int:
     for name in options.checks:
         if name == "selftest":
             results.append(report(name, selftest))
+            continue
+        if name == "verdicts":
+            results.append(report(name, partial(replay_verdicts, options)))
             continue
         check = CHECKS[name]
         covered = [release for release in releases if release.has(check.needed_file)]
@@ -111,6 +117,13 @@ def run_check(check: Check, releases: Sequence[Release], options: argparse.Names
             releases[0], binaries, base_port, options.days_ahead, options.old_bin, options.sdk_dir, options.package
         )
         return check.run(context, releases)
+
+
+def replay_verdicts(options: argparse.Namespace) -> str:
+    """Its rule compares several releases, so `--release` does not apply."""
+    with tempfile.TemporaryDirectory(prefix="syndic-gate-") as workdir:
+        binaries = Binaries(options.bin.resolve(), Path(workdir).resolve())
+        return verdicts.check(binaries, options.base_port + VERDICTS_PORT_OFFSET, options.pair)
 
 
 def selftest() -> str:

@@ -67,6 +67,12 @@ fn back_office_jobs_give_their_released_results() {
 
 #[test]
 #[ignore = "needs python"]
+fn a_saved_layout_keeps_its_released_verdicts() {
+    gate(&["verdicts"]);
+}
+
+#[test]
+#[ignore = "needs python"]
 fn keys_that_a_release_wrapped_are_unwrapped() {
     gate(&["wrapped-keys"]);
 }
