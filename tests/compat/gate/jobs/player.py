@@ -9,6 +9,7 @@ from string import Template
 
 from gate import dev
 from gate.api import Api
+from gate.archive import RECORDED_BASE_PORT
 from gate.binaries import Binaries
 from gate.clock import HOUR_MILLISECONDS, Clock
 from gate.expect import Json
@@ -48,6 +49,8 @@ class Player:
         self.advance(job["start"])
         public_keys = ledger.write_keys(job, binaries.workdir / "dev" / "keys", self.directory)
         self.placeholders = Placeholders(self.directory, public_keys)
+        # A link has the address of the node that answers.
+        self.placeholders.known[api.url] = Api(RECORDED_BASE_PORT + API_PORT_OFFSET).url
         self.since = int(api.get("/dev/clock")["now"])
         ledger.open_accounts(api, job, public_keys, self.directory)
         self.snapshot = ledger.snapshot(api, job, self.since)
