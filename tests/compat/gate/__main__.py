@@ -62,8 +62,8 @@ CHECKS = {
     "old-clients": Check(each(old_clients.check), 60, "bridge.json"),
     # Its private ledger has the offset 90.
     "gateway": Check(each(interbank.check), 70, interbank.ARCHIVE),
-    "statuses": Check(each(statuses.check), 80, statuses.FILE),
-    "jobs": Check(each(jobs.check), 83, jobs.FILE),
+    "statuses": Check(statuses.check, 80, statuses.FILE, is_shared=True),
+    "jobs": Check(jobs.check, 83, jobs.FILE, is_shared=True),
     "wrapped-keys": Check(each(wrapped_keys.check), 85, wrapped_keys.ARCHIVE),
     "semver": Check(semver.check, 0, is_shared=True),
 }

@@ -1,14 +1,17 @@
 """The `jobs` check: back-office jobs give the results, and move the money, that they did in a release."""
 
+import json
 from collections.abc import Sequence
 
 from gate.archive import RECORDED_BASE_PORT
 from gate.binaries import Binaries
 from gate.expect import Json, expect_no_faults
 from gate.jobs import compare, player, recording, table
-from gate.release import Context
+from gate.release import Context, Release
 
 FILE = "jobs.json"
+# The fields of a step that playing it produces. All others are its inputs.
+RESULTS = ("status", "output", "files", "moved", "payments")
 
 
 def record(binaries: Binaries, base_port: int = RECORDED_BASE_PORT) -> dict[str, Json]:
@@ -20,11 +23,26 @@ def record(binaries: Binaries, base_port: int = RECORDED_BASE_PORT) -> dict[str,
     return {FILE: recording.text(jobs).encode()}
 
 
-def check(context: Context) -> str:
-    jobs = context.release.load_answers(FILE)
-    expect_no_faults(faults(player.play(context.binaries, context.base_port, jobs, "jobs"), jobs))
-    commands = sum("command" in step for job in jobs for step in job["steps"])
-    return f"{len(jobs)} jobs with {commands} commands"
+def check(context: Context, releases: Sequence[Release]) -> str:
+    """A job that has the same inputs in several releases is played once, and compared with the results of each."""
+    played: dict[str, Json] = {}
+    found: list[str] = []
+    summaries: list[str] = []
+    for release in releases:
+        jobs = release.load_answers(FILE)
+        if new := [job for job in jobs if inputs(job) not in played]:
+            results = player.play(context.binaries, context.base_port, new, release.version)
+            played.update(zip(map(inputs, new), results, strict=True))
+        found += [f"{release.version}: {fault}" for fault in faults([played[inputs(job)] for job in jobs], jobs)]
+        commands = sum("command" in step for job in jobs for step in job["steps"])
+        summaries.append(f"{len(jobs)} jobs with {commands} commands")
+    expect_no_faults(found)
+    return "; ".join(summaries)
+
+
+def inputs(job: Json) -> str:
+    steps = [{name: value for name, value in step.items() if name not in RESULTS} for step in job["steps"]]
+    return json.dumps({**job, "steps": steps}, sort_keys=True)
 
 
 def faults(played: Sequence[Json], recorded: Sequence[Json]) -> list[str]:

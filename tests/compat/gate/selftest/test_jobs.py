@@ -189,6 +189,13 @@ class Breaks(unittest.TestCase):
         found = jobs.faults(played, [job(STEP, name) for name in "abc"])
         self.assertEqual([fault.splitlines()[0] for fault in found], ["changed: job a", "changed: job c"])
 
+    def test_only_jobs_with_the_same_inputs_share_a_run(self) -> None:
+        same = jobs.inputs(job(STEP, "a"))
+        self.assertEqual(jobs.inputs(job({**STEP, "status": 0, "output": {}, "payments": []}, "a")), same)
+        for change in ({"command": "syndic status"}, {"lines": ["version = 1"]}, {"clock": "2027-02-02T09:00"}):
+            self.assertNotEqual(jobs.inputs(job({**STEP, **change}, "a")), same)
+        self.assertNotEqual(jobs.inputs({**job(STEP, "a"), "start": "2027-02-08T09:00"}), same)
+
 
 class Observations(unittest.TestCase):
     def test_changes_include_accounts_that_gain_or_lose_their_whole_balance(self) -> None:

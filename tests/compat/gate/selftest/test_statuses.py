@@ -32,6 +32,13 @@ class StatusesTest(unittest.TestCase):
             ],
         )
 
+    def test_a_table_contains_another_only_with_all_its_steps_in_order_and_with_their_statuses(self) -> None:
+        first, second, added = ({"command": name, "status": 0} for name in ("first", "second", "added"))
+        self.assertTrue(statuses.contains([first, added, second], [first, second]))
+        for table in ([first, added], [second, first], [first, {**second, "status": 1}]):
+            self.assertFalse(statuses.contains(table, [first, second]))
+        self.assertFalse(statuses.contains([first, second], [first, first]))
+
     def test_the_newest_release_has_every_documented_status(self) -> None:
         found: dict[str, set[int]] = {}
         for step in all_releases()[-1].load(statuses.FILE):

@@ -2,6 +2,7 @@
 
 import shlex
 from collections.abc import Sequence
+from dataclasses import replace
 
 from gate import archive, dev
 from gate.api import Api
@@ -9,7 +10,7 @@ from gate.archive import RECORDED_BASE_PORT
 from gate.binaries import Binaries
 from gate.expect import Json, expect_no_faults
 from gate.network import API_PORT_OFFSET
-from gate.release import Context
+from gate.release import Context, Release
 from gate.statuses.table import STEPS
 
 FILE = "exit-statuses.json"
@@ -21,9 +22,23 @@ def record(binaries: Binaries) -> dict[str, Json]:
     return {FILE: STEPS}
 
 
-def check(context: Context) -> str:
-    steps = context.release.load_answers(FILE)
-    play(context.binaries, context.base_port, steps)
+def check(context: Context, releases: Sequence[Release]) -> str:
+    """A table that a later one contains, in order and with the same statuses, is played as a part of that one."""
+    tables = [release.load_answers(FILE) for release in releases]
+    for index, (release, steps) in enumerate(zip(releases, tables, strict=True)):
+        if not any(contains(later, steps) for later in tables[index + 1 :]):
+            workdir = context.binaries.workdir / release.version
+            workdir.mkdir()
+            play(replace(context.binaries, workdir=workdir), context.base_port, steps)
+    return "; ".join(map(summary, tables))
+
+
+def contains(table: Sequence[Json], steps: Sequence[Json]) -> bool:
+    remaining = iter(table)
+    return all(step in remaining for step in steps)
+
+
+def summary(steps: Sequence[Json]) -> str:
     statuses = [step["status"] for step in steps if "command" in step]
     return f"{len(statuses)} commands with the exit statuses {sorted(set(statuses))}"
 
