@@ -2,7 +2,6 @@
 
 import argparse
 import sys
-from dataclasses import replace
 from decimal import Decimal
 from pathlib import Path
 
@@ -30,7 +29,7 @@ class Demo(Story):
     def __init__(self, network: Network, second_node: str) -> None:
         super().__init__(network)
         # The first node is AB's, and the second is CD's.
-        self.nodes = {"AB": network, "CD": replace(network, node=second_node)}
+        self.nodes = {"AB": network, "CD": Network(network.program, second_node, network.directory)}
 
     def prepare(self) -> None:
         accounts = [BUYER, SELLER, CAFE, BAKERY, CUSTOMER]

@@ -1,14 +1,13 @@
-"""Access to the demonstration's network: the `syndic` command, batches of instructions, and the simulated clock."""
+"""A network of `syndic testnet`: its nodes, the `syndic` command, batches of instructions, and the simulated clock."""
 
 import json
-import subprocess
 import time
-from dataclasses import dataclass
 from datetime import date, datetime, timezone
 from pathlib import Path
 from urllib.error import HTTPError
 from urllib.request import ProxyHandler, Request, build_opener
 
+from .commands import run
 from .steps import PATIENCE_SECONDS, Json, StepError, concurrently
 
 INSTRUCTIONS_MAX = 64
@@ -21,13 +20,32 @@ def midnight(day: date) -> int:
     return int(datetime(day.year, day.month, day.day, tzinfo=timezone.utc).timestamp())
 
 
-@dataclass(frozen=True)
 class Network:
-    program: str
-    # One node answers everything, so each read sees the writes before it.
-    node: str
-    directory: Path
-    clock_link: Path
+    def __init__(self, program: str | Path, node: str, directory: Path, clock_link: Path | None = None) -> None:
+        """`program` is `syndic`. The URL `node` answers everything, so each read sees the writes before it."""
+        self.program, self.node, self.directory, self.clock_link = Path(program), node, directory, clock_link
+
+    def testnet(self, *arguments: object) -> None:
+        run(self.program, "testnet", *arguments, "--dir", self.directory)
+
+    def stop(self) -> None:
+        """Does nothing if no network was created, so that an error here does not hide the cause."""
+        if any((self.directory / name).exists() for name in ("genesis.json", "members")):
+            self.testnet("down")
+
+    def config(self, node: int) -> Path:
+        return self.directory / f"node-{node}" / "node.toml"
+
+    def administer(self, node: int, *arguments: object) -> str:
+        """Runs `syndic-node` with a node's configuration."""
+        return run(self.program.with_name("syndic-node"), *arguments, "--config", self.config(node))
+
+    def configure(self, node: int, line: str) -> None:
+        """Adds a line to a node's configuration, and restarts the node."""
+        with self.config(node).open("a") as file:
+            print(line, file=file)
+        self.testnet("stop", node)
+        self.testnet("start", node)
 
     def key(self, name: str) -> Path:
         return self.directory / "keys" / f"{name}.key"
@@ -37,13 +55,7 @@ class Network:
 
     def text(self, *arguments: object, tolerated: tuple[int, ...] = ()) -> str:
         """Runs `syndic` and returns its standard output. A nonzero exit status is an error unless it is tolerated."""
-        words = [str(argument) for argument in arguments]
-        command = [self.program, "--node", self.node, *words]
-        ended = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
-        if ended.returncode not in (0, *tolerated):
-            output = f"{ended.stderr}{ended.stdout}".strip()
-            raise StepError(f"syndic {' '.join(words)} exited with status {ended.returncode}:\n{output}")
-        return ended.stdout.rstrip()
+        return run(self.program, "--node", self.node, *arguments, statuses=(0, *tolerated))
 
     def run(self, *arguments: object, tolerated: tuple[int, ...] = ()) -> Json:
         """Runs `syndic --json` and returns its answer."""
@@ -77,6 +89,8 @@ class Network:
 
     def turn_clock_to(self, day: date) -> None:
         """Moves the clock that the nodes and this process share (scripts/clock.c) to 08:00 UTC on a day."""
+        if not self.clock_link:
+            raise StepError("this network runs on the machine's clock")
         ahead = int(str(self.clock_link.readlink())) + midnight(day) + 8 * 3600 - int(time.time())
         replacement = self.clock_link.with_name("next")
         replacement.symlink_to(str(ahead))

@@ -3,7 +3,7 @@
 import json
 import sys
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, TypeVar
 
@@ -31,11 +31,25 @@ def require(condition: bool, problem: str) -> None:
         raise StepError(problem)
 
 
-def wait_until(condition: Callable[[], bool], what: str, seconds: int = PATIENCE_SECONDS, pause: float = 0.2) -> None:
+def polling(what: str, seconds: float = PATIENCE_SECONDS, pause: float = 0.2) -> Iterator[None]:
+    """Paces a loop that ends with `break` or `return`, and fails if that takes too long."""
     deadline = time.monotonic() + seconds
-    while not condition():
-        require(time.monotonic() < deadline, f"timed out after {seconds} s waiting until {what}")
+    while True:
+        yield
+        if time.monotonic() >= deadline:
+            raise StepError(f"timed out after {seconds} s waiting for: {what}")
         time.sleep(pause)
+
+
+def wait_until(
+    find: Callable[[], Result | None], what: str, seconds: float = PATIENCE_SECONDS, pause: float = 0.2
+) -> Result:
+    """Returns the first result of `find` that is true."""
+    attempts = polling(what, seconds, pause)
+    while True:
+        next(attempts)
+        if found := find():
+            return found
 
 
 def concurrently(action: Callable[[Item], Result], items: Iterable[Item], threads: int = 16) -> list[Result]:

@@ -15,6 +15,7 @@ from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -37,22 +38,17 @@ from syndic import (
     wire,
 )
 
+from demokit import steps
+
 BANK, ASSET, DEPOSIT = "AB", "EUR", 10_000
 TIMEOUT_SECONDS = 120
+polling = partial(steps.polling, seconds=TIMEOUT_SECONDS, pause=0.3)
 CATCHING_UP = "the node is still reading older blocks"
 
 
 def expect(what: str, expected: object, actual: object) -> None:
     if expected != actual:
         raise SystemExit(f"{what}: expected {expected}, but got {actual}")
-
-
-def polling(what: str) -> Iterator[None]:
-    deadline = time.monotonic() + TIMEOUT_SECONDS
-    while time.monotonic() < deadline:
-        yield
-        time.sleep(0.3)
-    raise SystemExit(f"waited {TIMEOUT_SECONDS} s in vain for {what}")
 
 
 def now() -> int:
@@ -317,4 +313,7 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    try:
+        main()
+    except steps.StepError as error:
+        raise SystemExit(str(error)) from None

@@ -7,7 +7,8 @@ from collections.abc import Iterable
 from contextlib import closing
 from http.client import HTTPConnection, HTTPException
 
-from common import PATIENCE_SECONDS, Settings, environment, run, wait_until
+from common import PATIENCE_SECONDS, Settings, run, wait_until
+from demokit.commands import environment
 from demokit.steps import StepError
 from receiver import TIMEOUT_SECONDS
 from services import TOPIC, Broker, Database

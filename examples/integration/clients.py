@@ -6,7 +6,7 @@ from pathlib import Path
 
 from common import CHECKOUT, run
 from demokit.steps import Json, require, say
-from network import ALICE, BOB, TLS_NODE, Network
+from network import ALICE, BOB, TLS_NODE, Consortium
 
 LANGUAGES = ("go", "java", "python", "typescript")
 EXAMPLE_AMOUNT = "1250"
@@ -14,7 +14,7 @@ EXAMPLE_AMOUNT = "1250"
 PERMISSION_DENIED, UNAUTHENTICATED = 64 + 7, 64 + 16
 
 
-def pay_with_each_sdk(network: Network) -> Json:
+def pay_with_each_sdk(network: Consortium) -> Json:
     """Runs the examples, and returns the transaction of each."""
     variables = {
         "SYNDIC_NODE": network.url(1),
@@ -38,7 +38,7 @@ def pay_with_each_sdk(network: Network) -> Json:
     return transactions
 
 
-def open_grpc(network: Network) -> str:
+def open_grpc(network: Consortium) -> str:
     """Opens gRPC on node 1, and with TLS on another node. Returns a token that is limited to Alice's account."""
     network.administer(TLS_NODE, "certificate", "new", "--host", "127.0.0.1")
     token = network.administer(TLS_NODE, "token", "create", "shop", "--role", "submitter", "--scope", ALICE)
@@ -47,7 +47,7 @@ def open_grpc(network: Network) -> str:
     return token
 
 
-def try_grpcurl(network: Network, grpcurl: Path, token: str) -> Json:
+def try_grpcurl(network: Consortium, grpcurl: Path, token: str) -> Json:
     plain = ("-plaintext", f"127.0.0.1:{network.settings.port('grpc')}")
     tls = ("-cacert", network.ca, f"127.0.0.1:{network.settings.port('grpc-tls')}")
     # grpcurl reads the token from its environment, which keeps it out of the process list.
@@ -58,7 +58,7 @@ def try_grpcurl(network: Network, grpcurl: Path, token: str) -> Json:
     def balances(account: str, *options: object, status: int = 0) -> str:
         request = ("-emit-defaults", "-d", json.dumps({"account": account}))
         method = "syndic.v1.Ledger/GetBalances"
-        return run(grpcurl, *request, *options, method, variables={"TOKEN": token}, status=status)
+        return run(grpcurl, *request, *options, method, variables={"TOKEN": token}, statuses=[status])
 
     services = run(grpcurl, *plain, "list").split()
     require({"syndic.v1.Ledger", "grpc.health.v1.Health"} <= set(services), f"reflection lists only {services}")
@@ -78,7 +78,7 @@ def try_grpcurl(network: Network, grpcurl: Path, token: str) -> Json:
     return {"services": services, "health": health}
 
 
-def run_go_client(network: Network, program: Path, token: str) -> Json:
+def run_go_client(network: Consortium, program: Path, token: str) -> Json:
     connection = ("-address", f"127.0.0.1:{network.settings.port('grpc-tls')}", "-ca", network.ca)
     payer = ("-chain", network.get("/v1/status")["chain"], "-key", network.key("alice"), "-from", ALICE, "-to", BOB)
     report: Json = json.loads(run(program, *connection, *payer, variables={"SYNDIC_TOKEN": token}))

@@ -9,7 +9,7 @@ from typing import NamedTuple, TypeVar
 from bridge import WEBHOOK_INSTITUTION, Bridge
 from common import CHECKOUT
 from demokit.steps import Json, require, say
-from network import INSTITUTIONS, Network
+from network import INSTITUTIONS, Consortium
 from orders import AWKWARD_TEXT, CURRENCY, Order, decimal
 from receiver import Receiver
 from services import Broker, Database
@@ -42,7 +42,7 @@ class Ledger:
     accounts: set[str]
 
     @classmethod
-    def read(cls, network: Network) -> "Ledger":
+    def read(cls, network: Consortium) -> "Ledger":
         with network.connect() as connection:
             postings = [
                 Posting.of(booking)
@@ -179,7 +179,7 @@ def check_webhooks(ledger: Ledger, receiver: Receiver) -> Json:
     return {"postings": len(postings), "repeats": repeats}
 
 
-def check_replay(network: Network, bridge: Bridge, receiver: Receiver) -> int:
+def check_replay(network: Consortium, bridge: Bridge, receiver: Receiver) -> int:
     """Replays the second half of the webhooks. Exactly those events must arrive again, unchanged."""
 
     def place(event: Json) -> list[int]:

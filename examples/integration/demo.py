@@ -14,7 +14,7 @@ import signers
 from bridge import Bridge
 from common import CHECKOUT, Settings, run
 from demokit.steps import Json, StepError, print_json, say
-from network import Network
+from network import Consortium
 from orders import Payer, read_orders
 from receiver import Receiver
 from services import Broker, Database
@@ -22,7 +22,7 @@ from services import Broker, Database
 STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 
 
-def try_clients(network: Network, options: argparse.Namespace) -> Json:
+def try_clients(network: Consortium, options: argparse.Namespace) -> Json:
     token = clients.open_grpc(network)
     say("each SDK pays once:")
     sdks = clients.pay_with_each_sdk(network)
@@ -33,7 +33,7 @@ def try_clients(network: Network, options: argparse.Namespace) -> Json:
     return {"sdks": sdks, "signers": signed, "grpc": grpc | clients.run_go_client(network, options.grpc_client, token)}
 
 
-def pay_through_outages(network: Network, path: Path, cleanup: ExitStack) -> Json:
+def pay_through_outages(network: Consortium, path: Path, cleanup: ExitStack) -> Json:
     settings = network.settings
     say("starting Kafka, PostgreSQL, a webhook receiver and syndic-bridge")
     broker, database = Broker(settings), Database(settings)
@@ -71,7 +71,7 @@ def pay_through_outages(network: Network, path: Path, cleanup: ExitStack) -> Jso
 
 
 def demonstrate(options: argparse.Namespace) -> Json:
-    network = Network(Settings(options.dir, options.binaries, options.base_port))
+    network = Consortium(Settings(options.dir, options.binaries, options.base_port))
     with ExitStack() as cleanup:
         try:
             cleanup.callback(network.stop)

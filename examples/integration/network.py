@@ -4,11 +4,11 @@ import json
 from collections.abc import Iterator
 from contextlib import closing
 from http.client import HTTPConnection
-from pathlib import Path
 from urllib.parse import urlencode
 
 from common import PATIENCE_SECONDS, Settings, run, wait_until
 from demokit.accounts import account_id
+from demokit.network import Network
 from demokit.steps import Json, require
 
 #: The institutions of nodes 1 to 4. CB is the paying bank.
@@ -20,10 +20,10 @@ ALICE, BOB = "AB11-1001", "CD23-2002"
 TLS_NODE, KILLED_NODE = 2, 3
 
 
-class Network:
+class Consortium(Network):
     def __init__(self, settings: Settings) -> None:
         self.settings = settings
-        self.directory = settings.directory
+        super().__init__(settings.binaries / "syndic", self.url(1), settings.directory)
         self.ca = self.directory / f"node-{TLS_NODE}" / "tls" / "ca.pem"
         #: Payments and the bridge prefer the node that will be killed, so both have to fail over.
         self.preferred_urls = [self.url(KILLED_NODE), self.url(4)]
@@ -33,37 +33,16 @@ class Network:
     def url(self, node: int) -> str:
         return f"http://127.0.0.1:{self.settings.base_port + 99 + node}"
 
-    def key(self, name: str) -> Path:
-        return self.directory / "keys" / f"{name}.key"
-
-    def testnet(self, *arguments: object) -> None:
-        run(self.settings.binaries / "syndic", "testnet", *arguments, "--dir", self.directory)
-
     def start(self) -> None:
         others = ",".join(INSTITUTIONS[len(VALIDATORS) :])
         options = ("--institutions", ",".join(VALIDATORS), "--accounts-only", others)
         self.testnet("up", *options, "--base-port", self.settings.base_port)
 
-    def stop(self) -> None:
-        if (self.directory / "members").exists():
-            self.testnet("down")
-
-    def configure(self, node: int, line: str) -> None:
-        """Adds a line to a node's configuration, and restarts the node."""
-        with (self.directory / f"node-{node}" / "node.toml").open("a") as file:
-            print(line, file=file)
-        self.testnet("stop", node)
-        self.testnet("start", node)
-
-    def administer(self, node: int, *arguments: object) -> str:
-        config = self.directory / f"node-{node}" / "node.toml"
-        return run(self.settings.binaries / "syndic-node", *arguments, "--config", config)
-
     def command(self, *arguments: object) -> list[object]:
         nodes = ("--node", ",".join(self.preferred_urls), "--min-height", self.written_height)
-        return [self.settings.binaries / "syndic", *nodes, "--json", *arguments]
+        return [self.program, *nodes, "--json", *arguments]
 
-    def execute(self, *arguments: object, signer: str) -> Json:
+    def send(self, *arguments: object, signer: str) -> Json:
         """Runs a `syndic` command that submits one transaction."""
         command = self.command(*arguments, "--key", self.key(signer), "--timeout", PATIENCE_SECONDS)
         outcome: Json = json.loads(run(*command))
@@ -73,8 +52,8 @@ class Network:
     def open_funded(self, number: int, holder: str, amount: str) -> str:
         """Opens an account at AB for a public key, and mints DEM to it."""
         account = account_id("AB", str(number))
-        self.execute("account", "open", account, "--holder", holder, signer="AB")
-        self.execute("asset", "mint", "DEM", amount, "--to", account, signer="AB")
+        self.send("account", "open", account, "--holder", holder, signer="AB")
+        self.send("asset", "mint", "DEM", amount, "--to", account, signer="AB")
         return account
 
     def credits(self, account: str) -> list[tuple[str, str]]:
@@ -84,7 +63,7 @@ class Network:
 
     def mark(self) -> int:
         """Returns the height of a new block. A sink that has reached it has delivered all earlier payments."""
-        self.execute("account", "label", BOB, "Bob", signer="bob")
+        self.send("account", "label", BOB, "Bob", signer="bob")
         return self.written_height
 
     def connect(self, node: int = 1) -> "closing[HTTPConnection]":

@@ -10,10 +10,11 @@ from dataclasses import dataclass
 from decimal import Decimal
 from pathlib import Path
 
-from common import PATIENCE_SECONDS, finish, started
+from common import PATIENCE_SECONDS
 from demokit.accounts import account_id
+from demokit.commands import finish, started
 from demokit.steps import require
-from network import ALICE, BOB, INSTITUTIONS, Network
+from network import ALICE, BOB, INSTITUTIONS, Consortium
 
 PAYER_BANK, CURRENCY = "CB", "CZK"
 TREASURY = account_id(PAYER_BANK, "9" * 20)
@@ -59,7 +60,7 @@ def read_orders(path: Path) -> list[Order]:
 class Payer:
     """Pays the orders in a given number of portions."""
 
-    def __init__(self, network: Network, orders: list[Order], portions: int) -> None:
+    def __init__(self, network: Consortium, orders: list[Order], portions: int) -> None:
         require(len(orders) >= portions, f"the demonstration needs at least {portions} orders")
         self.network = network
         self.orders = orders
@@ -82,7 +83,7 @@ class Payer:
             ("account", "open", TREASURY, "--holder", holder, "--label", "Treasury"),
             ("asset", "mint", CURRENCY, decimal(needs.total()), "--to", TREASURY),
         ):
-            self.network.execute(*command, signer=PAYER_BANK)
+            self.network.send(*command, signer=PAYER_BANK)
         funding = [Order(payer, TREASURY, payer, amount) for payer, amount in needs.items()]
         with self._paying("funding", "funding", funding):
             pass
@@ -101,7 +102,7 @@ class Payer:
 
     def pay_awkward_text(self) -> None:
         accounts = ("--from", ALICE, "--to", BOB)
-        self.network.execute("transfer", "0.01", "DEM", *accounts, f"--remittance={AWKWARD_TEXT}", signer="alice")
+        self.network.send("transfer", "0.01", "DEM", *accounts, f"--remittance={AWKWARD_TEXT}", signer="alice")
 
     @contextmanager
     def _paying(self, name: str, run: str, orders: list[Order], *options: object) -> Iterator["subprocess.Popen[str]"]:
@@ -117,7 +118,7 @@ class Payer:
         options = ("--run", run, "--open-accounts", *operators, "--timeout", PATIENCE_SECONDS, *options)
         with started(*self.network.command("pay-file", path, *files, *options)) as process:
             yield process
-            summary = json.loads(finish(process))
+            summary = json.loads(finish(process, seconds=2 * PATIENCE_SECONDS))
         require(summary["paid"] == len(orders), f"not all {len(orders)} orders of {path} were paid: {summary}")
         with result.open(newline="", encoding="utf-8-sig") as file:
             self.heights += [int(row["block"]) for row in csv.DictReader(file)]

@@ -7,7 +7,7 @@ from functools import partial
 from bridge import SINKS, Bridge
 from common import wait_until
 from demokit.steps import Json, require, say
-from network import KILLED_NODE, Network
+from network import KILLED_NODE, Consortium
 from orders import Payer
 from receiver import Fault, Receiver
 from services import Broker, Database
@@ -26,7 +26,7 @@ class Outage:
     blocked: tuple[str, ...]
 
 
-def plan(network: Network, bridge: Bridge, broker: Broker, database: Database, receiver: Receiver) -> list[Outage]:
+def plan(network: Consortium, bridge: Bridge, broker: Broker, database: Database, receiver: Receiver) -> list[Outage]:
     def misbehave(fault: Fault | None) -> None:
         receiver.fault = fault
 
@@ -45,7 +45,7 @@ def plan(network: Network, bridge: Bridge, broker: Broker, database: Database, r
     ]
 
 
-def endure(outage: Outage, network: Network, bridge: Bridge, payer: Payer) -> Json:
+def endure(outage: Outage, network: Consortium, bridge: Bridge, payer: Payer) -> Json:
     failures, delivered = bridge.metric("failures_total"), bridge.metric("delivered_total")
 
     def new_failures() -> dict[str, int]:

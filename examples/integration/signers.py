@@ -7,13 +7,13 @@ from pathlib import Path
 
 from common import PATIENCE_SECONDS, run
 from demokit.steps import Json, require, say
-from network import BOB, Network
+from network import BOB, Consortium
 
 SOFTHSM = "/usr/lib/softhsm/libsofthsm2.so"
 AMOUNT, AMOUNT_IN_CENTS = "7.00", "700"
 
 
-def key_in_openssl(network: Network, key_file: Path) -> str:
+def key_in_openssl(network: Consortium, key_file: Path) -> str:
     """Writes a key file that runs OpenSSL for each signature. Returns the public key."""
     secret, public = key_file.with_suffix(".pem"), key_file.with_suffix(".public.pem")
     run("openssl", "genpkey", "-algorithm", "SM2", "-out", secret)
@@ -38,14 +38,14 @@ def new_token(directory: Path) -> dict[str, str]:
     return variables
 
 
-def key_in_token(network: Network, key_file: Path, variables: Mapping[str, str]) -> str:
+def key_in_token(network: Consortium, key_file: Path, variables: Mapping[str, str]) -> str:
     """Generates a key inside the token, and writes its key file. Returns the public key."""
     uri = f"pkcs11:token=bank;object=treasury?module-path={SOFTHSM}"
     syndic = network.settings.binaries / "syndic"
     return run(syndic, "keys", "new", "--scheme", "p256", "--pkcs11", uri, "--out", key_file, variables=variables)
 
 
-def pay(network: Network, number: int, public: str, key_file: Path, variables: Mapping[str, str]) -> Json:
+def pay(network: Consortium, number: int, public: str, key_file: Path, variables: Mapping[str, str]) -> Json:
     """Opens and funds an account whose only key is `public`, and pays Bob from it."""
     payer = network.open_funded(number, public, AMOUNT)
     transfer = ("transfer", AMOUNT, "DEM", "--from", payer, "--to", BOB)
@@ -57,7 +57,7 @@ def pay(network: Network, number: int, public: str, key_file: Path, variables: M
     return {"public_key": public, "account": payer, "transaction": outcome["transaction"], "state": outcome["state"]}
 
 
-def pay_with_each_signer(network: Network) -> Json:
+def pay_with_each_signer(network: Consortium) -> Json:
     directory = (network.directory / "signers").absolute()
     directory.mkdir(mode=0o700)
     variables = new_token(directory)

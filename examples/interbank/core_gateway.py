@@ -9,8 +9,9 @@ from http.client import HTTPException, HTTPSConnection
 from pathlib import Path
 
 from demokit.accounts import account_id
+from demokit.commands import run
 from demokit.steps import PATIENCE_SECONDS, Json, require, wait_until
-from ledgers import CHECKOUT, SETTLEMENT_NUMBER, Ledger, await_ready, run
+from ledgers import CHECKOUT, SETTLEMENT_NUMBER, Ledger, await_ready
 from orders import CORE_BANK, CURRENCY, PAYER_BANK, PRIVATE_BANK, SECOND_CORE_BANK
 
 #: The number of EF's node on the shared ledger. IJ has none, and uses it too.

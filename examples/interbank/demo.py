@@ -16,8 +16,9 @@ import samples
 from compare import Comparison, Positions
 from core_gateway import CoreGateway, Database
 from core_system import CoreSystem
+from demokit.commands import run
 from demokit.steps import PATIENCE_SECONDS, Json, StepError, concurrently, print_json, require, say, wait_until
-from ledgers import Consortium, run
+from ledgers import Consortium
 from orders import CORE_BANK, PAYER_BANK, PRIVATE_BANK, SECOND_CORE_BANK, THIRD_BANK, Order, read_orders
 from paying import PaymentFile
 from screening import Screening

@@ -9,9 +9,10 @@ import messages
 import privacy
 from core_system import CoreSystem
 from demokit.accounts import to_minor_units
+from demokit.commands import run
 from demokit.network import NOT_SENT, REFUSED
 from demokit.steps import PATIENCE_SECONDS, Json, require, say
-from ledgers import CHECKOUT, Consortium, run
+from ledgers import CHECKOUT, Consortium
 from orders import CORE_BANK, CURRENCY, PAYER_BANK, PRIVATE_BANK, SECOND_CORE_BANK, THIRD_BANK, Fate, Order
 
 

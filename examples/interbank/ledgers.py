@@ -3,7 +3,6 @@
 import csv
 import json
 import re
-import subprocess
 import threading
 from collections import Counter
 from collections.abc import Iterator
@@ -21,13 +20,6 @@ CHECKOUT = Path(__file__).resolve().parents[2]
 SETTLEMENT_NUMBER, POSITION_NUMBER = 9000, 9_999_999_999_999_999_901
 #: One key signs for all customers of a ledger.
 CUSTOMERS_KEY = "customers"
-
-
-def run(*command: object) -> str:
-    words = [str(word) for word in command]
-    ended = subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", check=False)
-    require(ended.returncode == 0, f"{' '.join(words)} exited with status {ended.returncode}:\n{ended.stderr}")
-    return ended.stdout.strip()
 
 
 def await_ready(config: Path) -> None:
@@ -55,14 +47,11 @@ class Ledger:
         self.program, self.directory = program, directory
         members = [line.split() for line in (directory / "members").read_text().splitlines()]
         self.urls = [f"http://{api}" for number, _, _, api in members if number != "-"]
-        self.cli = Network(str(program), self.urls[-1], directory, clock_link=directory / "unused")
+        self.cli = Network(program, self.urls[-1], directory)
         self.connection = HTTPConnection(self.urls[-1].removeprefix("http://"), timeout=PATIENCE_SECONDS)
         (directory / "files").mkdir(exist_ok=True)
         self.lock = threading.Lock()
         self.customers_key = self.make_key(CUSTOMERS_KEY)
-
-    def testnet(self, *arguments: object) -> None:
-        run(self.program, "testnet", *arguments, "--dir", self.directory)
 
     def ask(self, path: str) -> tuple[int, Json]:
         with self.lock:
@@ -163,7 +152,7 @@ class Consortium:
         return self.private[bank].directory / f"gateway-{number}" / "gateway.toml"
 
     def gateway(self, verb: str, bank: str, number: int = 1) -> None:
-        self.shared.testnet("gateway", verb, bank, number)
+        self.shared.cli.testnet("gateway", verb, bank, number)
 
     def configure_gateways(self, tables: str) -> None:
         for bank, number in self.GATEWAYS:

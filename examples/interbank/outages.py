@@ -36,11 +36,11 @@ def plan(consortium: Consortium, core: CoreGateway, database: Database) -> list[
 
     def shared_nodes(verb: str) -> None:
         for node in (1, CORE_NODE):
-            consortium.shared.testnet(verb, node)
+            consortium.shared.cli.testnet(verb, node)
 
     def private_nodes(verb: str) -> None:
         for bank, node in ((PRIVATE_BANK, 1), (PRIVATE_BANK, 2), (PAYER_BANK, 1)):
-            consortium.private[bank].testnet(verb, node)
+            consortium.private[bank].cli.testnet(verb, node)
 
     def receiver(verb: str) -> None:
         consortium.gateway(verb, PRIVATE_BANK)

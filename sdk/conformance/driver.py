@@ -14,15 +14,16 @@ from pathlib import Path
 
 import scenario
 import tasks
+from demokit.steps import StepError
 from fixtures import ASSET, Customer, ProofFiles, create_asset, create_customer, create_proof_files
-from network import Network, ScenarioError
+from network import TlsNetwork
 from runner import Runner
 
 LANGUAGES = ("go", "java", "python", "rust", "typescript")
 EXAMPLE_AMOUNT = "1250"
 
 
-def check_example(runner: Runner, network: Network, customer: Customer) -> list[str]:
+def check_example(runner: Runner, network: TlsNetwork, customer: Customer) -> list[str]:
     variables = {
         "SYNDIC_NODE": network.open_url,
         "SYNDIC_KEY_FILE": str(customer.key_file),
@@ -41,7 +42,7 @@ def check_example(runner: Runner, network: Network, customer: Customer) -> list[
     return []
 
 
-def check_calls(runner: Runner, network: Network, customer: Customer, files: ProofFiles) -> list[str]:
+def check_calls(runner: Runner, network: TlsNetwork, customer: Customer, files: ProofFiles) -> list[str]:
     with ExitStack() as resources:
         run = scenario.build(runner.language, network, customer, files, resources)
         run.observed.update(runner.observe([step.fields for step in run.steps.values()], "steps"))
@@ -52,7 +53,7 @@ def report(runner: Runner, part: str, check: Callable[[], list[str]]) -> bool:
     started = time.monotonic()
     try:
         failures = check()
-    except ScenarioError as error:
+    except StepError as error:
         failures = [str(error)]
     heading = f"{runner.language}, {part}: {'FAILED' if failures else 'passed'} ({time.monotonic() - started:.1f} s)"
     print("\n".join([heading, *(f"  {each}" for each in failures)]) + "\n", end="", flush=True)
@@ -60,7 +61,7 @@ def report(runner: Runner, part: str, check: Callable[[], list[str]]) -> bool:
 
 
 def run_calls(runners: list[Runner], binaries: Path, directory: Path, base_port: int) -> bool:
-    network = Network(binaries, directory / "network", base_port)
+    network = TlsNetwork(binaries, directory / "network", base_port)
     with network.running(), ThreadPoolExecutor(len(runners)) as pool:
         create_asset(network)
         customers = [create_customer(network, runner.language, index) for index, runner in enumerate(runners)]
@@ -103,7 +104,7 @@ def main() -> int:
         languages = [language for language in LANGUAGES if language in (options.languages or LANGUAGES)]
         try:
             return 0 if run(languages, binaries, directory.resolve(), options.base_port) else 1
-        except (ScenarioError, OSError) as error:
+        except (StepError, OSError) as error:
             print(f"error: {error}", file=sys.stderr)
     return 1
 

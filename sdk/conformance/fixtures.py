@@ -5,7 +5,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from blake3 import blake3
-from network import Json, Network, ScenarioError, account_id, key_field, wait_until
+from demokit.accounts import account_id
+from demokit.steps import StepError, wait_until
+from network import Json, TlsNetwork, key_field
 
 ASSET = "DEM"
 FUNDS = 1_000_000
@@ -49,17 +51,17 @@ def _mint(asset: str, account: str, amount: int) -> Json:
     return {"kind": "asset-mint", "asset": asset, "to": account, "amount": str(amount)}
 
 
-def _new_key(network: Network, name: str) -> Path:
+def _new_key(network: TlsNetwork, name: str) -> Path:
     key_file = network.directory / "keys" / f"{name}.key"
     network.cli("keys", "new", "--unprotected", f"--out={key_file}")
     return key_file
 
 
-def create_asset(network: Network) -> None:
+def create_asset(network: TlsNetwork) -> None:
     network.apply([_create(ASSET)], [network.operator_key("AB")])
 
 
-def create_customer(network: Network, language: str, index: int) -> Customer:
+def create_customer(network: TlsNetwork, language: str, index: int) -> Customer:
     payer, example_payer = account_id("AB", 1000 + index), account_id("AB", 3000 + index)
     # An account number can exceed 64 bits.
     payee, example_payee = account_id("CD", 10**20 - 1 - index), account_id("CD", 4000 + index)
@@ -133,7 +135,7 @@ def _of_another_chain(checkpoint: Json) -> Json:
     return checkpoint | {"chain": "11" * 32, "set": validators, "fingerprint": fingerprint}
 
 
-def _race(network: Network, payer: str, payee: str, key_file: Path) -> dict[str, str]:
+def _race(network: TlsNetwork, payer: str, payee: str, key_file: Path) -> dict[str, str]:
     """Spends one balance twice in a batch, so that the ledger refuses one payment. Returns the ids by state."""
     transfer = {"kind": "transfer", "from": payer, "to": payee, "asset": "PROVEN", "amount": str(PROVEN_AMOUNT)}
     signed = [network.sign([transfer], [key_file]) for _ in range(2)]
@@ -143,11 +145,11 @@ def _race(network: Network, payer: str, payee: str, key_file: Path) -> dict[str,
     ids = [item["id"] for item in network.request("/v1/transactions/batch", batch)["items"]]
     states = {network.request(f"/v1/transactions/{each}?wait=60000")["state"]: each for each in ids}
     if set(states) != {"applied", "refused"}:
-        raise ScenarioError(f"expected one applied and one refused payment, but got {states}")
+        raise StepError(f"expected one applied and one refused payment, but got {states}")
     return states
 
 
-def create_proof_files(network: Network, directory: Path) -> ProofFiles:
+def create_proof_files(network: TlsNetwork, directory: Path) -> ProofFiles:
     def write(name: str, document: Json) -> Path:
         path = directory / f"{name}.json"
         path.write_text(json.dumps(document, indent=2) + "\n")

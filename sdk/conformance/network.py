@@ -2,15 +2,17 @@
 
 import http.client
 import json
-import os
 import subprocess
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Any
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from demokit.commands import environment, run
+from demokit.network import Network
+from demokit.steps import StepError
 
 Json = dict[str, Any]
 
@@ -19,32 +21,8 @@ PATIENCE_SECONDS = 120
 EPOCH_SECONDS = 4
 
 
-class ScenarioError(Exception):
-    """The scenario could not be set up, or a runner could not be run."""
-
-
-def account_id(institution: str, number: int) -> str:
-    digits = "".join(str(int(character, 36)) for character in f"{number}{institution}00")
-    return f"{institution}{98 - int(digits) % 97:02d}-{number}"
-
-
 def key_field(key_file: Path, name: str) -> str:
     return dict(line.split(": ", 1) for line in key_file.read_text().splitlines()[1:])[name]
-
-
-def clean_environment() -> dict[str, str]:
-    """The environment without the variables that would point a client at another node or credential."""
-    connection = ("NODE", "PROFILE", "TOKEN", "CA", "CLIENT_", "READ_AS", "KEY", "CONFIG")
-    names = tuple(f"SYNDIC_{name}" for name in connection)
-    return {name: value for name, value in os.environ.items() if not name.startswith(names)}
-
-
-def wait_until(condition: Callable[[], bool], what: str) -> None:
-    deadline = time.monotonic() + PATIENCE_SECONDS
-    while not condition():
-        if time.monotonic() > deadline:
-            raise ScenarioError(f"timed out waiting until {what}")
-        time.sleep(0.1)
 
 
 class Api:
@@ -56,14 +34,7 @@ class Api:
         self.open_url = f"http://127.0.0.1:{open_port}"
 
     def cli(self, *arguments: str) -> str:
-        return self._run("syndic", f"--node={self.open_url}", *arguments)
-
-    def _run(self, program: str, *arguments: str) -> str:
-        command = [str(self.binaries / program), *arguments]
-        result = subprocess.run(command, capture_output=True, text=True, env=clean_environment(), check=False)
-        if result.returncode != 0:
-            raise ScenarioError(f"{' '.join(command)} failed:\n{result.stderr}")
-        return result.stdout.strip()
+        return run(self.binaries / "syndic", f"--node={self.open_url}", *arguments)
 
     def _connect(self) -> "closing[http.client.HTTPConnection]":
         return closing(http.client.HTTPConnection("127.0.0.1", self.open_port, timeout=PATIENCE_SECONDS))
@@ -82,7 +53,7 @@ class Api:
             if response.status == 200:
                 return answer
             if response.status not in (202, 429, 503) or time.monotonic() > deadline:
-                raise ScenarioError(f"{path} answered {response.status}: {answer}")
+                raise StepError(f"{path} answered {response.status}: {answer}")
             time.sleep(0.1)
 
     def sign(self, instructions: list[Json], key_files: list[Path]) -> Json:
@@ -99,7 +70,7 @@ class Api:
     def apply(self, instructions: list[Json], key_files: list[Path]) -> Json:
         outcome = self.request("/v1/transactions?wait=10000", self.sign(instructions, key_files))
         if outcome["state"] != "applied":
-            raise ScenarioError(f"a transaction of the setup was not applied: {outcome}")
+            raise StepError(f"a transaction of the setup was not applied: {outcome}")
         return outcome
 
     def balance(self, account: str, asset: str) -> Json:
@@ -122,7 +93,7 @@ class Api:
         return events
 
 
-class Network(Api):
+class TlsNetwork(Api):
     """Four nodes. The first serves a second API with TLS, which needs a credential."""
 
     def __init__(self, binaries: Path, directory: Path, base_port: int) -> None:
@@ -131,7 +102,7 @@ class Network(Api):
         self.base_port = base_port
         self.tls_port = base_port + 150
         self.tls_url = f"https://127.0.0.1:{self.tls_port}"
-        self.config = directory / "node-1" / "node.toml"
+        self.nodes = Network(binaries / "syndic", self.open_url, directory)
         self.tls = directory / "node-1" / "tls"
         self.genesis = directory / "genesis.json"
         self.checkpoint = directory / "checkpoint.json"
@@ -139,32 +110,27 @@ class Network(Api):
     @contextmanager
     def running(self) -> Iterator[None]:
         try:
-            self._testnet("up", "--no-payment", f"--base-port={self.base_port}", f"--epoch={EPOCH_SECONDS}")
+            self.nodes.testnet("up", "--no-payment", f"--base-port={self.base_port}", f"--epoch={EPOCH_SECONDS}")
             self.cli("checkpoint", str(self.checkpoint), f"--genesis={self.genesis}")
             self.open_tls_api()
             yield
         finally:
-            if self.genesis.exists():
-                self._testnet("down")
+            self.nodes.stop()
 
     def open_tls_api(self) -> None:
         self.administer("certificate", "new", "--host=127.0.0.1")
         # A node does not start a TLS API without any credential.
         self.administer("token", "create", "first", "--role=reader")
         address = f"127.0.0.1:{self.open_port}"
-        config = self.config.read_text().replace(f'"{address}"', f'"{address},{self.tls_url}"')
-        self.config.write_text(f'{config}tls_client_ca = "tls/ca.pem"\n')
-        self._testnet("stop", "1")
-        self._testnet("start", "1")
-
-    def _testnet(self, *arguments: str) -> None:
-        self.cli("testnet", *arguments, f"--dir={self.directory}")
+        config = self.nodes.config(1)
+        config.write_text(config.read_text().replace(f'"{address}"', f'"{address},{self.tls_url}"'))
+        self.nodes.configure(1, 'tls_client_ca = "tls/ca.pem"')
 
     def administer(self, *arguments: str) -> str:
-        return self._run("syndic-node", *arguments, f"--config={self.config}")
+        return self.nodes.administer(1, *arguments)
 
     def operator_key(self, institution: str) -> Path:
-        return self.directory / "keys" / f"{institution}.key"
+        return self.nodes.key(institution)
 
 
 class DevNetwork(Api):
@@ -179,11 +145,11 @@ class DevNetwork(Api):
 @contextmanager
 def dev_network(binaries: Path, protocol: int | None = None) -> Iterator[DevNetwork]:
     command = [str(binaries / "syndic-node"), "dev", "--port=0", *([f"--protocol={protocol}"] if protocol else [])]
-    with subprocess.Popen(command, stdout=subprocess.PIPE, env=clean_environment()) as process:
+    with subprocess.Popen(command, stdout=subprocess.PIPE, env=environment()) as process:
         try:
             line = process.stdout.readline() if process.stdout else b""
             if not line:
-                raise ScenarioError(f"{' '.join(command)} did not start")
+                raise StepError(f"{' '.join(command)} did not start")
             yield DevNetwork(binaries, json.loads(line))
         finally:
             process.terminate()

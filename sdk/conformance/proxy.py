@@ -11,7 +11,7 @@ from enum import Enum, auto
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
-from network import PATIENCE_SECONDS, Network
+from network import PATIENCE_SECONDS, TlsNetwork
 
 HOP_HEADERS = frozenset({"connection", "content-length", "host", "keep-alive", "transfer-encoding", "accept-encoding"})
 DRY_RUN_REFUSAL = {
@@ -42,7 +42,7 @@ class Fault(Enum):
 class Proxy(ThreadingHTTPServer):
     daemon_threads = True
 
-    def __init__(self, network: Network, fault: Fault) -> None:
+    def __init__(self, network: TlsNetwork, fault: Fault) -> None:
         super().__init__(("127.0.0.1", 0), Handler)
         self.fault = fault
         self.url = f"https://127.0.0.1:{self.server_port}"
@@ -161,7 +161,7 @@ class Handler(BaseHTTPRequestHandler):
 
 
 @contextmanager
-def running_proxy(network: Network, fault: Fault) -> Iterator[Proxy]:
+def running_proxy(network: TlsNetwork, fault: Fault) -> Iterator[Proxy]:
     with Proxy(network, fault) as proxy:
         threading.Thread(target=proxy.serve_forever, args=(0.05,), daemon=True).start()
         try:

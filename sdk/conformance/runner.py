@@ -7,7 +7,9 @@ import subprocess
 import threading
 from pathlib import Path
 
-from network import Json, ScenarioError, clean_environment
+from demokit.commands import environment
+from demokit.steps import StepError
+from network import Json
 
 SDK = Path(__file__).resolve().parent.parent
 RUNNER_TIMEOUT_SECONDS = 300
@@ -22,7 +24,7 @@ class Runner:
             binaries / "examples/conformance_runner" if language == "rust" else SDK / language / "conformance"
         )
         if not self.program.is_file():
-            raise ScenarioError(f"{self.program} is missing: run `cargo build --workspace --bins --examples`")
+            raise StepError(f"{self.program} is missing: run `cargo build --workspace --bins --examples`")
         self.was_killed = False
         self._process: subprocess.Popen[bytes] | None = None
         self._lock = threading.Lock()
@@ -32,8 +34,8 @@ class Runner:
         output, errors = (self.directory / f"{self.language}-{log}.{ending}" for ending in ("out", "log"))
         command = [str(self.program), argument]
         with output.open("wb") as stdout, errors.open("wb") as stderr, self._lock:
-            environment = clean_environment() | (variables or {})
-            process = subprocess.Popen(command, stdout=stdout, stderr=stderr, env=environment, start_new_session=True)
+            variables = environment(variables)
+            process = subprocess.Popen(command, stdout=stdout, stderr=stderr, env=variables, start_new_session=True)
             self._process, self.was_killed = process, False
         try:
             process.wait(BUILD_TIMEOUT_SECONDS if argument == "--build" else RUNNER_TIMEOUT_SECONDS)
@@ -47,7 +49,7 @@ class Runner:
         text = output.read_text(encoding="utf-8", errors="replace")
         if process.returncode != 0 and not self.was_killed:
             details = errors.read_text(encoding="utf-8", errors="replace")[-3000:]
-            raise ScenarioError(f"{' '.join(command)} {problem}; its output ends with:\n{text[-500:]}\n{details}")
+            raise StepError(f"{' '.join(command)} {problem}; its output ends with:\n{text[-500:]}\n{details}")
         return text
 
     def kill(self) -> None:
@@ -60,7 +62,7 @@ class Runner:
     def observe(self, steps: list[Json], log: str) -> dict[str, Json]:
         """Runs steps, and returns the observations by name."""
         if len({step["name"] for step in steps}) != len(steps):
-            raise ScenarioError(f"two steps of {log} have the same name")
+            raise StepError(f"two steps of {log} have the same name")
         setup = self.directory / f"{self.language}-{log}.json"
         setup.write_text(json.dumps({"steps": steps}, indent=2))
         observed = {}
@@ -69,5 +71,5 @@ class Runner:
                 observation = json.loads(line)
                 observed[observation["name"]] = observation
             except (ValueError, KeyError, TypeError):
-                raise ScenarioError(f"the runner printed a line that is no observation: {line!r}") from None
+                raise StepError(f"the runner printed a line that is no observation: {line!r}") from None
         return observed

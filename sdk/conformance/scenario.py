@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from expectations import Either, Present, matches
 from fixtures import ASSET, FUNDS, LARGEST_AMOUNT, Customer, ProofFiles
-from network import Json, Network
+from network import Json, TlsNetwork
 from proxy import Fault, Proxy, dead_url, running_proxy
 
 #: Long enough for a busy machine. A step takes this long only if it fails.
@@ -40,7 +40,7 @@ class Payment:
 
 
 class Scenario:
-    def __init__(self, network: Network, customer: Customer, resources: ExitStack) -> None:
+    def __init__(self, network: TlsNetwork, customer: Customer, resources: ExitStack) -> None:
         self.network = network
         self.customer = customer
         self.resources = resources
@@ -285,7 +285,7 @@ def outcomes(*patterns: object) -> Json:
     return {"transaction": Present(), "outcomes": list(patterns)}
 
 
-def build(language: str, network: Network, customer: Customer, files: ProofFiles, resources: ExitStack) -> Scenario:
+def build(language: str, network: TlsNetwork, customer: Customer, files: ProofFiles, resources: ExitStack) -> Scenario:
     scenario = Scenario(network, customer, resources)
     scenario.add_payments()
     scenario.add_faults()

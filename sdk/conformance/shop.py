@@ -6,8 +6,9 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
 
+from demokit.accounts import account_id
 from expectations import Containing, Present
-from network import PATIENCE_SECONDS, Json, account_id
+from network import PATIENCE_SECONDS, Json
 from task_steps import ASSET, Steps, Task
 
 ERROR = {"error": Present()}

@@ -3,9 +3,10 @@
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
+from demokit.steps import StepError
 from expectations import Present, matches
 from interception import Point, intercepting
-from network import DevNetwork, Json, ScenarioError
+from network import DevNetwork, Json
 from runner import Runner
 
 ASSET = "DEM"
@@ -69,4 +70,4 @@ class Steps:
                 with intercepting(self.network, point, kill) as url:
                     observed = self.runner.observe([task.step(url)], f"{task.name}-{number}")
                 if not self.runner.was_killed:
-                    raise ScenarioError(f"{task.name} ended without submission {point[1]}: {str(observed)[:600]}")
+                    raise StepError(f"{task.name} ended without submission {point[1]}: {str(observed)[:600]}")

@@ -5,9 +5,11 @@ from dataclasses import replace
 from decimal import Decimal
 from pathlib import Path
 
+from demokit.accounts import account_id
+from demokit.commands import environment
 from expectations import Present
 from interception import intercepting
-from network import PATIENCE_SECONDS, DevNetwork, Json, account_id, clean_environment, dev_network
+from network import PATIENCE_SECONDS, DevNetwork, Json, dev_network
 from orders import Orders
 from runner import Runner
 from shop import Shop
@@ -241,10 +243,10 @@ class Scenario(Steps):
 
 def check_rust_recipes(binaries: Path) -> list[str]:
     """The SDKs test their recipes themselves."""
-    environment = clean_environment() | {"SYNDIC_DEV_PROGRAM": str(binaries / "syndic-node")}
+    variables = environment({"SYNDIC_DEV_PROGRAM": str(binaries / "syndic-node")})
     program = binaries / "examples/recipes"
     result = subprocess.run(
-        program, env=environment, capture_output=True, text=True, timeout=PATIENCE_SECONDS, check=False
+        program, env=variables, capture_output=True, text=True, timeout=PATIENCE_SECONDS, check=False
     )
     return [] if result.returncode == 0 else [f"recipes: {result.stderr[-1000:]}"]
 

@@ -9,7 +9,6 @@ import signal
 import subprocess
 import sys
 import tempfile
-import time
 import urllib.error
 import urllib.parse
 import urllib.request
@@ -19,6 +18,9 @@ from pathlib import Path
 from typing import Any
 
 import procedures
+from demokit.commands import run
+from demokit.network import Network
+from demokit.steps import StepError, polling
 
 ROOT = Path(__file__).resolve().parents[2]
 MONITORING = ROOT / "deploy" / "monitoring"
@@ -36,30 +38,21 @@ RELEASED_NAMES = {
 HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
-class CheckError(Exception):
-    """A check failed."""
-
-
 def require(what: str, problems: list[str]) -> None:
     if problems:
-        raise CheckError("\n  ".join([what, *problems]))
+        raise StepError("\n  ".join([what, *problems]))
     print(f"ok: {what}", flush=True)
 
 
 def eventually(what: str, find_problems: Callable[[], list[str]]) -> None:
-    deadline = time.monotonic() + TIMEOUT_SECONDS
-    while (problems := find_problems()) and time.monotonic() < deadline:
-        time.sleep(0.5)
+    problems: list[str] = []
+    try:
+        for _ in polling(what, TIMEOUT_SECONDS, pause=0.5):
+            if not (problems := find_problems()):
+                break
+    except StepError as error:
+        raise StepError("\n  ".join([str(error), *problems])) from error
     require(what, problems)
-
-
-def run(*command: str | Path) -> str:
-    # The caller's SYNDIC_NODE, SYNDIC_PROFILE and the like must not redirect a command to another network.
-    environment = {name: value for name, value in os.environ.items() if not name.startswith("SYNDIC_")}
-    done = subprocess.run(command, capture_output=True, text=True, env=environment, check=False)
-    if done.returncode != 0:
-        raise CheckError(f"{' '.join(map(str, command))} exited with {done.returncode}\n{done.stdout}{done.stderr}")
-    return done.stdout
 
 
 def get(url: str) -> str:
@@ -67,43 +60,41 @@ def get(url: str) -> str:
         with HTTP.open(url, timeout=TIMEOUT_SECONDS) as response:
             return str(response.read().decode())
     except urllib.error.HTTPError as error:
-        raise CheckError(f"{urllib.parse.unquote_plus(url)}: {error.code} {error.read().decode()}") from error
+        raise StepError(f"{urllib.parse.unquote_plus(url)}: {error.code} {error.read().decode()}") from error
 
 
-class Network:
+class Monitored(Network):
     """A test network in which every node has a metrics listener, and node 1 also serves its API over TLS."""
 
     def __init__(self, programs: Path, directory: Path, base_port: int) -> None:
-        self.programs, self.directory, self.base_port = programs, directory, base_port
+        super().__init__(programs / "syndic", f"http://127.0.0.1:{base_port + 100}", directory)
+        self.programs, self.base_port = programs, base_port
         self.targets = [f"127.0.0.1:{base_port + 150 + index}" for index in range(NODES)]
         self.tls_url = f"https://127.0.0.1:{base_port + 160}"
         self.gateway = f"127.0.0.1:{base_port + 170}"
         self.token = ""
 
-    def testnet(self, *arguments: str) -> None:
-        run(self.programs / "syndic", "testnet", *arguments, "--dir", self.directory)
-
     def start(self) -> None:
         self.testnet("up", "--no-payment", "--nodes", str(NODES), "--base-port", str(self.base_port))
         self.testnet("down")
         for number, target in enumerate(self.targets, 1):
-            config = self.directory / f"node-{number}/node.toml"
+            config = self.config(number)
             config.write_text(f'{config.read_text()}metrics = "{target}"\n')
-        node, config = self.programs / "syndic-node", self.directory / "node-1/node.toml"
-        run(node, "certificate", "new", "--host", "127.0.0.1", "--config", config)
+        self.administer(1, "certificate", "new", "--host", "127.0.0.1")
+        config = self.config(1)
         config.write_text(re.sub(r'(?m)^(api = "[^"]+)', rf"\1,{self.tls_url}", config.read_text()))
-        self.token = run(node, "token", "create", "test", "--role", "operator", "--config", config).strip()
+        self.token = self.administer(1, "token", "create", "test", "--role", "operator")
         self.testnet("up")
 
     def pay(self) -> None:
         """Pays between the accounts that `testnet up` opened."""
         connection = ["--node", self.tls_url, "--token", self.token, "--ca", str(self.directory / "node-1/tls/ca.pem")]
         payment = ["transfer", "0.01", "DEM", "--from", "AB11-1001", "--to", "CD23-2002"]
-        run(self.programs / "syndic", *connection, *payment, "--key", self.directory / "keys/alice.key")
+        run(self.program, *connection, *payment, "--key", self.key("alice"))
 
 
 @contextmanager
-def running_gateway(network: Network) -> Iterator[None]:
+def running_gateway(network: Monitored) -> Iterator[None]:
     """Runs a gateway. The network is no private ledger, so the gateway exports its metrics but moves no payment."""
     config, nodes = network.directory / "gateway.toml", f'["http://127.0.0.1:{network.base_port + 100}"]'
     (network.directory / "gateway.token").write_text(secrets.token_hex(16))
@@ -146,13 +137,13 @@ class Prometheus:
 
 
 @contextmanager
-def scraping(network: Network, directory: Path, port: int) -> Iterator[Prometheus]:
+def scraping(network: Monitored, directory: Path, port: int) -> Iterator[Prometheus]:
     """Runs Prometheus with the example configuration, changed only in its targets and intervals."""
     example = (MONITORING / "prometheus.yml").read_text()
     lists = [network.targets, [network.gateway]]
     first, *others = re.split(r"(?m)(?<=^ {6}- targets: ).*", example)
     if len(others) != len(lists):
-        raise CheckError(f"prometheus.yml has {len(others)} lists of targets instead of {len(lists)}")
+        raise StepError(f"prometheus.yml has {len(others)} lists of targets instead of {len(lists)}")
     config = first + "".join(json.dumps(targets) + rest for targets, rest in zip(lists, others, strict=True))
     (directory / "prometheus.yml").write_text(re.sub(r"_interval: \w+", "_interval: 1s", config))
     (directory / "alerts.yml").symlink_to(MONITORING / "alerts.yml")
@@ -164,7 +155,7 @@ def scraping(network: Network, directory: Path, port: int) -> Iterator[Prometheu
     def not_ready() -> list[str]:
         text = log.read_text()
         if process.poll() is not None:
-            raise CheckError(f"Prometheus exited\n{text}")
+            raise StepError(f"Prometheus exited\n{text}")
         return [] if "Server is ready" in text else [text]
 
     try:
@@ -256,7 +247,7 @@ def dashboard_queries(prometheus: Prometheus, targets: list[str]) -> list[tuple[
     ]
 
 
-def check_queries(prometheus: Prometheus, network: Network) -> None:
+def check_queries(prometheus: Prometheus, network: Monitored) -> None:
     def unscraped() -> list[str]:
         return [target for target in network.targets if not prometheus.has_data(f'up{{instance="{target}"}} == 1')]
 
@@ -280,7 +271,7 @@ def check_queries(prometheus: Prometheus, network: Network) -> None:
     )
 
 
-def check_gateway(prometheus: Prometheus, network: Network) -> None:
+def check_gateway(prometheus: Prometheus, network: Monitored) -> None:
     def silent() -> list[str]:
         query = f'ALERTS{{alertname=~"SyndicGateway(CutOff|Stopped)", instance="{network.gateway}"}}'
         return [] if prometheus.has_data(query) else [query]
@@ -291,7 +282,7 @@ def check_gateway(prometheus: Prometheus, network: Network) -> None:
     require("promtool accepts the gateway's /metrics", (lint.stdout + lint.stderr).splitlines())
 
 
-def check_outage(prometheus: Prometheus, network: Network) -> None:
+def check_outage(prometheus: Prometheus, network: Monitored) -> None:
     """A pending alert counts as active: the rule tests cover the delay until it fires."""
     watched = ("SyndicNodeDown", "SyndicQuorumLost", "SyndicNotVoting", "SyndicLeftValidatorSet")
 
@@ -314,9 +305,12 @@ def main() -> None:
     programs, base_port = Path(sys.argv[1]).resolve(), int(sys.argv[2])
     # Stops the nodes and Prometheus when a test runner ends this process.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+    # Not even the caller's settings for test networks apply.
+    for variable in [name for name in os.environ if name.startswith("SYNDIC_")]:
+        del os.environ[variable]
     check_files()
     with tempfile.TemporaryDirectory(prefix="syndic-monitoring-") as name:
-        network = Network(programs, Path(name) / "network", base_port)
+        network = Monitored(programs, Path(name) / "network", base_port)
         try:
             network.start()
             for _ in range(3):
@@ -328,12 +322,11 @@ def main() -> None:
                 check_gateway(prometheus, network)
                 check_outage(prometheus, network)
         finally:
-            if (network.directory / "genesis.json").exists():
-                network.testnet("down")
+            network.stop()
 
 
 if __name__ == "__main__":
     try:
         main()
-    except CheckError as error:
+    except StepError as error:
         sys.exit(f"FAILED: {error}")

@@ -18,6 +18,7 @@ from pathlib import Path
 from typing import Any, TypeVar
 
 import manual
+from demokit.steps import wait_until
 
 T = TypeVar("T")
 PATIENCE_SECONDS = 90
@@ -27,11 +28,7 @@ ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.sta
 
 
 def eventually(what: str, check: Callable[[], T | None]) -> T:
-    deadline = time.monotonic() + PATIENCE_SECONDS
-    while not (result := check()):
-        assert time.monotonic() < deadline, f"waited {PATIENCE_SECONDS} s in vain until {what}"
-        time.sleep(0.2)
-    return result
+    return wait_until(check, what, PATIENCE_SECONDS)
 
 
 def end(process: "subprocess.Popen[bytes]") -> None:

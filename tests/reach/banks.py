@@ -19,7 +19,7 @@ from typing import Any, TypeVar
 
 import httpx
 from demokit.accounts import account_id, check_digits
-from demokit.steps import PATIENCE_SECONDS, concurrently, require
+from demokit.steps import PATIENCE_SECONDS, concurrently, require, wait_until
 
 from syndic import Key
 
@@ -53,11 +53,7 @@ def run(command: str, status: int = 0, saying: str = "") -> str:
 
 
 def until(what: str, find: Callable[[], T | None]) -> T:
-    deadline = time.monotonic() + PATIENCE_SECONDS
-    while not (found := find()):
-        require(time.monotonic() < deadline, f"timed out waiting for {what}")
-        time.sleep(0.5)
-    return found
+    return wait_until(find, what, pause=0.5)
 
 
 def xml(path: str, *content: object) -> str:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from banks import CORE, FUNDS, KEY, PRIVATE, SHARED, Account, public_key
 from demokit.accounts import account_id
-from network import Api, DevNetwork, Json, Network
+from network import Api, DevNetwork, Json, TlsNetwork
 from rows import Call, Row, filled
 
 DAY = 86_400_000
@@ -55,7 +55,7 @@ def key_grant(api: Api, owner: object, key_file: str, days: int) -> Json:
     return {"kind": "restricted-key-grant", "owner": str(owner), "key": public_key(key_file), "terms": terms}
 
 
-def on_shared_ledger(shared: Network, private_ledger: Api, client: str) -> Cast:
+def on_shared_ledger(shared: TlsNetwork, private_ledger: Api, client: str) -> Cast:
     """AB has a private ledger, EF has a core banking system, and CD keeps its customers on the shared ledger."""
     shop, firm, redeemer, kiosk = (Account.unused(SHARED, "CD") for _ in range(4))
     private = Account.unused(PRIVATE, "AB")

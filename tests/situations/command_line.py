@@ -8,18 +8,20 @@ from decimal import Decimal
 from pathlib import Path
 
 from banks import account_element, document, xml
-from network import PATIENCE_SECONDS, Json, ScenarioError, clean_environment
+from demokit.commands import environment
+from demokit.steps import StepError
+from network import PATIENCE_SECONDS, Json
 from rows import Call, codes, references, work_list
 
 
 def ask(call: Call, *arguments: str) -> Json:
     command = ["syndic", f"--node={call.node}", *arguments, "--json"]
-    environment = clean_environment() | ({"SYNDIC_CHAIN_TIME": call.chain_time} if call.chain_time else {})
-    ended = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", env=environment)
+    variables = environment({"SYNDIC_CHAIN_TIME": call.chain_time} if call.chain_time else {})
+    ended = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", env=variables)
     try:
         answer: Json = json.loads(ended.stdout)
     except ValueError:
-        raise ScenarioError(f"{' '.join(command)} printed no JSON:\n{ended.stdout}{ended.stderr}") from None
+        raise StepError(f"{' '.join(command)} printed no JSON:\n{ended.stdout}{ended.stderr}") from None
     return answer | {"exit_status": ended.returncode}
 
 

@@ -15,7 +15,7 @@ from pathlib import Path
 from banks import KEY, PRIVATE, SHARED, Account, public_key, until
 from command_line import CommandLine, sign
 from demokit.steps import StepError, concurrently, require
-from network import PATIENCE_SECONDS, Json, ScenarioError
+from network import PATIENCE_SECONDS, Json
 from plain_http import PlainHttp, ProblemError, minor_units
 from rows import Call
 from screening import blocked_payees
@@ -175,7 +175,7 @@ def run(http: PlainHttp) -> list[str]:
         failures: list[str] = []
         try:
             case(Sale(http, blocked, failures))
-        except (ScenarioError, StepError) as error:
+        except StepError as error:
             failures.append(str(error))
         except Exception:
             failures.append(traceback.format_exc())

@@ -11,7 +11,8 @@ from pathlib import Path
 from urllib.parse import urlencode
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
-from network import PATIENCE_SECONDS, Json, ScenarioError, key_field
+from demokit.steps import StepError
+from network import PATIENCE_SECONDS, Json, key_field
 from rows import Call, codes, references, work_list
 from validation import Description, Violation
 
@@ -19,7 +20,7 @@ OUTCOMES = {"idempotency_key_repeated": "already_done", "idempotency_key_conflic
 WEEK = 7 * 86_400_000
 
 
-class ProblemError(ScenarioError):
+class ProblemError(StepError):
     def __init__(self, request: str, problem: Json) -> None:
         super().__init__(f"{request}: {problem}")
         self.problem = problem
@@ -85,7 +86,7 @@ class PlainHttp:
             if response.status not in (202, 429, 503):
                 raise ProblemError(f"{method} {url}", answer)
             if time.monotonic() > deadline:
-                raise ScenarioError(f"{method} {url} has no final answer: {answer}")
+                raise StepError(f"{method} {url} has no final answer: {answer}")
             time.sleep(0.2)
 
     def perform(self, calls: Sequence[Call]) -> list[Json]:

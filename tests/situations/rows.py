@@ -6,7 +6,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Protocol
 
-from network import Json, ScenarioError
+from demokit.steps import StepError
+from network import Json
 
 SDKS = ("python", "typescript", "go", "java", "rust")
 CLIENTS = ("cli", "http", *SDKS)
@@ -71,7 +72,7 @@ def load() -> list[Row]:
             inherited = {name: getattr(rows[fields["repeats"]], name) for name in (*INHERITED, "args")}
         row = Row(**inherited | fields | {"args": inherited["args"] | fields.get("args", {})})
         if row.id in rows or not {*row.clients, *row.released} <= {*CLIENTS, PAGES}:
-            raise ScenarioError(f"the row {row.id} has the id of another row, or an unknown client")
+            raise StepError(f"the row {row.id} has the id of another row, or an unknown client")
         rows[row.id] = row
     return list(rows.values())
 

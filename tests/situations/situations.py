@@ -21,7 +21,7 @@ import rows
 from cast import Cast, let_keys_expire, on_dev_ledger, on_private_ledger, on_shared_ledger
 from command_line import CommandLine
 from demokit.steps import StepError, concurrently
-from network import Api, Json, Network, ScenarioError, dev_network
+from network import Api, Json, TlsNetwork, dev_network
 from plain_http import PlainHttp
 from rows import CLIENTS, SDKS, Client, Row, filled
 from sdks import Sdk
@@ -51,7 +51,7 @@ class Trial:
             calls = [self.casts[row.ledger].call(row) for row in batch]
             try:
                 results = self.clients[performer].perform(calls)
-            except ScenarioError as error:
+            except StepError as error:
                 return [*failures, f"{performer}, from {batch[0].id} on: {error}"]
             for row, answer in zip(batch, results, strict=True):
                 answers[row.id] = {"findings": []} | answer
@@ -61,7 +61,7 @@ class Trial:
         if self.client == "http" and isinstance(http, PlainHttp):
             try:
                 routes.read_all(http, self.casts["shared"])
-            except (ScenarioError, StepError) as error:
+            except StepError as error:
                 failures.append(str(error))
         return failures
 
@@ -106,7 +106,7 @@ def passes(trial: Trial) -> bool:
     started = time.monotonic()
     try:
         failures = trial.run()
-    except (ScenarioError, StepError) as error:
+    except StepError as error:
         failures = [str(error)]
     except Exception:
         failures = [traceback.format_exc()]
@@ -122,7 +122,7 @@ def run(names: list[str], binaries: Path) -> bool:
         sdk.build()
 
     with banks.running(nodes=4, private=["AB"], cores=["EF"]), dev_network(binaries) as dev:
-        shared = Network(binaries, Path.cwd() / "testnet", banks.BASE_PORT)
+        shared = TlsNetwork(binaries, Path.cwd() / "testnet", banks.BASE_PORT)
         private = Api(binaries, banks.BASE_PORT + 120)
         shared.open_tls_api()
         on_shared = concurrently(lambda name: on_shared_ledger(shared, private, name), names)
@@ -165,7 +165,7 @@ def main() -> int:
         if run([name for name in CLIENTS if name in chosen], binaries):
             shutil.rmtree(directory)
             return 0
-    except (ScenarioError, StepError) as error:
+    except StepError as error:
         print(f"error: {error}", file=sys.stderr)
     print(f"The logs, and each runner's steps and observations, are in {directory}", file=sys.stderr)
     return 1
