@@ -144,11 +144,16 @@ impl GlobalArguments {
     }
 
     fn print<T: Serialize>(&self, object: &T, text: impl FnOnce() -> String, is_stale: bool) -> io::Result<bool> {
+        let is_json = self.json && !self.is_quiet;
+        self.print_text(if is_json { serde_json::to_string(object).unwrap_or_default() } else { text() }, is_stale)
+    }
+
+    /// Not generic, so that it is compiled once and not for each command.
+    fn print_text(&self, mut answer: String, is_stale: bool) -> io::Result<bool> {
         if self.is_quiet {
-            output::note(text());
+            output::note(answer);
             return Ok(true);
         }
-        let mut answer = if self.json { serde_json::to_string(object).unwrap_or_default() } else { text() };
         let warnings = std::mem::take(&mut *self.warnings.lock().unwrap_or_else(PoisonError::into_inner));
         if self.json && !warnings.is_empty() {
             answer = with_field(answer, "warnings", &warnings.into());

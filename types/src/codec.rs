@@ -7,6 +7,7 @@
 //!   hostile lengths allocate no more than a small multiple of what was received;
 //! - only this module names bincode; the format is written down in `docs/reference/wire-format.md`.
 
+mod buffered;
 mod encodings;
 
 #[doc(hidden)]
@@ -15,8 +16,10 @@ pub use encodings::Encodings;
 pub(crate) use bincode::de::Decoder;
 use bincode::de::read::Reader;
 pub(crate) use bincode::enc::Encoder;
-use bincode::enc::write::Writer;
+use bincode::enc::EncoderImpl;
+use bincode::enc::write::{SizeWriter, Writer};
 use bincode::error::{DecodeError as BincodeDecodeError, EncodeError};
+use buffered::{Buffered, PIECE_BYTES};
 use std::fmt;
 use std::ops::Deref;
 
@@ -74,23 +77,20 @@ pub enum DecodeError {
 ///
 /// # Panics
 /// Never for the types of this crate: none of them has an encoding that can fail.
-#[expect(clippy::expect_used, reason = "encoding into memory has no failing case for our types")]
 pub fn encode<T: Encode + ?Sized>(value: &T) -> Vec<u8> {
-    bincode::encode_to_vec(value, bincode::config::standard()).expect("encoding into memory cannot fail")
+    let mut bytes = Vec::new();
+    append(value, &mut bytes);
+    bytes
 }
 
 /// Appends the encoding of a value.
 pub fn append<T: Encode + ?Sized>(value: &T, bytes: &mut Vec<u8>) {
-    encode_into(
-        value,
-        #[inline(always)]
-        |piece| bytes.extend_from_slice(piece),
-    );
+    encode_into(value, &mut |piece| bytes.extend_from_slice(piece));
 }
 
 /// Encodes a value into `room`; `None` if that is too little.
 pub(crate) fn encode_short<'a, T: Encode + ?Sized>(value: &T, room: &'a mut [u8]) -> Option<&'a [u8]> {
-    let length = bincode::encode_into_slice(value, room, bincode::config::standard()).ok()?;
+    let length = Buffered::encode(value, room, None)?;
     room.get(..length)
 }
 
@@ -105,11 +105,7 @@ pub fn decode<T: Decode<()> + Encode>(bytes: &[u8], bytes_max: usize) -> Result<
     }
     let value: T = decode_trusted(bytes)?;
     let mut rest = Some(bytes);
-    encode_into(
-        &value,
-        #[inline(always)]
-        |written| rest = rest.and_then(|rest| rest.strip_prefix(written)),
-    );
+    encode_into(&value, &mut |written| rest = rest.and_then(|rest| rest.strip_prefix(written)));
     if rest != Some(&[]) {
         return Err(DecodeError::NotCanonical);
     }
@@ -148,23 +144,21 @@ fn in_words(error: BincodeDecodeError) -> DecodeError {
 /// # Panics
 /// Never, as [`encode`].
 #[expect(clippy::expect_used, reason = "encoding has no failing case for our types, and this writer has none")]
-pub(crate) fn encode_into<T: Encode + ?Sized>(value: &T, write: impl FnMut(&[u8])) {
-    struct Pieces<F>(F);
-    impl<F: FnMut(&[u8])> Writer for Pieces<F> {
-        #[inline(always)]
-        fn write(&mut self, bytes: &[u8]) -> Result<(), EncodeError> {
-            (self.0)(bytes);
-            Ok(())
-        }
-    }
-    bincode::encode_into_writer(value, Pieces(write), bincode::config::standard()).expect("encoding cannot fail");
+pub(crate) fn encode_into<T: Encode + ?Sized>(value: &T, write: &mut dyn FnMut(&[u8])) {
+    let mut room = [0; PIECE_BYTES];
+    let rest = Buffered::encode(value, &mut room, Some(write)).and_then(|length| room.get(..length));
+    write(rest.expect("encoding cannot fail"));
 }
 
 /// How many bytes a value's encoding has.
+///
+/// # Panics
+/// Never, as [`encode`].
+#[expect(clippy::expect_used, reason = "encoding has no failing case for our types, and this writer has none")]
 pub fn encoded_length<T: Encode + ?Sized>(value: &T) -> usize {
-    let mut length = 0usize;
-    encode_into(value, |bytes| length = length.saturating_add(bytes.len()));
-    length
+    let mut counter = EncoderImpl::new(SizeWriter::default(), bincode::config::standard());
+    value.encode(&mut counter).expect("encoding cannot fail");
+    counter.into_writer().bytes_written
 }
 
 fn decode_length<D: Decoder>(decoder: &mut D, max: usize) -> Result<usize, BincodeDecodeError> {

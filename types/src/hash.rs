@@ -247,7 +247,7 @@ const SHORT_BYTES: usize = 256;
 pub(crate) fn hash_of_large<T: Encode>(context: Context, value: &T) -> Digest {
     let mut hasher = hasher(context);
     let mut gathered = Vec::with_capacity(GATHERED_BYTES);
-    codec::encode_into(value, |bytes| {
+    codec::encode_into(value, &mut |bytes| {
         gathered.extend_from_slice(bytes);
         if gathered.len() >= GATHERED_BYTES {
             hasher.update(&gathered);
