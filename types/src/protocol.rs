@@ -249,7 +249,7 @@ const V5: ProtocolConfig = ProtocolConfig {
     ..V4
 };
 
-/// Released with 0.5.0. A new or corrected rule needs a new version.
+/// Released with 0.5.0.
 const V6: ProtocolConfig = ProtocolConfig {
     version: 6,
     customer_payments_are_not_the_banks: true,
@@ -262,11 +262,14 @@ const V6: ProtocolConfig = ProtocolConfig {
     ..V5
 };
 
-const NEWEST: ProtocolConfig = V6;
+/// Not released: every new or corrected rule belongs here.
+const V7: ProtocolConfig = ProtocolConfig { version: 7, ..V6 };
+
+const NEWEST: ProtocolConfig = V7;
 
 impl ProtocolConfig {
     /// Every known version, in ascending order.
-    pub const ALL: &'static [Self] = &[V1, V2, V3, V4, V5, V6];
+    pub const ALL: &'static [Self] = &[V1, V2, V3, V4, V5, V6, V7];
 
     /// The rules of a version; the newest for one that is unknown, before which a node stops.
     pub fn for_version(version: u32) -> &'static Self {

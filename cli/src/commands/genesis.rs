@@ -221,7 +221,21 @@ pub(crate) fn check_reveal(code: InstitutionCode, candidate: Option<Candidate>) 
     }
 }
 
+/// Says so if the network would start with rules that can still change.
+fn note_if_unreleased(genesis: &TypesGenesis) {
+    /// The newest protocol version that a release has frozen.
+    const PROTOCOL_RELEASED: u32 = 6;
+    if genesis.parameters.protocol > PROTOCOL_RELEASED {
+        crate::terminal::output::note(format_args!(
+            "note:  protocol {} is not released, and a later build may not open this network's data; for data that \
+             must last, set `protocol = {PROTOCOL_RELEASED}` under [parameters]",
+            genesis.parameters.protocol
+        ));
+    }
+}
+
 fn report(global: &GlobalArguments, genesis: &TypesGenesis, validators: usize, file: &Path) {
+    note_if_unreleased(genesis);
     let report = Report {
         chain: genesis.chain().to_string(),
         name: genesis.name.as_str(),
@@ -382,6 +396,7 @@ fn account(described: &DescribedAccount, assets: &[DescribedAsset]) -> Result<Ac
 }
 
 pub(super) fn describe(genesis: &TypesGenesis) -> String {
+    note_if_unreleased(genesis);
     // A genesis that elects nobody can still be looked at.
     let validators = ValidatorList::of_genesis(genesis).map(|list| list.validators).unwrap_or_default();
     let weight_of = |code: &str| validators.iter().find(|validator| validator.institution == code);
