@@ -296,7 +296,7 @@ pub struct BookingsQuery {
     pub institution: Option<String>,
     /// Only those of this transaction.
     pub transaction: Option<DigestText>,
-    /// Only those with exactly this end-to-end id.
+    /// Only those with exactly this end-to-end id, and a till's sales for which the cashier typed this number.
     pub end_to_end_id: Option<String>,
     /// Only those with exactly this order id.
     pub order: Option<String>,

@@ -27,7 +27,7 @@ pub struct OutstandingQuery {
     pub run: Option<String>,
     /// Only those with exactly this order id.
     pub order: Option<String>,
-    /// Only those with exactly this end-to-end id.
+    /// Only those with exactly this end-to-end id, and a till's sales for which the cashier typed this number.
     pub end_to_end_id: Option<String>,
     /// The `next` of the page before.
     pub after: Option<String>,

@@ -17,6 +17,7 @@ pub mod recourse;
 pub mod return_plan;
 pub mod returns;
 pub mod review;
+pub mod sale_numbers;
 pub mod sales;
 pub mod source;
 pub mod statuses;

@@ -28,6 +28,7 @@ use syndic_api_schema::gateway::GatewayInfo;
 use syndic_api_schema::payment_record::Conversion;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::uetr::Uetr;
+use syndic_rules::sale_numbers::typed_number;
 use syndic_storage::{SearchIndex, StorageError, Term};
 use syndic_types::account::AccountId;
 use syndic_types::hash::{self, Context, Digest};
@@ -49,7 +50,7 @@ const PRUNING_PAUSE: Duration = Duration::from_millis(10);
 /// Pruning reads the whole index, so it waits until the pruned blocks exceed a sixteenth of those that are kept.
 const PRUNING_DIVISOR: u64 = 16;
 /// Raised whenever a transaction gets other terms, so that an index with the former ones is built again.
-const TERMS_VERSION: u8 = 9;
+const TERMS_VERSION: u8 = 10;
 
 /// The index, once it is open.
 #[derive(Default)]
@@ -101,6 +102,8 @@ fn incident_terms(service: &Service, posted: &Posted<'_>, position: u32) -> Resu
     for payment in service.refused_payments(posted, position, &Scope::All)? {
         terms.extend(payment.sides().flat_map(|(sender, _)| parties(sender)).map(refused_term));
         terms.extend(payment.end_to_end_id.iter().chain(&payment.order).map(|id| refused_id_term(id)));
+        terms
+            .extend(typed_number(payment.end_to_end_id.as_deref(), payment.remittance.as_deref()).map(refused_id_term));
         if let (Some(payer), Some(run), Some(id)) = (&payment.originator, &payment.run, &payment.order) {
             terms.insert(Between::new(payer.0, payment.beneficiary.as_ref().map(|payee| payee.0)).refused(run, id));
         }
@@ -122,7 +125,8 @@ fn terms_of(posted: &Posted<'_>) -> BTreeSet<Term> {
     for payment in payments {
         terms.extend(gathering::terms::of(&payment));
         terms.extend(fees::terms::of_payment(posted, &payment).into_iter().flatten());
-        terms.extend(payment.references.end_to_end_id.as_deref().map(id_term));
+        let id = payment.references.end_to_end_id.as_deref();
+        terms.extend(id.into_iter().chain(typed_number(id, payment.references.remittance.as_deref())).map(id_term));
         terms.extend(payment.references.order.as_ref().map(|order| id_term(order.id.as_str())));
         if payment.legs.len() > 1 {
             terms.extend(pair(payment.originator, payment.beneficiary));

@@ -75,7 +75,9 @@ async function findNumber(till: Till, number: string, journal: SaleRecord[]): Pr
     // The node cannot search remittance texts, which is where a payment by code names its sale.
     records.length > 0 ? [] : loadBookings(till, { from: searchStart(number) }),
   ]);
-  const received = [...byId.flat(), ...recent.filter((each) => saleNumberOf(each) === number)].filter(isReceived);
+  // The search also finds every sale for which a cashier typed the number, and those are other sales.
+  const exact = byId.flat().filter((each) => ids.includes(each.end_to_end_id ?? ''));
+  const received = [...exact, ...recent.filter((each) => saleNumberOf(each) === number)].filter(isReceived);
   const payments = await withRefunds(till, [...new Map(received.map((each) => [each.payment, each])).values()]);
   const redemptions = [...redeemed, ...(await findCombined(till, number, records, redeemed))];
   return { number, redemptions: redemptions.filter(({ merchant }) => merchant === till.account), payments, records };

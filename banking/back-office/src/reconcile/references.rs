@@ -2,6 +2,7 @@
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::num::NonZeroU64;
+use syndic_rules::sale_numbers::typed_number;
 
 /// The most references that are taken from one text, and the most characters of a reference that are shown.
 const WORDS_MAX: usize = 24;
@@ -79,6 +80,8 @@ pub struct References {
     pub ids: [Option<Key>; 2],
     /// Whether a code word such as `/EREF/` declares the first id to be the end-to-end id.
     pub(crate) is_declared: bool,
+    /// For a till's sale: the number that the cashier typed.
+    pub typed: Option<Key>,
     pub run: Option<Key>,
     /// The ledger transaction.
     pub transaction: Option<Key>,
@@ -103,14 +106,16 @@ impl References {
         keys.sort_unstable();
         keys.dedup();
         let shown = if id.is_empty() { words(texts.remittance).next().or(bank_reference).unwrap_or("") } else { id };
+        let typed = typed_number(Some(texts.reference), Some(texts.remittance));
         Self {
             shown: shown.chars().take(SHOWN_CHARACTERS_MAX).collect::<String>().into(),
             ids,
             is_declared: false,
+            typed: typed.and_then(key),
             run: key(texts.run),
             transaction: transaction.and_then(|digits| hash(digits.chars())),
             words: keys.into(),
-            series: if id.is_empty() { words(texts.remittance).find_map(series) } else { series(id) },
+            series: if id.is_empty() { words(texts.remittance).find_map(series) } else { series(typed.unwrap_or(id)) },
         }
     }
 
@@ -118,9 +123,9 @@ impl References {
         self.ids != [None; 2]
     }
 
-    /// Whether a key is one of its ids, its run, or in its text.
+    /// Whether a key is one of its ids, its typed number, its run, or in its text.
     pub fn contains(&self, key: Key) -> bool {
-        self.ids.contains(&Some(key)) || self.run == Some(key) || self.words.contains(&key)
+        self.ids.contains(&Some(key)) || [self.typed, self.run].contains(&Some(key)) || self.words.contains(&key)
     }
 }
 

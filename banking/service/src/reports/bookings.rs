@@ -17,6 +17,7 @@ use syndic_api_schema::payment_record::{Conversion, PaymentPage, PaymentRecord};
 use syndic_api_schema::payment_status::TrackedPayment;
 use syndic_api_schema::refusal::Direction;
 use syndic_api_schema::text::{AccountText, DigestText};
+use syndic_rules::sale_numbers::is_found_by;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::institution::InstitutionCode;
@@ -276,7 +277,7 @@ impl Search {
             && leg.from.is_some_and(|payer| self.scope.has(payer));
         !is_second_side
             && self.matches_references(
-                booking.end_to_end_id.as_deref(),
+                [booking.end_to_end_id.as_deref(), booking.remittance.as_deref()],
                 booking.run.as_deref(),
                 booking.order.as_deref(),
             )
@@ -295,7 +296,7 @@ impl Search {
         let is_found_by_debit = payment.kind == PaymentKind::Conversion
             && payment.originator.is_some_and(|own| self.shows(own))
             && payment.legs.first().is_some_and(|leg| self.matches_side(payment.beneficiary, leg.asset, leg.amount));
-        self.matches_references(references.end_to_end_id.as_deref(), run, order)
+        self.matches_references([references.end_to_end_id.as_deref(), references.remittance.as_deref()], run, order)
             && (is_found_by_debit
                 || movements.any(|(from, to, asset, amount)| {
                     [(from, to), (to, from)].into_iter().any(|(own, other)| {
@@ -310,18 +311,24 @@ impl Search {
         let amount = Amount::new(payment.amount.0);
         self.query.transaction.as_ref().is_none_or(|wanted| Some(wanted.0) == transaction)
             && self.matches_references(
-                payment.end_to_end_id.as_deref(),
+                [payment.end_to_end_id.as_deref(), payment.remittance.as_deref()],
                 payment.run.as_deref(),
                 payment.order.as_deref(),
             )
             && payment.sides().any(|(own, other)| self.shows(own) && self.matches_side(other, payment.asset.0, amount))
     }
 
-    fn matches_references(&self, end_to_end_id: Option<&str>, run: Option<&str>, order: Option<&str>) -> bool {
+    fn matches_references(
+        &self,
+        [end_to_end_id, text]: [Option<&str>; 2],
+        run: Option<&str>,
+        order: Option<&str>,
+    ) -> bool {
         let query = &self.query;
-        [(&query.end_to_end_id, end_to_end_id), (&query.run, run), (&query.order, order)]
-            .into_iter()
-            .all(|(wanted, found)| wanted.is_none() || wanted.as_deref() == found)
+        query.end_to_end_id.as_deref().is_none_or(|wanted| is_found_by(wanted, end_to_end_id, text))
+            && [(&query.run, run), (&query.order, order)]
+                .into_iter()
+                .all(|(wanted, found)| wanted.is_none() || wanted.as_deref() == found)
     }
 
     fn matches_side(&self, counterparty: Option<AccountId>, asset: AssetCode, amount: Amount) -> bool {

@@ -16,6 +16,7 @@ use syndic_api_schema::outstanding::{OutstandingPage, OutstandingPayment, Outsta
 use syndic_api_schema::payment_failure::PaymentFailure;
 use syndic_api_schema::text::PaymentText;
 use syndic_ledger::outstanding::{Outstanding, Stage};
+use syndic_rules::sale_numbers::is_found_by;
 use syndic_storage::StatePrefix;
 use syndic_types::account::AccountId;
 use syndic_types::families::distribution;
@@ -160,9 +161,11 @@ impl Reader<'_, '_> {
     fn add(&mut self, each: Outstanding) -> Result<(), Failure> {
         let query = self.query;
         let mut json = OutstandingPayment::new(each.source.name(), each.state.name(), each.payment);
-        let references =
-            [(&query.run, &json.run), (&query.order, &json.order), (&query.end_to_end_id, &json.end_to_end_id)];
-        if references.iter().any(|(wanted, found)| wanted.is_some() && wanted != found) {
+        let references = [(&query.run, &json.run), (&query.order, &json.order)];
+        let has_id = |wanted: &str| is_found_by(wanted, json.end_to_end_id.as_deref(), None);
+        if references.iter().any(|(wanted, found)| wanted.is_some() && wanted != found)
+            || !query.end_to_end_id.as_deref().is_none_or(has_id)
+        {
             return Ok(());
         }
         let tried = match each.trial.map(|key| (key, self.trials.entry(key))) {

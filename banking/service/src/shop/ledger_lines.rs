@@ -2,7 +2,7 @@
 
 mod vouchers;
 
-use super::tills::{Tills, sale_number, tag_in};
+use super::tills::Tills;
 use super::too_many;
 use crate::Service;
 use crate::billing::fees::offers::offers_of;
@@ -18,6 +18,7 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::points::AWARD_RUN;
 use syndic_api_schema::shop_report::{REPORT_READS_MAX, SaleChannel, SaleTender, ShopLine, ShopLineKind};
 use syndic_api_schema::text::{AccountText, AssetText};
+use syndic_rules::sale_numbers::{sale_number, tag_in};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetKind;
 use syndic_types::families::staff::is_internal;
@@ -182,8 +183,9 @@ impl<'a> LedgerLines<'a> {
 
     /// Where a request was made. `sale` stands in for its reference if this node has neither its state nor its transaction.
     fn origin_of_request(&self, id: PaymentId, sale: Option<String>) -> Result<Origin, Failure> {
-        let read =
-            |request: &PaymentRequest| sale_number(Some(request.reference.as_str()), Some(request.note.as_str()));
+        let read = |request: &PaymentRequest| {
+            sale_number(Some(request.reference.as_str()), Some(request.note.as_str())).map(str::to_owned)
+        };
         let sale = match self.service.shared.store.state(&StateKey::Request(id))? {
             Some(StateValue::Request(state)) => read(&state.request),
             _ => match Content::read(self.service, id.transaction)?.as_ref().and_then(|own| own.instruction(id)) {
@@ -229,7 +231,8 @@ impl<'a> LedgerLines<'a> {
         let mut line = ShopLine::new(payment.id.to_string(), time, kind, AssetText(asset), Whole(amount.get()));
         let references = &payment.references;
         line.customer = other.map(AccountText);
-        line.sale = sale_number(references.end_to_end_id.as_deref(), references.remittance.as_deref());
+        line.sale =
+            sale_number(references.end_to_end_id.as_deref(), references.remittance.as_deref()).map(str::to_owned);
         line.end_to_end_id.clone_from(&references.end_to_end_id);
         line.text.clone_from(&references.remittance);
         let order = references.order.as_ref();

@@ -3,7 +3,7 @@
 use super::ledger_lines::LedgerLines;
 use super::papers_of;
 use super::till_lines::TillBooks;
-use super::tills::{sale_in_note, tag_in, tag_of};
+use super::tills::{sale_in_note, tag_of};
 use crate::Service;
 use crate::failure::Failure;
 use crate::objects::vouchers::asset_of;
@@ -19,6 +19,7 @@ use syndic_api_schema::shop_report::{
 use syndic_api_schema::text::{AccountText, AssetText};
 use syndic_node_core::process::clock;
 use syndic_rules::period::Zone;
+use syndic_rules::sale_numbers::tag_in;
 use syndic_rules::sales;
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};

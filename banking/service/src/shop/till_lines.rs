@@ -2,7 +2,7 @@
 //!
 //! The bank does not check a record when it stores it, so an unreadable one is reported and hides no other.
 
-use super::tills::{tag_in, tag_of};
+use super::tills::tag_of;
 use super::too_many;
 use crate::Service;
 use crate::cases::listing::check_bank;
@@ -17,6 +17,7 @@ use syndic_api_schema::shop_report::{
     DrawerCount, REPORT_READS_MAX, ReportGap, SaleChannel, SaleTender, ShopLine, ShopLineKind, TillClose,
 };
 use syndic_api_schema::text::{AccountText, AssetText};
+use syndic_rules::sale_numbers::tag_in;
 use syndic_types::account::AccountId;
 use syndic_types::calendar::DAY;
 

@@ -14,36 +14,9 @@ use syndic_types::transaction::TransactionId;
 
 /// The most restricted keys of a shop that are read.
 const KEYS_MAX: usize = 10_000;
-/// The length of the end-to-end id of a payment by code.
-const CODE_REFERENCE_LENGTH: usize = 32;
 
 pub(super) fn tag_of(key: &str) -> String {
     key.get(key.len().saturating_sub(4)..).unwrap_or_default().to_uppercase()
-}
-
-/// The tag in a sale number that a till has made: `1227-9F3A-K7M2QX`, or `1001~9F3A-K7M2QX` with the shop's own number. Only such
-/// a number is known to be unique.
-pub(super) fn tag_in(number: &str) -> Option<String> {
-    let has = |text: &str, length: usize, radix: u32| {
-        text.len() == length && text.chars().all(|each| each.is_digit(radix) && !each.is_lowercase())
-    };
-    let is_date = |day: &str| has(day, 4, 10) && ("0101"..="1231").contains(&day);
-    let own = number.rsplit_once('~').filter(|(own, _)| !own.is_empty());
-    let (_, end) = own.or_else(|| number.split_once('-').filter(|(day, _)| is_date(day)))?;
-    let (tag, random) = end.split_once('-')?;
-    // Invoice numbers of this shape have only digits.
-    let has_letter = end.contains(|each: char| each.is_ascii_uppercase());
-    (has(tag, 4, 16) && has(random, 6, 36) && has_letter).then(|| tag.to_owned())
-}
-
-/// The sale number of a payment or a payment request. It is the end-to-end id, except with a payment code: there the id is the
-/// code's reference, and the number is the text.
-pub(super) fn sale_number(id: Option<&str>, text: Option<&str>) -> Option<String> {
-    let is_by_code = id.is_some_and(|id| id.len() == CODE_REFERENCE_LENGTH && tag_in(id).is_none());
-    text.filter(|text| is_by_code && tag_in(text).is_some())
-        .or(id)
-        .filter(|number| !number.is_empty())
-        .map(str::to_owned)
 }
 
 /// The sale number with which a till begins the note of a card or a link.

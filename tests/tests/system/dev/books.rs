@@ -39,6 +39,25 @@ fn an_unused_column_stops_a_match_only_if_it_contradicts_the_booking() {
 }
 
 #[test]
+fn a_tills_sale_is_found_and_reconciled_by_the_number_that_the_cashier_typed() {
+    let office = Office::open();
+    for number in ["17~9F3A-K7M2QX", "18~9F3A-A7M2QY", "17~2"] {
+        let amount = if number == "17~2" { 3 } else { 12 };
+        let ask = format!("syndic request create EUR {amount} --to {} --invoice '{number}' $BOB --json", STAFF[0]);
+        let request = office.json(&ask)["request"].as_str().unwrap().to_owned();
+        office.run(&format!("syndic request pay {request} --by $EMPLOYER $ALICE")).done();
+    }
+    for (list, wanted) in [("bookings", "17"), ("payments", "17"), ("bookings", "17~9F3A-K7M2QX")] {
+        let page = office.ask(&format!("/v1/{list}?account={}&end_to_end_id={wanted}", STAFF[0]), None);
+        let found = Vec::from_iter(page[list].as_array().unwrap().iter().map(|each| &each["end_to_end_id"]));
+        assert_eq!(found, ["17~9F3A-K7M2QX"], "{list} {wanted}");
+    }
+    office.write("register.csv", "End-to-end id,Amount\n18,12.00\n17,12.00\n17~2,3.00\n");
+    let report = office.json(&format!("syndic reconcile register.csv --account {} --strict --json", STAFF[0]));
+    assert_eq!([&report["matched"], &report["guessed"]], [3, 0]);
+}
+
+#[test]
 fn a_statement_in_a_workbook_reconciles_without_options() {
     let office = Office::open();
     office.run("syndic statement $EMPLOYER --format xlsx --out own.xlsx").done();

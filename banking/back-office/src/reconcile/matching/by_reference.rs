@@ -17,6 +17,8 @@ enum Field {
     BothIds,
     FirstId,
     SecondId,
+    /// The number that the cashier typed for a till's sale.
+    Typed,
     /// The ledger's id of the payment, in full and in the 35 characters of an ISO 20022 reference.
     Payment,
     Run,
@@ -25,7 +27,7 @@ enum Field {
 }
 
 /// The field of the books and the field of the ledger that are compared, the most specific first.
-const PASSES: [(Field, Field); 15] = [
+const PASSES: [(Field, Field); 18] = [
     (Field::BothIds, Field::BothIds),
     (Field::FirstId, Field::FirstId),
     (Field::SecondId, Field::FirstId),
@@ -34,12 +36,15 @@ const PASSES: [(Field, Field); 15] = [
     (Field::FirstId, Field::Payment),
     (Field::SecondId, Field::Payment),
     (Field::Transaction, Field::Transaction),
+    (Field::FirstId, Field::Typed),
+    (Field::SecondId, Field::Typed),
     (Field::FirstId, Field::Run),
     (Field::SecondId, Field::Run),
     (Field::FirstId, Field::Words),
     (Field::SecondId, Field::Words),
     (Field::Words, Field::FirstId),
     (Field::Words, Field::SecondId),
+    (Field::Words, Field::Typed),
     (Field::Words, Field::Words),
 ];
 
@@ -56,6 +61,7 @@ impl Field {
             }
             (Self::FirstId, _) => first,
             (Self::SecondId, _) => second,
+            (Self::Typed, _) => references.typed,
             (Self::Run, _) => references.run,
             (Self::Transaction, _) => references.transaction,
             (Self::Words, _) => return references.words.to_vec(),
@@ -145,7 +151,7 @@ impl<'a> Matcher<'a> {
             for &(number, own, theirs) in &pairs {
                 let Some((one, other)) = id(own, places.0).zip(id(theirs, places.1)) else { continue };
                 stated += 1;
-                equal += usize::from(one == other);
+                equal += usize::from(one == other || (places.1 == 0 && theirs.references.typed == Some(one)));
                 // A statement that names the transaction may have shortened a long id.
                 let is_identified =
                     own.references.transaction.is_some() && own.references.transaction == theirs.references.transaction;
@@ -178,7 +184,7 @@ impl<'a> Matcher<'a> {
         // None for a reference that several records have.
         let mut owners: HashMap<Key, Option<Member<'a>>> = HashMap::new();
         for member in self.open(if side == BOOKS { LEDGER } else { BOOKS }) {
-            for key in member.record.references.ids.into_iter().flatten() {
+            for key in member.record.references.ids.into_iter().chain([member.record.references.typed]).flatten() {
                 let owner = owners.entry(key).or_insert(Some(member));
                 *owner = owner.filter(|owner| owner.place == member.place);
             }
