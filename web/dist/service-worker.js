@@ -1,5 +1,5 @@
 const PAGES = {"cashier":["cashier","pages/cashier-FRIPLGUD.js","pages/cashier-G2OMX73Q.js","pages/cashier-GJGFJUQ3.js","pages/cashier-PJUYBLQZ.js","pages/cashier-YKOR5XWC.js","pages/cashier.css","pages/cashier.js","pages/icon.svg"],"wallet":["wallet","pages/icon.svg","pages/wallet-3PWVZCGG.js","pages/wallet-BDMBPVNP.js","pages/wallet-EJ3GXGP6.js","pages/wallet-HEL4DM7V.js","pages/wallet-LQVI2CFW.js","pages/wallet-N3CCLELZ.js","pages/wallet-QSY5NLZD.js","pages/wallet-SZE2IKPV.js","pages/wallet-TEZP6MHO.js","pages/wallet-TTBCHTJQ.js","pages/wallet-WEQX4WUM.js","pages/wallet.css","pages/wallet.js"]};
-const VERSION = '2a45af3bc8d128803a2dc5e9a08ba346fcf2dca0c3be2557defd40c473105768';
+const VERSION = 'aaa75e4de3861255374bf65a9a36a2eaea3093bba5790700799ed2f8aa4cb239';
 // Lets the wallet and the till open without a connection. The build puts `PAGES` and `VERSION` in front of this text.
 // The network always comes first, and answers of the API are never cached.
 /* global PAGES, VERSION, self, caches, fetch, setTimeout */

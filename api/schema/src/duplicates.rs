@@ -230,6 +230,9 @@ pub struct PaymentChecksRequest {
     /// Whether the caller says that the file repeats an earlier one. Dates then tell no row from a recent payment.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub repeats_earlier: bool,
+    /// The version of the file's saved layout, or 0 if it states none. The rules of later versions are then left out.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub layout_version: Option<u32>,
     /// Up to 5000 stored files or approval requests, by their `source`, that are being replaced or revived.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub ignore: Vec<String>,
@@ -469,6 +472,9 @@ pub struct PaymentCheck {
     pub differs: Vec<String>,
     /// True if the other payment was decided to be another row already, and has no text to tell which of the two it is.
     pub settles_another_row: Option<bool>,
+    /// The layout version that introduced the rule behind a question. Absent for the rules of every layout.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub since_layout: Option<u32>,
     /// The index of the payment in the request that it repeats.
     pub row: Option<u32>,
     /// The transaction that recorded the decision, or that used a key whose payment is not shown.

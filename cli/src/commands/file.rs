@@ -18,7 +18,7 @@ use syndic_back_office::naming::{check_spelling, is_rounded};
 use syndic_back_office::pay_file::columns::{CONTROL_TOTALS_DIFFER, Columns, Doubts, Fault};
 use syndic_back_office::pay_file::declared::Declared;
 use syndic_back_office::pay_file::input::{self, Declaration};
-use syndic_back_office::pay_file::layout::Layout;
+use syndic_back_office::pay_file::layout::{LAYOUT_VERSION, Layout};
 use syndic_back_office::tables::excerpt;
 use syndic_back_office::tables::rows::Row;
 use syndic_back_office::tables::unused::is_same_account;
@@ -39,7 +39,7 @@ pub(crate) enum FileCommand {
     Inspect {
         #[command(flatten)]
         input: Parsed<FileOptions>,
-        /// Save the recognised layout to this file, for --layout
+        /// Save the recognised layout to this file, for --layout; with --layout, save that one upgraded
         #[arg(long, value_name = "FILE")]
         save_layout: Option<PathBuf>,
         #[command(flatten)]
@@ -147,9 +147,12 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
     let input = arguments.open()?;
     let (mut reading, message) = (input.reading()?, input.message());
     let is_declared_now = declaring.declare(global, arguments, &mut reading, save_layout.is_some())?;
-    if save_layout.is_some() && arguments.layout.is_some() && !is_declared_now {
+    let is_upgraded = save_layout.is_some() && reading.rules().can_be_upgraded();
+    if is_upgraded {
+        reading.layout.version = Some(LAYOUT_VERSION);
+    } else if save_layout.is_some() && arguments.layout.is_some() && !is_declared_now {
         return Err(Failure::usage(
-            "--save-layout with --layout needs --pays, which adds a declaration to that layout",
+            "the layout needs no upgrade, so --save-layout with --layout needs --pays, which adds a declaration to it",
         ));
     }
     reading.today = Some(calendar::local(now(), &TimeZone::system()).date());
@@ -176,7 +179,11 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
         let failure = arguments.fault(&fault);
         if fault.code == CONTROL_TOTALS_DIFFER { failure.code(fault.code) } else { failure }
     });
-    let mut has_control = total_row?.is_some();
+    let totalled = total_row?;
+    let mut has_control = totalled.confirmed.is_some();
+    // A count of sales is no control total.
+    let has_wrong_title = totalled.doubt.as_ref().is_some_and(|(_, doubt)| doubt.upgrade.is_some());
+    totalled.doubt.into_iter().for_each(|(_, doubt)| doubts.add_for_all(doubt, std::iter::empty()));
     let mut found = Inspection {
         format: input.format(&reading).to_owned(),
         warnings: input.warnings.iter().cloned().chain(doubts.warnings()).collect(),
@@ -197,7 +204,7 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
         wrong.extend(initiation.control_faults().iter().map(|fault| format!("{fault}, so pay-file refuses the file")));
         (has_control, found.message_id) = (initiation.control.declared_count.is_some(), Some(initiation.id.clone()));
     }
-    found.control_totals = if !wrong.is_empty() {
+    found.control_totals = if has_wrong_title || !wrong.is_empty() {
         "wrong"
     } else if has_control {
         "correct"
@@ -229,14 +236,15 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
         faults,
         ..found
     };
-    if let Some(path) = save_layout.as_deref().filter(|_| reading.is_proposed || is_declared_now) {
+    if let Some(path) = save_layout.as_deref().filter(|_| reading.is_proposed || is_declared_now || is_upgraded) {
         let only_declaration =
             Layout { version: reading.layout.version, pays: reading.layout.pays.clone(), ..Layout::default() };
         reading
             .layout
             .check()
             .map_err(|error| arguments.fault(error).hint("--payer, --payee and --asset give what no column has"))?;
-        if !input::save_layout(if message.is_some() { &only_declaration } else { &reading.layout }, path)? {
+        let layout = if message.is_some() { &only_declaration } else { &reading.layout };
+        if !input::save_layout(layout, path, reading.is_proposed)? {
             return Err(Failure::usage(format!(
                 "{} has another layout: delete it, or choose another name",
                 path.display()

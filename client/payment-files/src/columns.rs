@@ -17,6 +17,7 @@ use crate::tables::numbers::{NumberFormat, currency_code};
 use crate::tables::rows::Row;
 use crate::tables::unused::{Titles, Unused};
 use crate::tables::{HIDDEN_ROW, excerpt, has_digit};
+use crate::versions::Rules;
 use jiff::civil::Date;
 use std::cell::OnceCell;
 use syndic_iso20022::Decimal;
@@ -24,7 +25,7 @@ use syndic_iso20022::initiation::electronic_reference;
 
 pub use crate::fault::Fault;
 pub use contradictions::{Doubt, Doubts};
-pub use control_totals::CONTROL_TOTALS_DIFFER;
+pub use control_totals::{CONTROL_TOTALS_DIFFER, Totalled};
 pub use declared::{Checks, Paid};
 
 /// The longest cell that can be part of an order, in bytes.
@@ -46,6 +47,7 @@ pub struct Accepted {
 pub struct Columns<'a> {
     pub layout: &'a Layout,
     headed: &'a Headed<'a>,
+    rules: Rules,
     numbers: NumberFormat,
     places: Vec<(&'a str, usize)>,
     stated: Stated,
@@ -80,6 +82,7 @@ impl<'a> Columns<'a> {
         let mut columns = Self {
             layout,
             headed,
+            rules: reading.rules(),
             numbers: reading.numbers,
             places,
             stated: Stated::of(headed, layout)?,
@@ -179,12 +182,12 @@ impl<'a> Columns<'a> {
     }
 
     /// Gives each row that is meant as an order, accepted or with what is wrong with its shape or its cells. Total rows
-    /// and the totals in titles are checked as control totals; gives the line of one that was confirmed.
+    /// and the totals in titles are checked as control totals.
     pub fn each_order(
         &self,
         is_same: IsSameAccount<'_>,
         mut each: impl FnMut(&Row, Result<Accepted, Fault>),
-    ) -> Result<Option<usize>, Fault> {
+    ) -> Result<Totalled, Fault> {
         let Layout { payer, payee, amount, .. } = self.layout;
         let accounts = [&payer.account_column, &payee.account_column]
             .into_iter()
@@ -198,7 +201,7 @@ impl<'a> Columns<'a> {
         let uniform = self.uniform_columns(is_same, |row| Totals::is_total(row, &amounts, &accounts))?;
         let mut shortest = None;
         let titles = if self.layout.ignore_titles { Vec::new() } else { self.headed.title_rows()? };
-        let mut control = ControlTotals::of(&titles, self.stated.power);
+        let mut control = ControlTotals::of(&titles, &self.headed.headings, self.stated.power);
         let (mut totals, hidden) = (Totals::default(), self.headed.table.hidden_lines()?);
         self.headed.try_each_row(|row| -> Result<(), Fault> {
             let plain = self.amount(&row);
@@ -244,8 +247,8 @@ impl<'a> Columns<'a> {
         if let Some(refusal) = self.refusal.get() {
             return Err(refusal.clone());
         }
-        let in_title = control.check(|| self.other_sums(&amounts, &accounts))?;
-        Ok(totals.confirmed.or(in_title))
+        let in_title = control.check(self.rules, || self.other_sums(&amounts, &accounts))?;
+        Ok(Totalled { confirmed: totals.confirmed.or(in_title.confirmed), ..in_title })
     }
 
     /// The sum of each column that has numbers, except the amounts and the ids.

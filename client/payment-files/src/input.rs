@@ -16,6 +16,7 @@ use crate::tables::signatures::BankFormat;
 use crate::tables::source::{Source, guessed_text, readings};
 #[cfg(feature = "xlsx")]
 use crate::tables::workbook::Workbook;
+use crate::versions::Rules;
 use jiff::civil::Date;
 
 const NO_COLUMNS: &str = "the layout describes no columns, so it fits only ISO 20022 files";
@@ -219,6 +220,18 @@ impl<'a> Reading<'a> {
         Ok(Self { headed, numbers: layout.numbers(), layout, is_proposed: false, today: None })
     }
 
+    /// The layout version whose checks apply.
+    pub fn rules(&self) -> Rules {
+        match self.is_proposed || self.is_message() {
+            true => Rules::WITHOUT_LAYOUT,
+            false => Rules::of_layout(self.layout.version, self.layout.pays.is_some()),
+        }
+    }
+
+    const fn is_message(&self) -> bool {
+        self.headed.headings.line == 0
+    }
+
     /// What was understood, for people.
     pub fn description(&self) -> Vec<(&'static str, String)> {
         let Layout { payer, payee, amount, .. } = &self.layout;
@@ -264,7 +277,6 @@ impl<'a> Reading<'a> {
 
     /// Whether the order ids are references that payees choose, so that two payees may have the same one.
     pub fn may_share_ids(&self) -> bool {
-        let is_message = self.headed.headings.line == 0;
-        is_message || self.layout.order.as_ref().is_some_and(|order| is_among(&order.column, INVOICE))
+        self.is_message() || self.layout.order.as_ref().is_some_and(|order| is_among(&order.column, INVOICE))
     }
 }

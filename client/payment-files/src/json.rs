@@ -85,6 +85,10 @@ pub fn read(request: &[u8], file: Vec<u8>) -> String {
     serde_json::to_string(&answer).unwrap_or_default()
 }
 
+fn described_doubt(line: usize, Doubt { subject, column, value, .. }: Doubt) -> Value {
+    json!({"code": subject.code(), "line": line, "column": column, "value": value})
+}
+
 fn described(Fault { code, line, column, reason }: &Fault, value: &str) -> Value {
     json!({"code": code, "line": line, "column": column, "value": excerpt(value), "reason": reason})
 }
@@ -178,16 +182,14 @@ impl Answer {
         let is_same = |cell: &str, _: &str, own: &str| {
             is_same_account(request.id_of(cell), request.id_of(own)).or_else(|| is_same_account(cell, own))
         };
-        columns.each_order(&is_same, |row, accepted| {
+        let totalled = columns.each_order(&is_same, |row, accepted| {
             count += 1;
             match accepted.and_then(|accepted| Ok((entry_of(&columns, row, accepted.amount, period)?, accepted.doubts)))
             {
                 _ if count > most => {}
                 Ok((entry, doubts)) => {
                     entries.push(entry);
-                    self.doubts.extend(doubts.into_iter().map(|Doubt { subject, column, value }| {
-                        json!({"code": subject.code(), "line": row.line, "column": column, "value": value})
-                    }));
+                    self.doubts.extend(doubts.into_iter().map(|doubt| described_doubt(row.line, doubt)));
                 }
                 Err(fault) => {
                     let place =
@@ -196,6 +198,7 @@ impl Answer {
                 }
             }
         })?;
+        self.doubts.extend(totalled.doubt.map(|(line, doubt)| described_doubt(line, doubt)));
         match count {
             0 => Err(Fault::of_file("empty", "the file has no payments")),
             _ if count > most => Err(Fault::of_file("too_large", format!("the file has more than {most} payments"))),

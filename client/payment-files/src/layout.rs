@@ -6,10 +6,7 @@ use crate::tables::excerpt;
 use crate::tables::numbers::NumberFormat;
 use serde::{Deserialize, Serialize};
 
-/// The version that a new layout gets. A change in how a saved layout reads or stops a file needs the next one.
-pub const LAYOUT_VERSION: u32 = 1;
-/// The version of a layout with a declaration, which earlier releases would not enforce.
-pub const DECLARED_VERSION: u32 = 2;
+pub use crate::versions::{DECLARED_VERSION, LAYOUT_VERSION};
 
 /// The layout of a file of orders.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]

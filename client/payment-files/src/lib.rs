@@ -3,7 +3,7 @@
 //!
 //! 1. `tables`: bytes to rows, the dictionary of headings, and the check of unused columns;
 //! 2. `input`: a payment file with its `layout`, that of a `message`, or an inferred one;
-//! 3. `columns`: the cells of each order, checked against all that the file has `stated`;
+//! 3. `columns`: the cells of each order, checked against all that the file has `stated`; `versions` says which checks stop it;
 //! 4. `json`: all of that as one function, for the WebAssembly module.
 
 #[doc(hidden)]
@@ -24,3 +24,5 @@ pub mod message;
 pub mod stated;
 #[doc(hidden)]
 pub mod tables;
+#[doc(hidden)]
+pub mod versions;

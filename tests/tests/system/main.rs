@@ -78,6 +78,7 @@ mod dev {
     mod returned;
     mod reviewed_files;
     mod rights;
+    mod saved_layouts;
     mod settlement_accounts;
     mod shop_books;
     mod shop_orders;

@@ -2,7 +2,8 @@
 //!
 //! - keys and recorded decisions give answers; everything else gives questions or warnings;
 //! - an existing payment stands for one row, so equal rows are counted and not merged;
-//! - pairs are made from the strongest evidence to the weakest.
+//! - pairs are made from the strongest evidence to the weakest;
+//! - a new question about files goes through `since_layout`, so that files with older layouts do not get it.
 
 pub mod blinded;
 mod copies;
@@ -145,6 +146,8 @@ struct Row<'a> {
     unpaid_since: Option<u64>,
     /// The index of the payment that it resembles.
     found: Option<(usize, Reason, Effect)>,
+    /// The layout version that introduced the rule which found that payment, unless every layout has the rule.
+    since_layout: Option<u32>,
     /// Its result, if a key or a decision gives it.
     check: Option<PaymentCheck>,
     /// The identity that its payment would claim.
@@ -156,7 +159,16 @@ struct Row<'a> {
 impl<'a> Row<'a> {
     const fn new(terms: &'a Terms<'a>) -> Self {
         let identity = terms.identity;
-        Self { terms, own: None, unpaid_since: None, found: None, check: None, identity, needs_free_order: false }
+        Self {
+            terms,
+            own: None,
+            unpaid_since: None,
+            found: None,
+            since_layout: None,
+            check: None,
+            identity,
+            needs_free_order: false,
+        }
     }
 
     const fn is_open(&self) -> bool {
@@ -364,6 +376,18 @@ impl<'a> Matcher<'a> {
         self.rows = rows;
     }
 
+    /// Applies a rule that came with a layout version, unless the file's layout is older.
+    fn since_layout(&mut self, version: u32, rule: impl FnOnce(&mut Self)) {
+        if self.request.layout_version.is_some_and(|own| own < version) {
+            return;
+        }
+        let open: Vec<bool> = self.rows.iter().map(Row::is_open).collect();
+        rule(self);
+        for (row, _) in self.rows.iter_mut().zip(open).filter(|(row, was_open)| *was_open && !row.is_open()) {
+            row.since_layout = Some(version);
+        }
+    }
+
     fn find_resemblances(&mut self) {
         use Effect::{Claims, Shares, Warns};
         let names = |each: &'a Terms<'a>| {
@@ -387,7 +411,7 @@ impl<'a> Matcher<'a> {
             self.round((Reason::Details, Claims), names, &|pair| pair.has_same_money() && is_copy(pair));
             self.round((Reason::Amount, Claims), money, &is_copy);
             self.release_coincidences();
-            self.find_copy_with_other_ids();
+            self.since_layout(1, Self::find_copy_with_other_ids);
         }
         self.round((Reason::Spelling, Claims), money, &|pair| by_key && pair.has_same_run() && pair.has_converted_id());
         self.round((Reason::Spelling, Claims), spelling, &|pair| {
@@ -407,9 +431,11 @@ impl<'a> Matcher<'a> {
         self.round((Reason::Amount, Claims), money, &|pair| by_key && pair.may_settle_exception());
         self.round((Reason::Spelling, Shares), spelling, &|pair| by_key && !pair.has_same_key());
         if self.request.repeats_earlier {
-            self.round((Reason::Amount, Claims), money, &|pair| {
-                let is_alike = !pair.references_differ() || pair.differs_only_in_ids();
-                is_alike && pair.other.key.is_some() && pair.has_same_text() && pair.is_current()
+            self.since_layout(1, |matcher| {
+                matcher.round((Reason::Amount, Claims), money, &|pair| {
+                    let is_alike = !pair.references_differ() || pair.differs_only_in_ids();
+                    is_alike && pair.other.key.is_some() && pair.has_same_text() && pair.is_current()
+                });
             });
         }
         self.find_other_spellings(Warns);
@@ -471,7 +497,13 @@ impl<'a> Matcher<'a> {
                         reason
                     };
                     let decision_keys = keys.into_iter().flatten().map(IdempotencyKeyText).collect();
-                    PaymentCheck { free_order, decision_keys, ..verdict(Status::Resembles, reason, &pair) }
+                    let since_layout = row.since_layout;
+                    PaymentCheck {
+                        free_order,
+                        decision_keys,
+                        since_layout,
+                        ..verdict(Status::Resembles, reason, &pair)
+                    }
                 }
                 (_, Some(pair)) if is_taken => {
                     PaymentCheck { free_order, ..verdict(Status::KeyConflict, Reason::Key, &pair) }

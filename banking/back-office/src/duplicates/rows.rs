@@ -12,6 +12,7 @@ use syndic_client::api::duplicates::{
 use syndic_client::api::file_review::LISTED_MAX;
 use syndic_client::api::payment_check::KnownPayment;
 use syndic_client::tasks::keys::is_unavailable;
+use syndic_payment_files::versions::Upgrade;
 use syndic_types::account::AccountId;
 
 /// How many requests are open at once.
@@ -32,6 +33,8 @@ pub struct Findings {
     pub checks: BTreeMap<usize, PaymentCheck>,
     /// For the review: the checks of the first rows in `used` that are paid, and of the first that differ from their payments.
     pub shown: BTreeMap<usize, PaymentCheck>,
+    /// The questions that only a later layout version asks, each with the advice to upgrade to it.
+    pub waived: BTreeMap<usize, (PaymentCheck, Upgrade)>,
 }
 
 impl Findings {

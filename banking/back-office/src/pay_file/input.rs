@@ -134,13 +134,13 @@ impl Input<'_> {
 }
 
 /// Saves the layout, unless the path has another one. Says whether it has this one now.
-pub fn save_layout(layout: &Layout, path: &Path) -> Result<bool, Failure> {
+pub fn save_layout(layout: &Layout, path: &Path, is_proposed: bool) -> Result<bool, Failure> {
     let text = toml::to_string(layout).map_err(|error| named(path, error))?;
-    // Releases up to 0.4.0 saved the same layout without a version.
+    // Releases up to 0.4.0 saved the same proposal without a version.
     let unversioned =
         toml::to_string(&Layout { version: None, ..layout.clone() }).map_err(|error| named(path, error))?;
     match reading::bytes(path, SMALL_BYTES_MAX) {
-        Ok(found) => Ok(found == text.as_bytes() || found == unversioned.as_bytes()),
+        Ok(found) => Ok(found == text.as_bytes() || (is_proposed && found == unversioned.as_bytes())),
         Err(error) if error.kind() == std::io::ErrorKind::FileTooLarge => Ok(false),
         Err(_) => std::fs::write(path, text).map(|()| true).map_err(|error| named(path, error)),
     }

@@ -271,7 +271,9 @@ pub fn read(reading: &Reading<'_>, known: &Known<'_>, progress: impl Fn()) -> Re
             Err(fault) => file.faults.push(fault),
         }
     });
-    read?;
+    if let Some((_, doubt)) = read?.doubt {
+        file.doubts.add_for_all(doubt, file.orders.iter().map(|order| order.line));
+    }
     stop_credited(&mut file, &suppliers, &credit_notes);
     file.orders.shrink_to_fit();
     file.ibans = known.directory.ibans();

@@ -2,6 +2,7 @@
 
 mod answering;
 mod checking;
+mod comparing;
 mod deciding;
 mod identities;
 mod judging;

@@ -6,14 +6,17 @@ use crate::tables::excerpt;
 use crate::tables::headings::SKIPPED_HEADINGS;
 use crate::tables::rows::Row;
 use crate::tables::unused::{Contradiction, Severity, Side, Subject, Understood};
+use crate::versions::Upgrade;
 
-/// A cell that may contradict its order, but that honest files have too.
+/// A cell that may contradict its order, but that honest files have too, or that only a later layout version stops at.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Doubt {
     pub subject: Subject,
     /// The heading of its column, or empty for a title.
     pub column: String,
     pub value: String,
+    /// Present if the layout is too old to stop the order.
+    pub upgrade: Option<Upgrade>,
 }
 
 impl Doubt {
@@ -29,8 +32,15 @@ impl Doubt {
             Subject::Account => "is no registered alias, so it cannot be compared with the order's accounts",
             Subject::Currency => "names another currency than the one that is paid",
             Subject::Direction => "may mark an incoming payment",
+            Subject::Date => "is later than the date of the payment",
+            Subject::Total => "does not agree with the count or the sum of the rows",
             _ => "may mean that the payment is not to be made, or was already made",
         }
+    }
+
+    /// What follows the cause in every warning.
+    fn advice(&self) -> String {
+        self.upgrade.map(|upgrade| format!("; {upgrade}")).unwrap_or_default()
     }
 }
 
@@ -41,7 +51,8 @@ pub struct Doubts(Vec<(Doubt, Vec<usize>)>);
 impl Doubts {
     pub fn add(&mut self, line: usize, doubts: Vec<Doubt>) {
         for doubt in doubts {
-            match self.0.iter_mut().find(|(first, _)| first.subject == doubt.subject && first.column == doubt.column) {
+            let kind = (doubt.subject, &doubt.column, doubt.upgrade);
+            match self.0.iter_mut().find(|(first, _)| (first.subject, &first.column, first.upgrade) == kind) {
                 Some((_, lines)) if lines.last() == Some(&line) => {}
                 Some((_, lines)) => lines.push(line),
                 None => self.0.push((doubt, vec![line])),
@@ -49,10 +60,15 @@ impl Doubts {
         }
     }
 
+    /// Adds a doubt about every order of the file.
+    pub fn add_for_all(&mut self, doubt: Doubt, lines: impl Iterator<Item = usize>) {
+        self.0.push((doubt, lines.collect()));
+    }
+
     /// One warning for each column and subject.
     pub fn warnings(&self) -> impl Iterator<Item = String> {
         self.0.iter().map(|(first, lines)| {
-            let finding = format!("{}: {:?} {}", first.place(), first.value, first.cause());
+            let finding = format!("{}: {:?} {}{}", first.place(), first.value, first.cause(), first.advice());
             let place = match lines.as_slice() {
                 _ if first.column.is_empty() => return format!("{finding}; add --ignore-titles if it does not apply"),
                 [line, rest @ ..] if !rest.is_empty() => format!("line {line} and {} more", rest.len()),
@@ -65,7 +81,7 @@ impl Doubts {
     /// The warnings about the order on a line.
     pub fn on_line(&self, line: usize) -> impl Iterator<Item = String> {
         let own = self.0.iter().filter(move |(_, lines)| lines.binary_search(&line).is_ok());
-        own.map(|(first, _)| format!("the value in {} {}", first.place(), first.cause()))
+        own.map(|(first, _)| format!("the value in {} {}{}", first.place(), first.cause(), first.advice()))
     }
 }
 
@@ -151,18 +167,22 @@ impl Columns<'_> {
         let [titles, cells] = self.contradictions(row, &amount, is_same)?;
         let mut doubts = Vec::new();
         for found in titles {
-            if found.severity == Severity::Warns {
-                doubts.push(Doubt { subject: found.subject, column: String::new(), value: found.value });
-            } else {
-                self.refusal.get_or_init(|| title_fault(&found));
+            let stops = found.severity != Severity::Warns;
+            match self.rules.waiver(found.since).filter(|_| stops) {
+                None if stops => drop(self.refusal.get_or_init(|| title_fault(&found))),
+                upgrade => {
+                    doubts.push(Doubt { subject: found.subject, column: String::new(), value: found.value, upgrade })
+                }
             }
         }
         for found in cells {
             let heading = self.headed.name(found.place);
-            if found.severity != Severity::Warns && !uniform.contains(&found.place) {
+            let stops = found.severity != Severity::Warns && !uniform.contains(&found.place);
+            let upgrade = self.rules.waiver(found.since).filter(|_| stops);
+            if stops && upgrade.is_none() {
                 return Err(cell_fault(row, &heading, &found));
             }
-            doubts.push(Doubt { subject: found.subject, column: excerpt(&heading), value: found.value });
+            doubts.push(Doubt { subject: found.subject, column: excerpt(&heading), value: found.value, upgrade });
         }
         Ok(Accepted { amount, doubts })
     }
@@ -185,7 +205,7 @@ fn cell_fault(
         Subject::Currency => "name this column as asset_column in the layout",
         Subject::Date => "name this column under [execution] in the layout",
         Subject::Amount => "check which of the two is owed, and name that column under [amount] in the layout",
-        Subject::Unit => "correct the row",
+        Subject::Unit | Subject::Total => "correct the row",
         Subject::Status if *is_partly_paid => "set the amount to what is still owed, and clear this cell",
         Subject::Direction | Subject::Status | Subject::Method => "remove the row",
     };

@@ -5,16 +5,20 @@
 #[cfg(test)]
 mod tests;
 
-use super::Fault;
+use super::{Doubt, Fault};
 use crate::tables::denomination::{currency_named, has, scaled};
-use crate::tables::has_digit;
 use crate::tables::numbers::NumberFormat;
 use crate::tables::rows::Row;
+use crate::tables::unused::Subject;
+use crate::tables::{excerpt, has_digit};
+use crate::versions::Rules;
 use std::collections::BTreeMap;
 use syndic_iso20022::Decimal;
 
 /// The code of the fault.
 pub const CONTROL_TOTALS_DIFFER: &str = "control_totals_differ";
+/// The layout version from which a total in a title can stop a file.
+const SINCE: u32 = 1;
 /// A longer title is prose, in bytes.
 const TITLE_BYTES_MAX: usize = 1_000;
 /// These end a phrase.
@@ -34,6 +38,11 @@ const COUNTS_OR_SUMS: &str = "total totals grandtotal controltotal batchtotal fi
 /// What a count counts, with each plural before its singular.
 const NOUNS: &str = "payments payment transactions transaction transfers transfer records record rows row items item \
      entries entry zahlungen überweisungen lastschriften paiements virements 笔 条";
+/// Of those nouns, the ones that may also be the sales behind the rows.
+const MAYBE_SALES: &str = "transaction item transaktionen 交易";
+/// A title or a heading with one of these words shows that each row pays for many sales.
+const SALES: &str =
+    "sales seller sellers merchant merchants takings settlement settlements umsatz umsätze händler 销售 商户 结算";
 /// A title with one of these words is about other payments, or about only some of the file's.
 const OTHERS: &str = "last previous prior earlier ytd mtd cumulative annual budget budgeted forecast estimate \
      estimated approx limit max maximum min minimum balance available outstanding pending excluded skipped rejected \
@@ -52,6 +61,8 @@ enum Kind {
 struct Statement {
     line: usize,
     label: String,
+    /// Whether it may count sales, and not rows.
+    may_count_sales: bool,
     kind: Kind,
     /// The codes that its currency can mean, separated by spaces.
     currency: Option<String>,
@@ -59,9 +70,19 @@ struct Statement {
     numbers: Vec<String>,
 }
 
+/// What the control totals of a file say, unless they stop it.
+#[derive(Debug, Default)]
+pub struct Totalled {
+    /// The line of one that agrees with the rows.
+    pub confirmed: Option<usize>,
+    /// The first that does not, with its line.
+    pub doubt: Option<(usize, Doubt)>,
+}
+
 /// The totals that the titles state, and those of the rows that were added.
 pub(super) struct ControlTotals {
     statements: Vec<Statement>,
+    settles_sales: bool,
     /// The unit of the amounts, as a power of ten.
     power: i8,
     rows: i128,
@@ -74,11 +95,11 @@ pub(super) struct ControlTotals {
 }
 
 impl ControlTotals {
-    pub(super) fn of(titles: &[Row], power: i8) -> Self {
+    pub(super) fn of(titles: &[Row], headings: &Row, power: i8) -> Self {
         let mut statements = Vec::new();
         for (place, row) in titles.iter().enumerate() {
             let labels = place.checked_sub(1).and_then(|above| titles.get(above)).filter(|above| !has_numbers(above));
-            if is_about_others(row) || labels.is_some_and(is_about_others) {
+            if labels.into_iter().chain([row]).any(|own| has_word(own, OTHERS)) {
                 continue;
             }
             let cells = Vec::from_iter(row.cells.iter().map(|cell| cell.trim()).filter(|cell| !cell.is_empty()));
@@ -96,7 +117,8 @@ impl ControlTotals {
         // A label that recurs belongs to a breakdown.
         let keys = Vec::from_iter(statements.iter().map(|own| (own.label.clone(), own.currency.clone())));
         statements.retain(|own| keys.iter().filter(|key| key.0 == own.label && key.1 == own.currency).count() == 1);
-        Self { statements, power, rows: 0, payable: 0, assets: BTreeMap::new(), is_incomplete: false }
+        let settles_sales = titles.iter().chain([headings]).any(|row| has_word(row, SALES));
+        Self { statements, settles_sales, power, rows: 0, payable: 0, assets: BTreeMap::new(), is_incomplete: false }
     }
 
     /// Adds a row. Its amount is none if it cannot be read, or if the row is hidden.
@@ -115,36 +137,59 @@ impl ControlTotals {
         *sum += amount;
     }
 
-    /// Gives the line of a total that agrees with the rows. `other_sums` gives the sums of the other columns, such as
-    /// gross pay, which a title may state instead.
-    pub(super) fn check(&self, other_sums: impl Fn() -> Result<Vec<Decimal>, String>) -> Result<Option<usize>, Fault> {
-        let mut confirmed = None;
+    /// `other_sums` gives the sums of the other columns, such as gross pay or each seller's sales, which a title may state instead.
+    pub(super) fn check(
+        &self,
+        rules: Rules,
+        other_sums: impl Fn() -> Result<Vec<Decimal>, String>,
+    ) -> Result<Totalled, Fault> {
+        let mut totalled = Totalled::default();
+        let has_right_sum = self.statements.iter().any(|own| self.is_sum(own));
         for statement in &self.statements {
-            let readings = statement.readings();
-            let states = |number: Decimal| readings.iter().any(|own| own.parse::<Decimal>() == Ok(number.abs()));
-            let is_scaled =
-                |sum: Decimal| readings.iter().any(|own| scaled(own, self.power).parse::<Decimal>() == Ok(sum.abs()));
-            let is_count = statement.kind != Kind::Sum && readings.iter().any(|own| self.is_count(own));
-            let sum = self.sum_for(statement).filter(|_| statement.kind != Kind::Count);
-            if is_count || sum.is_some_and(|sum| states(sum) || is_scaled(sum)) {
-                confirmed = Some(statement.line);
+            let is_count = statement.kind != Kind::Sum && statement.readings().iter().any(|own| self.is_count(own));
+            if is_count || self.is_sum(statement) {
+                totalled.confirmed = Some(statement.line);
                 continue;
             }
-            let stated = statement.numbers.join(", ");
-            let finding = match sum {
-                None if statement.kind == Kind::Count => {
-                    format!("the title states a count of {stated}, but the file has {}", self.rows)
+            let sum = self.sum_for(statement);
+            if sum.is_none() && statement.kind != Kind::Count {
+                continue;
+            }
+            let is_of_column = other_sums()?.into_iter().any(|other| statement.states(other));
+            if is_of_column && statement.kind != Kind::Count {
+                continue;
+            }
+            let is_higher = |own: &String| own.parse::<i128>().is_ok_and(|count| count > self.rows);
+            let counts_sales = statement.may_count_sales
+                && statement.readings().iter().any(is_higher)
+                && (is_of_column || self.settles_sales || has_right_sum);
+            let (stated, upgrade) = (statement.numbers.join(", "), rules.waiver(SINCE).filter(|_| !counts_sales));
+            if counts_sales || upgrade.is_some() {
+                let doubt = Doubt { subject: Subject::Total, column: String::new(), value: excerpt(&stated), upgrade };
+                // One that a later layout version stops at says more.
+                if totalled.doubt.as_ref().is_none_or(|(_, first)| first.upgrade.is_none() && upgrade.is_some()) {
+                    totalled.doubt = Some((statement.line, doubt));
                 }
-                Some(sum) if !other_sums()?.into_iter().any(states) => {
+                continue;
+            }
+            let finding = match sum.filter(|_| !has(NOUNS, &statement.label) || statement.kind == Kind::Sum) {
+                Some(sum) => {
                     format!("the title states a total of {stated}, but the {} row(s) add up to {sum:.2}", self.rows)
                 }
-                _ => continue,
+                None => format!("the title states a count of {stated}, but the file has {}", self.rows),
             };
             let reason =
                 format!("{finding}: export the file again, or add --ignore-titles if the title does not apply");
             return Err(Fault::on_line(statement.line, "", reason).coded(CONTROL_TOTALS_DIFFER));
         }
-        Ok(confirmed)
+        Ok(totalled)
+    }
+
+    fn is_sum(&self, statement: &Statement) -> bool {
+        let is_scaled = |sum: Decimal| {
+            statement.readings().iter().any(|own| scaled(own, self.power).parse::<Decimal>() == Ok(sum.abs()))
+        };
+        self.sum_for(statement).is_some_and(|sum| statement.states(sum) || is_scaled(sum))
     }
 
     fn is_count(&self, reading: &str) -> bool {
@@ -156,7 +201,10 @@ impl ControlTotals {
     /// The sum that a statement is about, if that is certain. A lone total of several currencies may be converted.
     fn sum_for(&self, statement: &Statement) -> Option<Decimal> {
         let is_stated = |asset: &String| self.statements.iter().any(|own| own.names(asset));
-        if self.is_incomplete || (self.assets.len() > 1 && !self.assets.keys().all(is_stated)) {
+        if statement.kind == Kind::Count
+            || self.is_incomplete
+            || (self.assets.len() > 1 && !self.assets.keys().all(is_stated))
+        {
             return None;
         }
         let is_meant = |asset: &str| match statement.currency.as_deref() {
@@ -174,6 +222,10 @@ impl ControlTotals {
 impl Statement {
     fn names(&self, asset: &str) -> bool {
         self.currency.as_deref().is_some_and(|codes| has(codes, asset))
+    }
+
+    fn states(&self, number: Decimal) -> bool {
+        self.readings().iter().any(|own| own.parse::<Decimal>() == Ok(number.abs()))
     }
 
     /// An unquoted comma splits `1,250.50` into two cells, so its numbers may also be one.
@@ -204,10 +256,10 @@ fn is_only_number(cell: &str) -> bool {
     has_digit(cell) && segments(cell).iter().all(|(text, _)| Phrase::of(text).name.is_empty())
 }
 
-fn is_about_others(row: &Row) -> bool {
+fn has_word(row: &Row, list: &str) -> bool {
     let text = row.text().to_lowercase();
-    text.split(|character: char| !character.is_alphabetic()).any(|word| has(OTHERS, word))
-        || OTHERS.split_whitespace().any(|word| !word.is_ascii() && text.contains(word))
+    text.split(|character: char| !character.is_alphabetic()).any(|word| has(list, word))
+        || list.split_whitespace().any(|word| !word.is_ascii() && text.contains(word))
 }
 
 /// The words between two separators or numbers.
@@ -314,6 +366,8 @@ fn stated_in(line: usize, title: &str) -> Vec<Statement> {
         let counts = has_noun && !is_open && !has_decimals;
         let is_plural = has(NOUNS, label) && (label.ends_with('s') || label.ends_with("en"));
         let is_after_count = is_after_total && found.last().is_some_and(|last| last.kind == Kind::Count);
+        let counted = if counts { suffix.name.as_str() } else { label };
+        let may_count_sales = !has_decimals && MAYBE_SALES.split(' ').any(|noun| counted.contains(noun));
         let (label, kind) = match kind_of(label) {
             Some(_) if counts => ("count", Kind::Count),
             // `Week 12 payments` has no count, and `Sales: 12 payments` has one only beside a sum.
@@ -337,7 +391,8 @@ fn stated_in(line: usize, title: &str) -> Vec<Statement> {
             }
         };
         let kind = if kind == Kind::CountOrSum && has_decimals { Kind::Sum } else { kind };
-        found.push(Statement { line, label: label.to_owned(), kind, currency, numbers: vec![number.to_owned()] });
+        let numbers = vec![number.to_owned()];
+        found.push(Statement { line, label: label.to_owned(), may_count_sales, kind, currency, numbers });
         follows_total = true;
     }
     if needs_sum && found.iter().all(|own| own.kind == Kind::Count) {

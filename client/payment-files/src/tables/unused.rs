@@ -4,6 +4,7 @@
 //! settles what content cannot: whose account it is, whether a number is the amount to pay, and whether a date is a due date.
 
 mod severity;
+mod since;
 mod titles;
 mod words;
 
@@ -61,6 +62,8 @@ pub enum Subject {
     Amount,
     Status,
     Method,
+    /// A count or a sum in a title.
+    Total,
 }
 
 impl Subject {
@@ -74,6 +77,7 @@ impl Subject {
             Self::Amount => "other_amount",
             Self::Status => "other_status",
             Self::Method => "other_method",
+            Self::Total => "other_total",
         }
     }
 }
@@ -85,6 +89,8 @@ pub struct Contradiction {
     pub place: usize,
     pub subject: Subject,
     pub severity: Severity,
+    /// The layout version from which it can stop a file.
+    pub since: u32,
     /// The cell, or the part of the title.
     pub value: String,
     /// It begins with the cell.
@@ -163,6 +169,14 @@ impl Unused {
                     self.columns.iter().any(|(place, ..)| number(*place) == Some(rest + paid.abs()))
                 })
         };
+        // The order's total has room for both an earlier refund and this one.
+        let is_further_refund = |place: usize| {
+            let (Some(earlier), Some(own)) = (number(place), amount()) else { return false };
+            let has_room = |(other, heading, _): &(usize, String, Hint)| {
+                *other != place && is_about(heading, "total amount", SALES) && number(*other) >= Some(earlier + own)
+            };
+            row.cell(place).contains(['.', ',']) && earlier != own && self.columns.iter().any(has_room)
+        };
         let found = self.columns.iter().filter_map(|(place, heading, hint)| {
             let cell = Some(row.cell(*place)).filter(|cell| !cell.is_empty())?;
             let value = if matches!(hint, Hint::Amount(_) | Hint::Owed | Hint::Paid) { number(*place) } else { None };
@@ -179,14 +193,25 @@ impl Unused {
                 (Hint::Paid, Some(paid)) if mentions(heading, AMOUNTS) && !is_unset(cell) && Some(paid) < amount() => {
                     Some(Claim::PartlyPaid)
                 }
-                _ if is_order && reports_as_made(heading, cell) => Some(Claim::Paid),
+                _ if is_order && reports_as_made(heading, cell) => Some(Claim::ReportedAsMade),
                 _ if is_order && has_digit(cell) && is_about(heading, "cancelled canceled voided", "at date") => {
-                    Some(Claim::Stopped { only_orders: true })
+                    Some(Claim::CancelledOn)
                 }
                 _ => hint.claim(cell),
             };
-            let found = claim?.against(*place, cell, read)?;
-            Some(Contradiction { severity: found.severity_under(heading, *hint, self.lists_invoices), ..found })
+            let claim = claim?;
+            let found = claim.against(*place, cell, read)?;
+            let severity = match claim {
+                Claim::ReportedAsMade if is_further_refund(*place) => Severity::Warns,
+                _ => found.severity_under(heading, *hint, self.lists_invoices),
+            };
+            // A later check must not hide an earlier one that stops the same cell.
+            let earlier = || hint.claim(cell).filter(|own| own.against(*place, cell, read).is_some());
+            let since = match claim {
+                Claim::ReportedAsMade | Claim::CancelledOn => earlier().unwrap_or(claim).since(heading, cell),
+                _ => claim.since(heading, cell),
+            };
+            Some(Contradiction { severity, since, ..found })
         });
         Vec::from_iter(found).into_iter()
     }
@@ -367,7 +392,11 @@ enum Claim {
     Stopped {
         only_orders: bool,
     },
+    /// A date under a heading such as `Cancelled at`.
+    CancelledOn,
     Paid,
+    /// A flag such as `Refunded`, or `Completed` under `Refund status`.
+    ReportedAsMade,
     PartlyPaid,
     PaidOn,
     Method,
@@ -417,7 +446,9 @@ impl Claim {
                 let claim = if is_order && is_past { Self::Paid } else { Self::Date { is_of_payment: true } };
                 return claim.against(place, cell, read);
             }
-            Self::Paid if is_order => (Subject::Status, "marks a payment that was already made".to_owned()),
+            Self::Paid | Self::ReportedAsMade if is_order => {
+                (Subject::Status, "marks a payment that was already made".to_owned())
+            }
             Self::PartlyPaid if is_order => (Subject::Status, "shows that a part was already paid".to_owned()),
             Self::Amount(amount) => {
                 let (heading, own) = read.amount?;
@@ -427,6 +458,7 @@ impl Claim {
                     (Subject::Amount, format!("differs from the amount {own} in column {:?}", excerpt(heading)))
                 })?
             }
+            Self::CancelledOn => return Self::Stopped { only_orders: true }.against(place, cell, read),
             Self::Stopped { only_orders } if is_order || !only_orders => {
                 (Subject::Status, "marks a payment that is not to be made".to_owned())
             }
@@ -444,7 +476,8 @@ impl Claim {
         };
         let value = excerpt(cell);
         let is_partly_paid = matches!(self, Self::PartlyPaid);
-        Some(Contradiction { place, subject, severity, reason: format!("{value:?} {reason}"), value, is_partly_paid })
+        let reason = format!("{value:?} {reason}");
+        Some(Contradiction { place, subject, severity, since: self.since("", cell), reason, value, is_partly_paid })
     }
 }
 

@@ -10728,6 +10728,11 @@ export interface components {
             row?: number;
             /** @description True if the other payment was decided to be another row already, and has no text to tell which of the two it is. */
             settles_another_row?: boolean;
+            /**
+             * Format: int32
+             * @description The layout version that introduced the rule behind a question. Absent for the rules of every layout.
+             */
+            since_layout?: number;
             /** @description The verdict. */
             status: components["schemas"]["PaymentCheckStatus"];
             /** @description The transaction that recorded the decision, or that used a key whose payment is not shown. */
@@ -10760,6 +10765,11 @@ export interface components {
             ids_may_be_generated?: boolean;
             /** @description Up to 5000 stored files or approval requests, by their `source`, that are being replaced or revived. */
             ignore?: string[];
+            /**
+             * Format: int32
+             * @description The version of the file's saved layout, or 0 if it states none. The rules of later versions are then left out.
+             */
+            layout_version?: number;
             /** @description For payments that await approval: when they were submitted. Only payments that were made since then count. */
             paid_since?: components["schemas"]["Whole"];
             /** @description The payments. For a file, include the rows that are paid already. */
@@ -23919,7 +23929,7 @@ export interface operations {
                 institution?: string;
                 /** @description Only those of this transaction. */
                 transaction?: components["schemas"]["DigestText"];
-                /** @description Only those with exactly this end-to-end id. */
+                /** @description Only those with exactly this end-to-end id, and a till's sales for which the cashier typed this number. */
                 end_to_end_id?: string;
                 /** @description Only those with exactly this order id. */
                 order?: string;
@@ -32263,7 +32273,7 @@ export interface operations {
                 institution?: string;
                 /** @description Only those of this transaction. */
                 transaction?: components["schemas"]["DigestText"];
-                /** @description Only those with exactly this end-to-end id. */
+                /** @description Only those with exactly this end-to-end id, and a till's sales for which the cashier typed this number. */
                 end_to_end_id?: string;
                 /** @description Only those with exactly this order id. */
                 order?: string;
@@ -33833,7 +33843,7 @@ export interface operations {
                 run?: string;
                 /** @description Only those with exactly this order id. */
                 order?: string;
-                /** @description Only those with exactly this end-to-end id. */
+                /** @description Only those with exactly this end-to-end id, and a till's sales for which the cashier typed this number. */
                 end_to_end_id?: string;
                 /** @description The `next` of the page before. */
                 after?: string;
@@ -36591,7 +36601,7 @@ export interface operations {
                 institution?: string;
                 /** @description Only those of this transaction. */
                 transaction?: components["schemas"]["DigestText"];
-                /** @description Only those with exactly this end-to-end id. */
+                /** @description Only those with exactly this end-to-end id, and a till's sales for which the cashier typed this number. */
                 end_to_end_id?: string;
                 /** @description Only those with exactly this order id. */
                 order?: string;
@@ -36961,7 +36971,7 @@ export interface operations {
                 institution?: string;
                 /** @description Only those of this transaction. */
                 transaction?: components["schemas"]["DigestText"];
-                /** @description Only those with exactly this end-to-end id. */
+                /** @description Only those with exactly this end-to-end id, and a till's sales for which the cashier typed this number. */
                 end_to_end_id?: string;
                 /** @description Only those with exactly this order id. */
                 order?: string;
@@ -39921,7 +39931,7 @@ export interface operations {
                 institution?: string;
                 /** @description Only those of this transaction. */
                 transaction?: components["schemas"]["DigestText"];
-                /** @description Only those with exactly this end-to-end id. */
+                /** @description Only those with exactly this end-to-end id, and a till's sales for which the cashier typed this number. */
                 end_to_end_id?: string;
                 /** @description Only those with exactly this order id. */
                 order?: string;
@@ -40979,7 +40989,7 @@ export interface operations {
                 institution?: string;
                 /** @description Only those of this transaction. */
                 transaction?: components["schemas"]["DigestText"];
-                /** @description Only those with exactly this end-to-end id. */
+                /** @description Only those with exactly this end-to-end id, and a till's sales for which the cashier typed this number. */
                 end_to_end_id?: string;
                 /** @description Only those with exactly this order id. */
                 order?: string;

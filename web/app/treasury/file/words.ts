@@ -45,6 +45,7 @@ export const faults = defineMessages(
       other_currency: 'This is another currency than the one that is paid.',
       other_direction: 'This may mark an incoming payment.',
       other_status: 'This may mean that the payment is not to be made, or was already made.',
+      other_total: 'This is not the number of rows. It seems to count the sales that they pay for.',
     },
     onLines: (line: number, more: number, text: string) => `Line ${line}${more > 0 ? ` and ${more} more` : ''}: ${text}`,
     inColumn: (heading: string, cell: string, cause: string) =>
@@ -137,6 +138,7 @@ export const faults = defineMessages(
       other_currency: '该币种与实际付款的币种不同。',
       other_direction: '该内容可能表示收款。',
       other_status: '该内容可能表示这笔款项不应支付或已经支付。',
+      other_total: '该数字与行数不符，可能是这些款项对应的销售笔数。',
     },
     onLines: (line, more, text) => `第 ${line} 行${more > 0 ? `及另外 ${more} 行` : ''}，${text}`,
     inColumn: (heading, cell, cause) => `“${heading}”列${cell && `的内容为“${cell}”`}：${cause}`,

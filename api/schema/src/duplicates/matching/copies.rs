@@ -65,15 +65,18 @@ impl Versions<'_> {
         has_same_id_and_own_text(pair, &self.own_texts)
     }
 
-    fn corrects_amount(&self, pair: &Pair<'_>) -> bool {
+    /// `is_version` says whether the file is a version of the payment's run.
+    fn corrects_amount(&self, pair: &Pair<'_>, is_version: fn(&Self, &Pair<'_>) -> bool) -> bool {
         let (claimed, all) = self.counts(pair);
         // A row with a reference is a new invoice, unless the file repeats the run in another format.
         let may_be_same = pair.row.reference.is_none() || pair.has_same_run() || claimed * 2 >= all;
-        let is_restated =
-            || self.has_same_id_and_own_text(pair) && !pair.was_paid_on_earlier_day() && self.names_most_of_run(pair);
-        let is_version = || self.is_related(pair) || is_restated();
-        let is_alike = || !pair.has_same_money() && !pair.texts_differ() && may_be_same && is_version();
+        let is_alike = || !pair.has_same_money() && !pair.texts_differ() && may_be_same && is_version(self, pair);
         pair.is_undistinguished() && (self.has_shifted_rows(pair) || is_alike())
+    }
+
+    /// Whether the file has most ids of a run of the same day again, each with its own text.
+    fn restates_ids(&self, pair: &Pair<'_>) -> bool {
+        self.has_same_id_and_own_text(pair) && !pair.was_paid_on_earlier_day() && self.names_most_of_run(pair)
     }
 
     fn corrects_account(&self, pair: &Pair<'_>) -> bool {
@@ -139,9 +142,13 @@ impl<'a> Matcher<'a> {
     /// that it is a version of that payment's run.
     pub(super) fn find_corrections(&mut self, versions: &Versions<'a>) {
         let parties = |each: &'a Terms<'a>| each.key.map(|_| each.parties);
-        self.round((Reason::Correction, Effect::Claims), parties, &|pair| versions.corrects_amount(pair));
+        let correction = (Reason::Correction, Effect::Claims);
+        self.round(correction, parties, &|pair| versions.corrects_amount(pair, Versions::is_related));
+        self.since_layout(1, |matcher| {
+            matcher.round(correction, parties, &|pair| versions.corrects_amount(pair, Versions::restates_ids));
+        });
         let orders = |each: &'a Terms<'a>| each.key.map(|_| (each.owner, &each.id, each.money));
-        self.round((Reason::Correction, Effect::Claims), orders, &|pair| versions.corrects_account(pair));
+        self.round(correction, orders, &|pair| versions.corrects_account(pair));
     }
 
     /// Separates rows from the equal orders of other runs, unless the file is a copy. Expenses of 50.00 recur by chance.

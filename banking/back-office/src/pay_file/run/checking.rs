@@ -28,6 +28,7 @@ use jiff::tz::TimeZone;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::location::ids_are_public;
 use syndic_client::client::Client;
+use syndic_payment_files::versions::Rules;
 use syndic_rules::quoting;
 use syndic_types::account::AccountId;
 use syndic_types::codec::Text;
@@ -54,11 +55,12 @@ pub(super) struct Checked {
     pub(super) secret_claims: BTreeMap<AccountId, Vec<Instruction>>,
 }
 
-/// What the duplicate check has to know about an undeclared source.
+/// What the duplicate check has to know about a source.
 #[derive(Clone, Copy)]
 pub(super) struct Traits {
     pub(super) may_have_generated_ids: bool,
     pub(super) has_unread_invoices: bool,
+    pub(super) rules: Rules,
 }
 
 /// The run of a declared source whose command names none. Identities protect its rows in any run.
@@ -229,6 +231,7 @@ impl PayFile {
         let traits = Traits {
             may_have_generated_ids: reading.may_have_generated_ids(),
             has_unread_invoices: reading.has_unread_invoices(&unused_columns),
+            rules: reading.rules(),
         };
         let sealed = orders.iter().filter(|order| order.is_deposit() && order.identity().is_some());
         let mut secret_claims = BTreeMap::new();
@@ -312,7 +315,7 @@ impl PayFile {
         }
         let shown = path.display();
         let word = quoting::path(&path);
-        let next = match save_layout(&reading.layout, &path)? {
+        let next = match save_layout(&reading.layout, &path, true)? {
             true => format!("this layout is saved as {shown}: check it, and pass --layout {word}"),
             false => format!("{shown} has another layout: pass --layout {word}, or delete it to save this one"),
         };

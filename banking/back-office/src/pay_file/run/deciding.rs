@@ -1,6 +1,5 @@
 //! The duplicate check of a file: what its findings and the clerk's answers mean for each row, and recording those answers.
 
-use super::checking::Traits;
 use super::judging::EarlierRows;
 use super::stored::Plan;
 use super::{PayFile, identities};
@@ -8,7 +7,7 @@ use crate::approvals::key_of;
 use crate::assets::AssetBook;
 use crate::clock::now;
 use crate::duplicates::rows::Findings;
-use crate::duplicates::{Checker, finding, knows_identities, payment_text, refusal, secret};
+use crate::duplicates::{finding, payment_text, refusal, secret};
 use crate::failure::Failure;
 use crate::ordering::Payment;
 use crate::pay_file::input::Input;
@@ -26,12 +25,10 @@ use syndic_client::api::duplicates::decisions::refusal_key;
 use syndic_client::api::duplicates::identities::is_period;
 use syndic_client::api::duplicates::{
     ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason,
-    PaymentCheckStatus as Status, PaymentChecksRequest,
+    PaymentCheckStatus as Status,
 };
 use syndic_client::api::families::idempotency::REPEATED;
-use syndic_client::api::number::Whole;
-use syndic_client::api::payment_check::RECENT_PERIOD;
-use syndic_client::api::text::{AccountText, IdText, IdentityText};
+use syndic_client::api::text::{AccountText, IdentityText};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::codec::Text;
@@ -62,6 +59,16 @@ pub(super) struct Decided {
     pub(super) resemblances: BTreeMap<usize, String>,
     /// Why nothing may be paid.
     pub(super) stop: Option<Failure>,
+}
+
+impl Decided {
+    /// Warns of a row that is paid. `position` is where the file has it.
+    fn warn(&mut self, place: usize, position: &str, text: String) {
+        if self.warnings.len() < WARNINGS_MAX {
+            self.warnings.push(format!("{position}: {text}"));
+        }
+        self.resemblances.insert(place, text);
+    }
 }
 
 /// A row as the duplicate check takes it, without its date.
@@ -117,13 +124,6 @@ fn is_other_period(check: &PaymentCheck) -> bool {
     check.reason == Some(Reason::Correction) && check.payment.as_deref().is_some_and(is_declared)
 }
 
-/// Whether a row's reference may be a staff or customer number, and the row is due well after the payment that has it too.
-fn may_be_next_payday(row: &IntendedPayment, check: &PaymentCheck) -> bool {
-    let is_number = row.end_to_end_id.as_ref().is_some_and(|id| id.bytes().all(|byte| byte.is_ascii_digit()));
-    let times = row.due.zip(check.payment.as_ref().and_then(|other| other.due.or(other.time)));
-    is_number && times.is_some_and(|(due, earlier)| due.0 > earlier.0.saturating_add(RECENT_PERIOD))
-}
-
 fn has_other_money(check: &PaymentCheck) -> bool {
     check.differs.iter().any(|name| !matches!(name.as_str(), "remittance" | "due"))
 }
@@ -141,78 +141,6 @@ fn replacing<'a>(checks: impl Iterator<Item = &'a PaymentCheck>) -> Option<Strin
 }
 
 impl PayFile {
-    pub(super) async fn find_duplicates(
-        &self,
-        payments: &Payments<'_>,
-        orders: &[Order],
-        (input, plan): (&Input<'_>, &Plan),
-        Traits { may_have_generated_ids, has_unread_invoices }: Traits,
-        revives: bool,
-    ) -> Result<Findings, Failure> {
-        let row = |place: usize| {
-            let order = orders.get(place)?;
-            let mut row = row_of(order, payments.run);
-            row.due = self.stored.day_of(order, plan).filter(|_| !self.early).map(|day| Whole(day.get()));
-            Some(row)
-        };
-        let is_numbered = |(number, order): (usize, &Order)| {
-            order.end_to_end_id.as_ref().is_some_and(|id| id.as_str().parse() == Ok(number))
-        };
-        let mut options = PaymentChecksRequest::default();
-        options.file = true;
-        options.run_is_generated = self.run.is_none();
-        options.unique_references = input.has_unique_references();
-        options.ids_are_row_numbers = !options.unique_references && (1..).zip(orders).all(is_numbered);
-        // Nodes of release 0.4.0 refuse these fields.
-        if (may_have_generated_ids || self.only_new) && knows_identities(payments.client).await? {
-            options.ids_may_be_generated = may_have_generated_ids && !options.unique_references;
-            options.repeats_earlier = self.only_new;
-        }
-        options.ignore = self.stored.replace.iter().map(ToString::to_string).collect();
-        let checker = Checker {
-            client: payments.client,
-            patience: Duration::from_secs(self.timeout),
-            accepts_gaps: self.allow_similar,
-        };
-        let mut findings = checker.check_reviving(options.clone(), &row, revives).await?;
-        if orders.iter().any(Order::is_deposit) {
-            super::sealed::add_unsealed_payments(checker, orders, &mut findings).await?;
-            let untagged = |place: usize| {
-                let mut row = row(place)?;
-                if let Some(order) = orders.get(place).filter(|order| order.is_deposit()) {
-                    row.remittance = None;
-                    row.order = Some(IdText(order.id.clone()));
-                    row.end_to_end_id = order.end_to_end_id.as_ref().map(ToString::to_string);
-                }
-                Some(row)
-            };
-            let is_open = |place: usize| {
-                let is_undeclared = |order: &Order| order.is_deposit() && order.identity().is_none();
-                orders.get(place).is_some_and(is_undeclared) && !findings.used.contains(&place)
-            };
-            if (0..orders.len()).any(is_open) && knows_identities(payments.client).await? {
-                let without_ids = |place: usize| {
-                    let mut row = row(place)?;
-                    if is_open(place) {
-                        crate::duplicates::blinded::remove_ids(&mut row);
-                    }
-                    Some(row)
-                };
-                let found = checker.check(&options, &without_ids).await?;
-                super::sealed::add_blinded_payments(orders, &mut findings, found);
-            }
-            super::sealed::reconsider(orders, &mut findings, checker.check(&options, &untagged).await?);
-        }
-        for (place, check) in &mut findings.checks {
-            let is_asked = check.status == Status::Resembles && check.reason == Some(Reason::Reference);
-            if is_asked && (has_unread_invoices || row(*place).is_some_and(|row| may_be_next_payday(&row, check))) {
-                // Only a person can tell whether this is the same payment.
-                check.reason = Some(Reason::Amount);
-            }
-        }
-        Ok(findings)
-    }
-
     /// The answer that the options give. `has_moved` says that the row and its payment have lost their ids to other rows.
     fn answer_by_options(&self, check: &PaymentCheck, has_moved: bool) -> Option<Answer> {
         match check.reason {
@@ -256,13 +184,18 @@ impl PayFile {
                 && !matches!(check.reason, Some(Reason::Key | Reason::Returned | Reason::Identity))
                 && id_in_run(check).is_some_and(|id| check.free_order.is_some() || taken.contains(&id))
         };
+        let text_of = |order: &Order, check: &PaymentCheck| {
+            let other = check.row.and_then(|row| orders.get(row as usize)).map(|other| input.position(other.line));
+            let text = finding(&order.name(), check, other.as_deref().unwrap_or_default(), assets);
+            crate::duplicates::through_bank(text, order.is_deposit().then(|| order.shown(order.payee)))
+        };
+        for (&place, (check, upgrade)) in &findings.waived {
+            let Some(order) = orders.get(place) else { continue };
+            decided.warn(place, &input.place(order.line), format!("{}; {upgrade}", text_of(order, check)));
+        }
         for (&place, check) in &findings.checks {
             let Some(order) = orders.get(place) else { continue };
-            let other = check.row.and_then(|row| orders.get(row as usize)).map(|other| input.position(other.line));
-            let text = || {
-                let text = finding(&order.name(), check, other.as_deref().unwrap_or_default(), assets);
-                crate::duplicates::through_bank(text, order.is_deposit().then(|| order.shown(order.payee)))
-            };
+            let text = || text_of(order, check);
             match check.status {
                 Status::New if check.reason.is_none() => {}
                 Status::KeyConflict if identities::is_changed(check) => {
@@ -277,13 +210,8 @@ impl PayFile {
                         answer: self.answer_by_options(check, false),
                     });
                 }
-                Status::New => {
-                    let text = text();
-                    if decided.warnings.len() < WARNINGS_MAX {
-                        decided.warnings.push(format!("{}: {text}", input.place(order.line)));
-                    }
-                    decided.resemblances.insert(place, text);
-                }
+                Status::New if findings.waived.contains_key(&place) => {}
+                Status::New => decided.warn(place, &input.place(order.line), text()),
                 Status::Paid if self.allow_similar && check.reason == Some(Reason::Decision) => {
                     let advice = "if that was a mistake, pay it under a new order id";
                     decided.warnings.push(format!("{}: {}; {advice}", input.place(order.line), text()));

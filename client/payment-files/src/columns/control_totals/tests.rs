@@ -14,7 +14,7 @@ fn read(file: &str, ignore_titles: bool) -> Result<bool, Fault> {
     let reading = input.reading()?;
     let columns = Columns::find(&reading)?;
     let is_same = |_: &str, _: &str, _: &str| Some(true);
-    Ok(columns.each_order(&is_same, |_, _| ())?.is_some())
+    Ok(columns.each_order(&is_same, |_, _| ())?.confirmed.is_some())
 }
 
 #[test]
@@ -56,6 +56,7 @@ fn a_count_or_a_sum_in_a_title_must_be_that_of_the_rows() {
 fn the_refusal_has_the_line_and_both_numbers() {
     let refusal = |title: &str| read(&format!("Payroll\n{title}\n{TABLE}"), false).unwrap_err().to_string();
     assert!(refusal("Count: 4").starts_with("line 2: the title states a count of 4, but the file has 3: "));
+    assert!(refusal("Transactions: 57").contains("a count of 57, but the file has 3: "));
     assert!(refusal("Total: 9.00").contains("a total of 9.00, but the 3 row(s) add up to 1250.50: "));
 }
 
@@ -83,6 +84,22 @@ fn a_number_that_is_not_clearly_the_total_of_the_file_stops_nothing() {
         "Page 1 of 4",
     ] {
         assert_eq!(read(&format!("{title}\n{TABLE}"), false), Ok(false), "{title}");
+    }
+}
+
+#[test]
+fn a_count_of_transactions_stops_a_file_unless_that_shows_them_to_be_sales() {
+    let with_sales = "Id;Payee account;Amount;Receipts\n1;CD11-6001;8.00;40\n2;CD11-6001;9.00;17\n";
+    for (file, expected) in [
+        (format!("Seller settlement\nTransactions: 57\n{TABLE}"), Ok(false)),
+        (format!("Number of transactions: 57\nTotal: 1250.50\n{TABLE}"), Ok(true)),
+        (format!("Number of transactions: 57\n{with_sales}"), Ok(false)),
+        (format!("Transactions: 57\n{TABLE}"), Err(CONTROL_TOTALS_DIFFER)),
+        (format!("Seller settlement\nTransactions: 2\n{TABLE}"), Err(CONTROL_TOTALS_DIFFER)),
+        (format!("Seller settlement\nPayments: 57\n{TABLE}"), Err(CONTROL_TOTALS_DIFFER)),
+        (format!("Seller settlement\nTransactions: 57\nTotal: 9.00\n{TABLE}"), Err(CONTROL_TOTALS_DIFFER)),
+    ] {
+        assert_eq!(read(&file, false).map_err(|fault| fault.code), expected, "{file}");
     }
 }
 

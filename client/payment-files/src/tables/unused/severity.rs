@@ -1,6 +1,4 @@
 //! Whether a contradiction stops its row, or is only a warning because honest files have such cells too.
-//!
-//! These rules belong to the layout's version: a saved layout must never stop a file that it paid in an earlier release.
 
 use super::words::*;
 use super::{Contradiction, Hint, Subject};

@@ -54,6 +54,8 @@ pub(super) const OWN_QUALIFIERS: &str = "transaction settlement amount row line 
 pub(super) const OTHER_OBJECTS: &str = "order customer booking reservation subscription membership member policy contract \
      ticket shipment shipping delivery fulfilment fulfillment return trip ride flight event course appointment sale \
      product account employee employment bestellstatus auftragsstatus kundenstatus vertragsstatus commande 订单 客户 会员 员工 合同";
+/// Beside `total` or `amount`, these name what a customer paid.
+pub(super) const SALES: &str = "order sale sales purchase invoice original charge charged of the";
 pub(super) const REFUNDS: &str = "refund refunds erstattung erstattungsstatus remboursement 退款";
 pub(super) const REASONS: &str = "reason cause grund motif motivo 原因 事由";
 /// Statuses that tell the payer to wait, in whichever column they are. Others, such as `Cancelled`, can be why it pays.
