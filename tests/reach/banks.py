@@ -259,19 +259,15 @@ def claim_bank_code(bank: str, code: str) -> None:
 
 
 @contextmanager
-def running(
-    nodes: int = 5, private: Sequence[str] = ("AB", "CD"), cores: Sequence[str] = tuple(CORES)
-) -> Iterator[None]:
-    """With fewer than five nodes, the last banks have only accounts."""
+def running(private: Sequence[str] = ("AB", "CD"), cores: Sequence[str] = tuple(CORES)) -> Iterator[None]:
     systems = [CORES[bank] for bank in cores]
-    without_nodes = f"--accounts-only {','.join(BANKS[nodes:])}" if BANKS[nodes:] else ""
     services = shlex.quote(str(CHECKOUT / "scripts/services.sh"))
     with ExitStack() as stack:
         database = run(f"{services} postgres-start postgres {BASE_PORT + 70}").splitlines()[0]
         stack.callback(run, f"{services} postgres-stop postgres")
         # If no network was created, the error of `down` would hide the cause.
         stack.callback(lambda: Path("testnet/genesis.json").exists() and run("syndic testnet down"))
-        run(f"syndic testnet up --nodes {nodes} {without_nodes} --private {','.join(private)} --epoch 0 --no-payment")
+        run(f"syndic testnet up --nodes {len(BANKS)} --private {','.join(private)} --epoch 0 --no-payment")
         public_key(KEY)
         for bank in private:
             customers = (Account(PRIVATE, bank, number) for number in range(3000, 4000))

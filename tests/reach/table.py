@@ -69,7 +69,7 @@ def check_manual() -> None:
     if os.environ.get("SYNDIC_RECORD"):
         MANUAL.write_text(f"{before}{MARK}{table}\n\n{after}", encoding="utf-8")
     else:
-        require(shown == table, f"the table in {MANUAL} is out of date: run this test with SYNDIC_RECORD=1")
+        require(shown == table, f"the table in {MANUAL} is out of date: run SYNDIC_RECORD=1 tests/reach/run")
 
 
 def run_cell(action: Action, pair: tuple[Place, Place], gains: dict[Account, int]) -> None:
@@ -81,7 +81,10 @@ def run_cell(action: Action, pair: tuple[Place, Place], gains: dict[Account, int
         markers.await_arrival(account)
 
 
-def run_cases(wanted: str) -> None:
+def run_cases(wanted: str = "") -> None:
+    """Needs all five banks. Afterwards the gateway of CD is stopped."""
+    check_manual()
+    concurrently(lambda place: claim_bank_code(*place[1:]), ITALIANS)
     cells: list[tuple[Action, tuple[Place, Place]]] = []
     for use in TABLE:
         actions = {"yes": use.action} | ({"no": use.refusal} if use.refusal else {})
@@ -114,7 +117,5 @@ def run_cases(wanted: str) -> None:
 
 if __name__ == "__main__":
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    check_manual()
     with running():
-        concurrently(lambda place: claim_bank_code(*place[1:]), ITALIANS)
         run_cases(" ".join(sys.argv[1:]))

@@ -56,8 +56,8 @@ def key_grant(api: Api, owner: object, key_file: str, days: int) -> Json:
 
 
 def on_shared_ledger(shared: TlsNetwork, private_ledger: Api, client: str) -> Cast:
-    """AB has a private ledger, EF has a core banking system, and CD keeps its customers on the shared ledger."""
-    shop, firm, redeemer, kiosk = (Account.unused(SHARED, "CD") for _ in range(4))
+    """AB has a private ledger, EF has a core banking system, and IJ keeps its customers on the shared ledger."""
+    shop, firm, redeemer, kiosk = (Account.unused(SHARED, "IJ") for _ in range(4))
     private = Account.unused(PRIVATE, "AB")
     issuer = shared.operator_key("AB")
     openings = [*opening(shop), *opening(firm), *opening(redeemer, 0), *opening(kiosk, 0)]
@@ -67,7 +67,7 @@ def on_shared_ledger(shared: TlsNetwork, private_ledger: Api, client: str) -> Ca
 
     voucher = f"V{redeemer.number}"
     terms = f"--name Coffee --worth '5 DEM' --for 1d --redeemers {redeemer} --fund {firm}"
-    firm.sign(f"voucher create {voucher} --issuer CD {terms} --key {firm.operator}")
+    firm.sign(f"voucher create {voucher} --issuer IJ {terms} --key {firm.operator}")
     shared.apply([{"kind": "asset-mint", "asset": voucher, "to": str(firm), "amount": "1"}], [Path(firm.operator)])
 
     private_ledger.apply(opening(private), [Path(private.operator)])

@@ -32,7 +32,7 @@ class Sale:
     def __init__(self, http: PlainHttp, blocked: set[str], failures: list[str]) -> None:
         self.http, self.blocked, self.failures = http, blocked, failures
         self.buyer, self.seller = concurrently(
-            Account.open, [Account.unused(SHARED, "CD"), Account.unused(PRIVATE, "AB")]
+            Account.open, [Account.unused(SHARED, "IJ"), Account.unused(PRIVATE, "AB")]
         )
         self.buyer.sign(f"transfer {PRICE} DEM --from {self.buyer} --to {self.seller}")
         self.payment = self.seller.payment(PRICE)

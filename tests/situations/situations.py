@@ -18,6 +18,7 @@ import banks
 import failed_returns
 import routes
 import rows
+import table as reach
 from cast import Cast, let_keys_expire, on_dev_ledger, on_private_ledger, on_shared_ledger
 from command_line import CommandLine
 from demokit.steps import StepError, concurrently
@@ -113,7 +114,17 @@ def passes(trial: Trial) -> bool:
     return report(f"{trial.client}, {len(trial.rows)} rows in {time.monotonic() - started:.0f} s", failures)
 
 
-def run(names: list[str], binaries: Path) -> bool:
+def reach_passes() -> bool:
+    started, failures = time.monotonic(), []
+    try:
+        reach.run_cases()
+    except Exception:
+        failures = [traceback.format_exc()]
+    # scripts/test starts its other steps when it sees this heading.
+    return report(f"who can pay whom, in {time.monotonic() - started:.0f} s", failures)
+
+
+def run(names: list[str], binaries: Path, with_reach: bool) -> bool:
     table = rows.load()
     own_rows = {name: [row for row in table if name in row.clients] for name in names}
     performers = {row.by or name for name in names for row in own_rows[name]}
@@ -121,7 +132,10 @@ def run(names: list[str], binaries: Path) -> bool:
     for sdk in sdks.values():
         sdk.build()
 
-    with banks.running(nodes=4, private=["AB"], cores=["EF"]), dev_network(binaries) as dev:
+    consortium = banks.running() if with_reach else banks.running(private=["AB"], cores=["EF"])
+    with consortium, dev_network(binaries) as dev:
+        # First, because the failed returns leave the gateway of AB unable to send.
+        results = [reach_passes()] if with_reach else []
         shared = TlsNetwork(binaries, Path.cwd() / "testnet", banks.BASE_PORT)
         private = Api(binaries, banks.BASE_PORT + 120)
         shared.open_tls_api()
@@ -135,7 +149,7 @@ def run(names: list[str], binaries: Path) -> bool:
             Trial(name, own_rows[name], {"shared": first, "private": on_private_ledger(first), "dev": second}, clients)
             for name, first, second in zip(names, on_shared, on_dev, strict=True)
         ]
-        results = concurrently(passes, trials)
+        results += concurrently(passes, trials)
         if "python" in names:
             started = time.monotonic()
             failures = failed_returns.run(http)
@@ -148,7 +162,9 @@ def run(names: list[str], binaries: Path) -> bool:
 def main() -> int:
     parser = argparse.ArgumentParser(prog="tests/situations/run", description=__doc__)
     parser.add_argument("clients", nargs="*", metavar="CLIENT", help=f"{', '.join(CLIENTS)} (default: all)")
-    chosen = parser.parse_args().clients or CLIENTS
+    parser.add_argument("--reach", action="store_true", help="first run the cases of tests/reach, on the same network")
+    options = parser.parse_args()
+    chosen = options.clients or CLIENTS
     for name in set(chosen).difference(CLIENTS):
         parser.error(f"unknown client {name!r}: choose from {', '.join(CLIENTS)}")
     binaries = Path(os.environ.get("SYNDIC_BIN", "")).resolve()
@@ -162,7 +178,7 @@ def main() -> int:
     directory = Path(tempfile.mkdtemp(prefix="situations-", dir=Path.cwd()))
     os.chdir(directory)
     try:
-        if run([name for name in CLIENTS if name in chosen], binaries):
+        if run([name for name in CLIENTS if name in chosen], binaries, options.reach):
             shutil.rmtree(directory)
             return 0
     except StepError as error:
