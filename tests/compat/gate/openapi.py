@@ -10,7 +10,10 @@ BOUNDS = ("maximum", "maxLength", "maxItems", "minimum", "minLength", "minItems"
 
 
 def faults(old_document: Json, new_document: Json) -> list[str]:
-    old, new = Description(old_document), Description(new_document)
+    return changes(Description(old_document), Description(new_document))
+
+
+def changes(old: "Description", new: "Description") -> list[str]:
     found = [f"removed: {fact}" for fact in outermost(old.offered - new.offered)]
     found += [
         f"newly required: {place}"
@@ -56,6 +59,8 @@ class Description:
         self.bounds: dict[tuple[str, str], float] = {}
         # The JSON types that each place of an answer can have.
         self.answer_types: set[tuple[str, str]] = set()
+        # A schema is reached from thousands of places, so it is read once. The document keeps each `id` in use.
+        self._read: dict[int, tuple[list[str], list[tuple[str, Json]]]] = {}
         for path, item in document["paths"].items():
             for method in METHODS:
                 if method in item:
@@ -96,14 +101,20 @@ class Description:
                 return
             references += (schema["$ref"],)
         schema = self._resolve(schema)
+        if not schema:
+            return
+        if id(schema) not in self._read:
+            values = [f" value {json.dumps(value)}" for value in allowed_values(schema)]
+            self._read[id(schema)] = (values, self._children(schema))
+        values, children = self._read[id(schema)]
+        self.offered.update([place + value for value in values])
         self._add_constraints(schema, place, is_request)
-        for suffix, child in self._children(schema):
+        for suffix, child in children:
             self._add_schema(child, place + suffix, is_request, references)
 
     def _add_constraints(self, schema: Json, place: str, is_request: bool) -> None:
         declared = schema.get("type", [])
         types = [declared] if isinstance(declared, str) else declared
-        self.offered.update(f"{place} value {json.dumps(value)}" for value in allowed_values(schema))
         if is_request:
             self.offered.update(f"{place} may be {name}" for name in types)
             self.bounds.update({(place, keyword): schema[keyword] for keyword in BOUNDS if keyword in schema})

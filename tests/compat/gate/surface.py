@@ -10,7 +10,7 @@ from pathlib import Path
 
 from gate import cli_help, commands, config_keys, metrics, openapi, proto, strict_answers, table_keys
 from gate.binaries import Binaries
-from gate.expect import GateError, Json, expect_no_faults
+from gate.expect import GateError, expect_no_faults
 from gate.network import Network
 from gate.release import PROJECT, Context, Release
 
@@ -39,12 +39,12 @@ def check(context: Context, releases: Sequence[Release]) -> str:
     network.create(binaries)
     faults = of_each(lambda release: setting_faults(release, binaries, node.config))
     with network.running(binaries):
-        description = node.api.get("/openapi.json")
-        faults += of_each(lambda release: api_faults(release, description))
+        document = node.api.get("/openapi.json")
         with suppress(GateError):
             network.eventually(lambda: expect_no_faults(metric_faults()), METRICS_WAIT_SECONDS)
         faults += network.eventually(metric_faults)
-    expect_no_faults(faults)
+    description = openapi.Description(document)
+    expect_no_faults(faults + of_each(lambda release: api_faults(release, description)))
     return "; ".join(map(summary, releases))
 
 
@@ -56,11 +56,11 @@ def setting_faults(release: Release, binaries: Binaries, config: Path) -> Iterat
             yield from table_keys.faults(program, released, table_keys.read(binaries, program))
 
 
-def api_faults(release: Release, description: Json) -> Iterator[str]:
+def api_faults(release: Release, description: openapi.Description) -> Iterator[str]:
     released = release.load("openapi.json")
-    yield from openapi.faults(released, description)
+    yield from openapi.changes(openapi.Description(released), description)
     if rules := strict_answers.rules(release):
-        yield from strict_answers.faults(released, description, rules)
+        yield from strict_answers.faults(released, description.document, rules)
     for name in sorted(path.name for path in release.directory.glob("*.proto")):
         yield from proto.faults(release.text(name), (PROJECT / proto.FOLDER / name).read_text(encoding="utf-8"))
 
