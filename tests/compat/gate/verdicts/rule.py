@@ -52,6 +52,11 @@ def _outcome(pair: Pair, judges: Mapping[str, Verdict], found: Verdict) -> Itera
     if found.stops:
         yield f"it stops, but {' and '.join(passes)} did not"
         return
+    # With --only-new, a later guess takes rows for earlier payments instead of asking. It still belongs to a later layout.
+    if not stops and (skipped := own.places(PAID) & newest.places(*CALLED_PAID)):
+        yield from _same_payments(pair, [own], found)
+        yield from _advice(pair, list(judges)[-1], skipped, found)
+        return
     yield from _same_payments(pair, list(passes.values()), found)
     if not newest.stops and found.rows == newest.rows:
         if lost := set(newest.warned) - set(found.warned):
@@ -62,7 +67,8 @@ def _outcome(pair: Pair, judges: Mapping[str, Verdict], found: Verdict) -> Itera
     # A row that is not paid now needs no warning.
     if stops and (not named or named & found.places(PAID)):
         yield from _warnings(named, found)
-        if not own.stops:
+        # An upgrade changes nothing where the file disproves the guess.
+        if not own.stops and pair.exemption is not Exemption.DISPROVED:
             yield from _advice(pair, next(iter(stops)), named, found)
     if found.advice and pair.layout is not Layout.UNVERSIONED and found.advice in pair.files[-1].layout:
         yield f"it advises `{found.advice}`, which the layout has"
