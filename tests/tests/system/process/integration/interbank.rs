@@ -175,8 +175,9 @@ fn a_customer_sees_each_outcome_and_a_restored_private_ledger_stops_its_gateway_
     check_wallet(&banks);
 }
 
-/// `SYNDIC_RECORD=1` writes the manual's table.
+/// The suite runs these cases with `tests/situations/run --reach`. `SYNDIC_RECORD=1` writes the manual's table.
 #[test]
+#[ignore = "soak"]
 fn each_kind_of_payer_reaches_each_kind_of_payee_as_the_manual_says() {
     let driver = syndic_tests::network::shell::checkout().join("tests/reach/run");
     Shell::installed().run(&format!("'{}'", driver.display())).done();
