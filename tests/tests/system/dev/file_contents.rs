@@ -31,6 +31,7 @@ fn nothing_is_paid_if_a_title_states_other_control_totals() {
     let write = |title: &str| {
         office.write("rent.csv", &format!("{title}\n{HEADINGS}1,{EMPLOYER},{},5.00,EUR,Rent,R-1\n", STAFF[0]));
     };
+    office.write("layout.toml", &format!("version = 1\n{}", office.read("layout.toml")));
     let inspect = "syndic file inspect rent.csv --layout layout.toml --json";
     write("Number of payments: 1,Total: 5.00 EUR");
     assert_eq!(office.json(inspect)["control_totals"], "correct");

@@ -46,7 +46,7 @@ fn later_checks_of_cells_and_titles_only_warn() {
         ("", "Refunded", ["no", "yes"]),
         ("", "Refund status", ["Open", "Completed"]),
         ("", "Status", ["Open", "Reverted"]),
-        ("", "Cancelled at", ["", "2020-01-02"]),
+        ("", "Invoice,Cancelled at", ["I-1,", "I-2,2020-01-02"]),
         ("", "Check-in", ["", "2099-01-02"]),
         ("Number of payments: 3\n", "Note", ["", ""]),
         ("Total: 99.00\n", "Note", ["", ""]),
