@@ -21,6 +21,8 @@ export CARGO_TARGET_DIR="${CARGO_TARGET_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/syn
 syndic_workspace=(--workspace --no-default-features --features syndic-tests/virtual-time)
 syndic_without_servers=(--exclude syndic-bridge --exclude syndic-gateway --exclude syndic-bench --exclude syndic-month
   --exclude syndic-grpc-generate)
+# The same for an optimised build. It leaves out the OpenAPI derives, which no program runs: nodes serve the recorded description.
+syndic_release=(--workspace --release --no-default-features --features syndic-node/jemalloc,syndic-bench/jemalloc,syndic-stages/jemalloc)
 
 syndic_rust_minimum=1.89
 unset syndic_apt_obstacle syndic_apt_updated syndic_built_into
@@ -392,7 +394,7 @@ syndic_build_arguments() {
   # Always the whole workspace and both main programs: for a smaller selection Cargo gives some crates other features or
   # flags than for scripts/test, scripts/bench and scripts/soak, which would then compile them again.
   printf '%s\n' build --locked
-  if [ "${SYNDIC_BUILD:-dev}" = release ]; then printf '%s\n' --workspace --release; else printf '%s\n' "${syndic_workspace[@]}"; fi
+  if [ "${SYNDIC_BUILD:-dev}" = release ]; then printf '%s\n' "${syndic_release[@]}"; else printf '%s\n' "${syndic_workspace[@]}"; fi
   printf -- '--bin\n%s\n' syndic syndic-node
   for program in "$@"; do
     [[ "$program" == syndic || "$program" == syndic-node ]] || printf -- '--bin\n%s\n' "$program"
