@@ -52,7 +52,7 @@ def _outcome(pair: Pair, judges: Mapping[str, Verdict], found: Verdict) -> Itera
     if found.stops:
         yield f"it stops, but {' and '.join(passes)} did not"
         return
-    # With --only-new, a later guess takes rows for earlier payments instead of asking. It still belongs to a later layout.
+    # With --only-new, a later guess takes rows for earlier payments instead of asking. It too needs a later layout.
     if not stops and (skipped := own.places(PAID) & newest.places(*CALLED_PAID)):
         yield from _same_payments(pair, [own], found)
         yield from _advice(pair, list(judges)[-1], skipped, found)
