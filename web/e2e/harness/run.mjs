@@ -8,9 +8,6 @@ import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { openCashAccount, startNetwork } from './start-network.mjs';
 
-const STORY = 'story.test.ts';
-const SHARED_PROCESSES = 6;
-
 const [scratch, ...chosen] = process.argv.slice(2);
 const programs = resolve(process.env.SYNDIC_BIN ?? '../target/debug');
 if (!existsSync(join(programs, 'syndic-node'))) {
@@ -48,45 +45,21 @@ async function printNodeWarnings() {
   }
 }
 
-/**
- * Starting Node.js, Playwright and Chromium takes more than a CPU-second, so files share a process. A file that imports
- * `node:test` keeps its own, because it may have hooks or change a module's state. Returns the files of each process.
- */
-async function groupsOf(names) {
-  const texts = await Promise.all(names.map((name) => readFile(join('e2e', name), 'utf8')));
-  const files = names.map((name, index) => ({ name, text: texts[index] }));
-  const [alone, shared] = [[], Array.from({ length: SHARED_PROCESSES }, () => ({ names: [], size: 0 }))];
-  for (const { name, text } of files.sort((one, other) => other.text.length - one.text.length)) {
-    if (name === STORY || text.includes("'node:test'")) {
-      alone.push([name]);
-    } else {
-      const [smallest] = shared.sort((one, other) => one.size - other.size);
-      smallest.names.push(name);
-      smallest.size += text.length;
-    }
-  }
-  return [...alone, ...shared.map((group) => group.names).filter((group) => group.length > 0)];
-}
-
-/** Node.js 20 cannot run TypeScript, so the tests are bundled first. A bundle is named after its first file. */
+/** Node.js 20 cannot run TypeScript, so each test file is bundled first. */
 async function bundleTests() {
   const all = (await readdir('e2e')).filter((name) => name.endsWith('.test.ts'));
-  const groups = await groupsOf(chosen.length > 0 ? chosen.map((file) => basename(file)) : all);
-  const bundling = groups.map(async (names) => {
-    const outfile = join(scratch, names[0].replace(/\.ts$/, '.js'));
-    await build({
-      stdin: { contents: names.map((name) => `import './${name}';`).join('\n'), resolveDir: 'e2e' },
-      outfile,
-      bundle: true,
-      packages: 'external',
-      platform: 'node',
-      format: 'esm',
-      sourcemap: 'inline',
-      logLevel: 'warning',
-    });
-    return outfile;
+  const names = chosen.length > 0 ? chosen.map((file) => basename(file)) : all;
+  await build({
+    entryPoints: names.map((name) => join('e2e', name)),
+    outdir: scratch,
+    bundle: true,
+    packages: 'external',
+    platform: 'node',
+    format: 'esm',
+    sourcemap: 'inline',
+    logLevel: 'warning',
   });
-  return Promise.all(bundling);
+  return names.map((name) => join(scratch, name.replace(/\.ts$/, '.js')));
 }
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
@@ -104,7 +77,7 @@ try {
     if (code !== 0) process.exitCode = code;
   };
   // The story starts from the empty network, so it runs before the others.
-  const story = files.find((file) => basename(file, '.js') === basename(STORY, '.ts'));
+  const story = files.find((file) => basename(file) === 'story.test.js');
   const others = files.filter((file) => file !== story);
   if (story) await runTests([story]);
   if (others.length > 0) {
