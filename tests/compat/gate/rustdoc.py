@@ -10,6 +10,8 @@ from gate.expect import require
 
 # The project's own test tools and macros.
 NOT_PROMISED = {"syndic-tests", "syndic-bench", "syndic-grpc-generate", "syndic-sim", "syndic-testkit"}
+# The documentation of these crates calls them internal.
+NOT_PROMISED |= {"syndic-rules", "syndic-service", "syndic-back-office"}
 
 
 def describe(checkout: Path, flags: str = "", target: Path | None = None, package: str | None = None) -> list[Path]:
