@@ -1,8 +1,9 @@
 //! The references of a record as hashes, including those inside its remittance text.
 
+use jiff::civil::Date;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::num::NonZeroU64;
-use syndic_rules::sale_numbers::typed_number;
+use syndic_rules::sale_numbers::{sale_number, typed_number};
 
 /// The most references that are taken from one text, and the most characters of a reference that are shown.
 const WORDS_MAX: usize = 24;
@@ -27,6 +28,13 @@ pub fn key(text: &str) -> Option<Key> {
         return None;
     }
     hash(text.trim_start_matches('0').chars().filter(|character| *character != '-' && !character.is_whitespace()))
+}
+
+/// The key of a reference that counts only on one day.
+pub(super) fn on_day(key: Key, day: Date) -> Option<Key> {
+    let mut hasher = DefaultHasher::new();
+    (key, day).hash(&mut hasher);
+    Key::new(hasher.finish())
 }
 
 /// The letters of a numbered reference: `INV-7` and `INV-12` are of one series.
@@ -82,6 +90,8 @@ pub struct References {
     pub(crate) is_declared: bool,
     /// For a till's sale: the number that the cashier typed.
     pub typed: Option<Key>,
+    /// With `typed`: the sale's whole number, which tells it from other sales with that one.
+    pub sale: Option<Key>,
     pub run: Option<Key>,
     /// The ledger transaction.
     pub transaction: Option<Key>,
@@ -112,6 +122,7 @@ impl References {
             ids,
             is_declared: false,
             typed: typed.and_then(key),
+            sale: typed.and_then(|_| key(sale_number(Some(texts.reference), Some(texts.remittance))?)),
             run: key(texts.run),
             transaction: transaction.and_then(|digits| hash(digits.chars())),
             words: keys.into(),

@@ -3,7 +3,7 @@
 
 use super::pairing::Keyed;
 use super::{BOOKS, By, Kind, LEDGER, Matcher, Member, total};
-use crate::reconcile::references::{Key, key};
+use crate::reconcile::references::{Key, key, on_day};
 use crate::reconcile::{Origin, Record};
 use std::collections::{HashMap, HashSet};
 use syndic_iso20022::Decimal;
@@ -76,6 +76,14 @@ impl Field {
     }
 }
 
+/// A record's keys in a pass. Cashiers type a number again on other days, so it counts only on its day, if the books state one.
+fn keys_in(fields: (Field, Field), side: usize, record: &Record) -> Vec<Key> {
+    let keys = if side == BOOKS { fields.0 } else { fields.1 }.keys(record);
+    let Some(day) = record.date.filter(|_| fields.1 == Field::Typed) else { return keys };
+    let undated = keys.iter().copied().filter(|_| side == LEDGER);
+    undated.chain(keys.iter().filter_map(|key| on_day(*key, day))).collect()
+}
+
 fn evidence(fields: (Field, Field)) -> By {
     if fields.0 == Field::Words || fields.1 == Field::Words { By::Text } else { By::Reference }
 }
@@ -101,8 +109,9 @@ fn keep_common(keyed: &mut Keyed<'_>, others: &Keyed<'_>) {
 }
 
 impl<'a> Matcher<'a> {
-    fn keyed(&self, side: usize, field: Field) -> Keyed<'a> {
-        let keys = |member: Member<'a>| field.keys(member.record).into_iter().map(move |key| (Some(key), member));
+    fn keyed(&self, side: usize, fields: (Field, Field)) -> Keyed<'a> {
+        let keys =
+            |member: Member<'a>| keys_in(fields, side, member.record).into_iter().map(move |key| (Some(key), member));
         self.open(side).flat_map(keys).collect()
     }
 
@@ -110,8 +119,8 @@ impl<'a> Matcher<'a> {
     pub(super) fn pair_by_references(&mut self) -> Paired<'a> {
         let mut paired = Vec::new();
         for fields in PASSES {
-            let mut own = self.keyed(BOOKS, fields.0);
-            let mut theirs = if own.is_empty() { Vec::new() } else { self.keyed(LEDGER, fields.1) };
+            let mut own = self.keyed(BOOKS, fields);
+            let mut theirs = if own.is_empty() { Vec::new() } else { self.keyed(LEDGER, fields) };
             // A word that many texts have identifies no payment.
             if fields == (Field::Words, Field::Words) {
                 keep_unique(&mut own);
@@ -184,7 +193,7 @@ impl<'a> Matcher<'a> {
         // None for a reference that several records have.
         let mut owners: HashMap<Key, Option<Member<'a>>> = HashMap::new();
         for member in self.open(if side == BOOKS { LEDGER } else { BOOKS }) {
-            for key in member.record.references.ids.into_iter().chain([member.record.references.typed]).flatten() {
+            for key in member.record.references.ids.into_iter().flatten() {
                 let owner = owners.entry(key).or_insert(Some(member));
                 *owner = owner.filter(|owner| owner.place == member.place);
             }
@@ -208,22 +217,27 @@ impl<'a> Matcher<'a> {
             if evidence(fields) != by || fields == (Field::Words, Field::Words) {
                 continue;
             }
-            let mut open = self.keyed(BOOKS, fields.0);
+            let mut open = self.keyed(BOOKS, fields);
             if open.is_empty() && paired.is_empty() {
                 continue;
             }
-            open.extend(self.keyed(LEDGER, fields.1));
+            open.extend(self.keyed(LEDGER, fields));
             open.sort_unstable_by_key(|(key, member)| (*key, member.record.amount, member.record.date, member.place));
             // The lines of one transaction or run may have equal amounts, and texts repeat: neither shows a duplicate.
             let shows_duplicates = by == By::Reference && !matches!(fields.1, Field::Transaction | Field::Run);
             let repeatable = paired.iter().filter(|_| shows_duplicates && !open.is_empty());
             let settled: HashSet<(Option<Key>, Decimal)> =
-                repeatable.map(|record| (fields.0.keys(record).pop(), record.amount)).collect();
+                repeatable.map(|record| (keys_in(fields, BOOKS, record).pop(), record.amount)).collect();
             for same in open.chunk_by(|one, next| one.0 == next.0) {
                 let key = same.first().and_then(|(key, _)| *key);
                 let members = same.iter().map(|(_, member)| *member).filter(|member| self.is_open(*member));
                 let (own, theirs): (Vec<Member<'a>>, Vec<Member<'a>>) =
                     members.partition(|member| member.side == BOOKS);
+                // Several payments can make up one sale, but sales with the same typed number are never added up.
+                let sale = |member: &Member<'_>| member.record.references.sale;
+                if fields.1 == Field::Typed && theirs.iter().any(|each| Some(sale(each)) != theirs.first().map(sale)) {
+                    continue;
+                }
                 self.decide(&own, &theirs, by, |amount| settled.contains(&(key, amount)));
             }
         }

@@ -78,6 +78,17 @@ fn a_field_that_only_one_side_states_is_no_difference() {
 }
 
 #[test]
+fn a_typed_number_matches_one_sale_of_its_day() {
+    let (first, second) = ("17~9F3A-K7M2QX", "17~9F3A-A7M2QY");
+    check("17 12, 17 30", &format!("{first} 30, {second} 12"), "RR RR");
+    check("17 42", &format!("{first} 30, {first} 12"), "R RR");
+    check("17 42 day=2", &format!("{first} 12, {second} 30 day=2"), "≠ ?≠");
+    for ledger in [format!("{first} 30, {second} 12"), format!("{first} 42 day=2")] {
+        assert!(!letters("17 42", &ledger).contains('R'), "{ledger}");
+    }
+}
+
+#[test]
 fn references_are_found_inside_texts() {
     check("INV-7 10, INV-8 10", "- 10 text=for+INV-8, - 10 text=for+INV-7", "TT TT");
     check("- 10 text=paid+4711", "4711 10", "T T");
