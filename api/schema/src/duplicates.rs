@@ -231,7 +231,6 @@ pub struct PaymentChecksRequest {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub repeats_earlier: bool,
     /// The version of the file's saved layout, or 0 if it states none. The rules of later versions are then left out.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub layout_version: Option<u32>,
     /// Up to 5000 stored files or approval requests, by their `source`, that are being replaced or revived.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -473,7 +472,6 @@ pub struct PaymentCheck {
     /// True if the other payment was decided to be another row already, and has no text to tell which of the two it is.
     pub settles_another_row: Option<bool>,
     /// The layout version that introduced the rule behind a question. Absent for the rules of every layout.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub since_layout: Option<u32>,
     /// The index of the payment in the request that it repeats.
     pub row: Option<u32>,

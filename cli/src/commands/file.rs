@@ -148,9 +148,7 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
     let (mut reading, message) = (input.reading()?, input.message());
     let is_declared_now = declaring.declare(global, arguments, &mut reading, save_layout.is_some())?;
     let is_upgraded = save_layout.is_some() && reading.rules().can_be_upgraded();
-    if is_upgraded {
-        reading.layout.version = Some(LAYOUT_VERSION);
-    } else if save_layout.is_some() && arguments.layout.is_some() && !is_declared_now {
+    if save_layout.is_some() && arguments.layout.is_some() && !is_declared_now && !is_upgraded {
         return Err(Failure::usage(
             "the layout needs no upgrade, so --save-layout with --layout needs --pays, which adds a declaration to it",
         ));
@@ -243,12 +241,20 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
             .layout
             .check()
             .map_err(|error| arguments.fault(error).hint("--payer, --payee and --asset give what no column has"))?;
-        let layout = if message.is_some() { &only_declaration } else { &reading.layout };
-        if !input::save_layout(layout, path, reading.is_proposed)? {
+        // The file is judged by the old layout, so that the one which drew the advice to upgrade can serve for it.
+        let version = if is_upgraded { Some(LAYOUT_VERSION) } else { reading.layout.version };
+        let layout = if message.is_some() { only_declaration } else { Layout { version, ..reading.layout.clone() } };
+        if !input::save_layout(&layout, path, reading.is_proposed)? {
             return Err(Failure::usage(format!(
                 "{} has another layout: delete it, or choose another name",
                 path.display()
             )));
+        }
+        if is_upgraded {
+            output::note(format_args!(
+                "note:  {} has version {LAYOUT_VERSION}: pass it as --layout from now on",
+                path.display()
+            ));
         }
     }
     found.faults.iter().for_each(|fault| output::note(format_args!("{} {fault}", arguments.file.display())));

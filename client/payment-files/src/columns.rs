@@ -201,7 +201,7 @@ impl<'a> Columns<'a> {
         let uniform = self.uniform_columns(is_same, |row| Totals::is_total(row, &amounts, &accounts))?;
         let mut shortest = None;
         let titles = if self.layout.ignore_titles { Vec::new() } else { self.headed.title_rows()? };
-        let mut control = ControlTotals::of(&titles, &self.headed.headings, self.stated.power);
+        let mut control = ControlTotals::of(&titles, self.stated.power);
         let (mut totals, hidden) = (Totals::default(), self.headed.table.hidden_lines()?);
         self.headed.try_each_row(|row| -> Result<(), Fault> {
             let plain = self.amount(&row);

@@ -1,6 +1,6 @@
 //! Which checks can stop a file. A saved layout keeps the verdicts of the release that saved it.
 //!
-//! - every check that guesses names the layout version that introduced it, and never changes what it stops afterwards;
+//! - every check that guesses names the layout version that introduced it, and never stops more files afterwards;
 //! - under an older layout, it only warns, and says how to upgrade the layout;
 //! - exact keys and identities are no guesses, and stop a repeat under every layout.
 

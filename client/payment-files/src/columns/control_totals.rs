@@ -40,7 +40,7 @@ const NOUNS: &str = "payments payment transactions transaction transfers transfe
      entries entry zahlungen überweisungen lastschriften paiements virements 笔 条";
 /// Of those nouns, the ones that may also be the sales behind the rows.
 const MAYBE_SALES: &str = "transaction item transaktionen 交易";
-/// A title or a heading with one of these words shows that each row pays for many sales.
+/// A title with one of these words suggests that each row pays for many sales.
 const SALES: &str =
     "sales seller sellers merchant merchants takings settlement settlements umsatz umsätze händler 销售 商户 结算";
 /// A title with one of these words is about other payments, or about only some of the file's.
@@ -95,7 +95,7 @@ pub(super) struct ControlTotals {
 }
 
 impl ControlTotals {
-    pub(super) fn of(titles: &[Row], headings: &Row, power: i8) -> Self {
+    pub(super) fn of(titles: &[Row], power: i8) -> Self {
         let mut statements = Vec::new();
         for (place, row) in titles.iter().enumerate() {
             let labels = place.checked_sub(1).and_then(|above| titles.get(above)).filter(|above| !has_numbers(above));
@@ -117,7 +117,7 @@ impl ControlTotals {
         // A label that recurs belongs to a breakdown.
         let keys = Vec::from_iter(statements.iter().map(|own| (own.label.clone(), own.currency.clone())));
         statements.retain(|own| keys.iter().filter(|key| key.0 == own.label && key.1 == own.currency).count() == 1);
-        let settles_sales = titles.iter().chain([headings]).any(|row| has_word(row, SALES));
+        let settles_sales = titles.iter().any(|row| has_word(row, SALES));
         Self { statements, settles_sales, power, rows: 0, payable: 0, assets: BTreeMap::new(), is_incomplete: false }
     }
 
@@ -159,10 +159,12 @@ impl ControlTotals {
             if is_of_column && statement.kind != Kind::Count {
                 continue;
             }
-            let is_higher = |own: &String| own.parse::<i128>().is_ok_and(|count| count > self.rows);
+            let exceeds =
+                |most: i128| statement.readings().iter().any(|own| own.parse::<i128>().is_ok_and(|count| most < count));
+            // A word alone does not explain a count that a few lost rows would explain too.
             let counts_sales = statement.may_count_sales
-                && statement.readings().iter().any(is_higher)
-                && (is_of_column || self.settles_sales || has_right_sum);
+                && (exceeds(self.rows) && (is_of_column || has_right_sum)
+                    || exceeds(3 * self.rows) && self.settles_sales);
             let (stated, upgrade) = (statement.numbers.join(", "), rules.waiver(SINCE).filter(|_| !counts_sales));
             if counts_sales || upgrade.is_some() {
                 let doubt = Doubt { subject: Subject::Total, column: String::new(), value: excerpt(&stated), upgrade };

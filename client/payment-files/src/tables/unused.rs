@@ -175,7 +175,7 @@ impl Unused {
             let has_room = |(other, heading, _): &(usize, String, Hint)| {
                 *other != place && is_about(heading, "total amount", SALES) && number(*other) >= Some(earlier + own)
             };
-            row.cell(place).contains(['.', ',']) && earlier != own && self.columns.iter().any(has_room)
+            !has(YES, row.cell(place)) && earlier != own && self.columns.iter().any(has_room)
         };
         let found = self.columns.iter().filter_map(|(place, heading, hint)| {
             let cell = Some(row.cell(*place)).filter(|cell| !cell.is_empty())?;

@@ -12,7 +12,8 @@ fn office() -> Office {
          order.column = 'Id'\nremittance.column = 'Text'\n"
     );
     office.write("layout.toml", &layout);
-    write(&office, "Id,Account,Amount,Text\n1,$A,1,One");
+    // The upgraded layout would stop this file.
+    write(&office, "Total: 9.00\nId,Account,Amount,Text\n1,$A,1,One");
     office.run("syndic file inspect file.csv --layout layout.toml --save-layout upgraded.toml").done();
     office
 }

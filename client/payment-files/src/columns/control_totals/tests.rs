@@ -96,6 +96,7 @@ fn a_count_of_transactions_stops_a_file_unless_that_shows_them_to_be_sales() {
         (format!("Number of transactions: 57\n{with_sales}"), Ok(false)),
         (format!("Transactions: 57\n{TABLE}"), Err(CONTROL_TOTALS_DIFFER)),
         (format!("Seller settlement\nTransactions: 2\n{TABLE}"), Err(CONTROL_TOTALS_DIFFER)),
+        (format!("Wages, Sales department\nTransactions: 4\n{TABLE}"), Err(CONTROL_TOTALS_DIFFER)),
         (format!("Seller settlement\nPayments: 57\n{TABLE}"), Err(CONTROL_TOTALS_DIFFER)),
         (format!("Seller settlement\nTransactions: 57\nTotal: 9.00\n{TABLE}"), Err(CONTROL_TOTALS_DIFFER)),
     ] {
