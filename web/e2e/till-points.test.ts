@@ -98,8 +98,9 @@ browserTest('another till makes the awards of a lost till, and of one without th
   await sellTo(tablet.page, customer.account.toLowerCase(), '7');
   await shows(tablet.page, 'Paid €7.00', 'Points pending');
   await eventually(async () => assert.equal((await recordsOf(shop)).length, 2));
-  await tablet.page.close();
+  // The key goes first, because a request can slip past the route while its page closes.
   await send([revokeRestrictedKey({ owner: shop.account, key: lost.key.publicKey })], [shop.signer]);
+  await tablet.page.close();
 
   const { page: kiosk } = await open(plain.link);
   await sellTo(kiosk, customer.account, '2');
