@@ -19,7 +19,7 @@ pub(crate) use bincode::enc::Encoder;
 use bincode::enc::EncoderImpl;
 use bincode::enc::write::{SizeWriter, Writer};
 use bincode::error::{DecodeError as BincodeDecodeError, EncodeError};
-use buffered::{Buffered, PIECE_BYTES};
+use buffered::{Appending, Buffered, PIECE_BYTES};
 use std::fmt;
 use std::ops::Deref;
 
@@ -84,8 +84,12 @@ pub fn encode<T: Encode + ?Sized>(value: &T) -> Vec<u8> {
 }
 
 /// Appends the encoding of a value.
+///
+/// # Panics
+/// Never, as [`encode`].
+#[expect(clippy::expect_used, reason = "encoding into memory has no failing case for our types")]
 pub fn append<T: Encode + ?Sized>(value: &T, bytes: &mut Vec<u8>) {
-    encode_into(value, &mut |piece| bytes.extend_from_slice(piece));
+    value.encode(&mut EncoderImpl::new(Appending(bytes), bincode::config::standard())).expect("encoding cannot fail");
 }
 
 /// Encodes a value into `room`; `None` if that is too little.

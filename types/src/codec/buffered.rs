@@ -1,5 +1,5 @@
-//! The writer of every encoding. The compiler makes the encoder of each type once for each type of writer, so this one is not
-//! generic: it fills a buffer, and hands that to a function when it is full.
+//! The writers of encodings. The compiler makes the encoder of each type once for each type of writer, so they are few, and not
+//! generic.
 
 use bincode::Encode;
 use bincode::enc::EncoderImpl;
@@ -12,6 +12,18 @@ pub(super) const PIECE_BYTES: usize = 256;
 /// Takes the next bytes of an encoding.
 type Sink<'a> = &'a mut dyn FnMut(&[u8]);
 
+/// Appends to a vector, which saves the copy out of a buffer.
+pub(super) struct Appending<'a>(pub(super) &'a mut Vec<u8>);
+
+impl Writer for Appending<'_> {
+    #[inline]
+    fn write(&mut self, bytes: &[u8]) -> Result<(), EncodeError> {
+        self.0.extend_from_slice(bytes);
+        Ok(())
+    }
+}
+
+/// Fills a buffer, and hands that to a function when it is full.
 pub(super) struct Buffered<'a, 'b> {
     room: &'a mut [u8],
     used: usize,
