@@ -81,6 +81,8 @@ browserTest('refuses a barcode, questions a large amount, and sells after an off
   for (const name of ['Paid by card terminal', 'Yes, continue', 'Next sale']) await press(page, name);
   await fill(page, 'Bill total', '2000');
   for (const name of ['Paid by card terminal', 'Next sale']) await press(page, name);
+  // The bill appears once the new sale is stored. A reload before that shows the paid sale again.
+  await page.getByLabel('Bill total', { exact: true }).waitFor();
 
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
   assert.ok(await page.evaluate(async () => (await caches.match('cashier', { ignoreVary: true }))?.ok));
