@@ -275,7 +275,6 @@ impl Database {
     pub(crate) fn write(&self, writes: Writes, durability: Durability) -> Result<(), StorageError> {
         let mut options = WriteOptions::default();
         options.set_sync(durability == Durability::Disk);
-        options.set_memtable_insert_hint_per_batch(true);
         self.unless_failed(|db| db.write_opt(writes.0, &options))
     }
 

@@ -49,3 +49,27 @@ fn a_read_error_in_any_file_of_a_level_fails_the_scan_also_beside_a_deleted_rang
         std::fs::write(&path, intact).unwrap();
     }
 }
+
+/// RocksDB inserts the batches of concurrent writers in parallel, and only then heeds `memtable_insert_hint_per_batch`. It applies
+/// the hint of a table's entries to its deleted ranges too, which corrupts the memtable.
+#[test]
+fn a_write_of_entries_and_deleted_ranges_stays_whole_beside_other_writers() {
+    const WRITES: u64 = 300;
+    let directory = tempfile::tempdir().unwrap();
+    let database = open(directory.path());
+    let write = |first: u64| {
+        for key in (first..).step_by(20).take(WRITES as usize) {
+            let mut writes = Writes::default();
+            for key in key..key + 20 {
+                writes.put_raw::<JournalGroups>(&database, &JournalGroups::encode_key(&key), b"value").unwrap();
+            }
+            let [from, to] = [key + 1, key + 20].map(|key| JournalGroups::encode_key(&key));
+            writes.delete_range::<JournalGroups>(&database, &from, &to).unwrap();
+            // The others queue while one waits for the disk.
+            database.write(writes, Durability::Disk).unwrap();
+        }
+    };
+    std::thread::scope(|scope| (0..4).for_each(|writer| drop(scope.spawn(move || write(writer * WRITES * 20)))));
+    database.flush_all().unwrap();
+    assert!(keys(&database, Direction::Forward).unwrap().into_iter().eq((0..4 * WRITES * 20).step_by(20)));
+}
