@@ -6,6 +6,7 @@ pub(crate) mod error;
 pub(crate) mod lost_table;
 pub(crate) mod metadata;
 pub(crate) mod options;
+pub(crate) mod scale;
 pub(crate) mod sorted_run;
 pub(crate) mod table;
 mod table_file;

@@ -46,6 +46,8 @@ pub use engine::options::OPEN_FILES_WANTED;
 #[doc(hidden)]
 pub use engine::options::SNAPSHOT_FILES_MAX;
 pub use engine::options::{LOGS_BYTES_MAX, OPEN_FILES_MAX};
+#[doc(hidden)]
+pub use engine::scale::divide_size_limits;
 pub use engine::table::{DiskUsage, TableUsage};
 pub use inspection::InspectedBlock;
 pub use pruning::Pruned;

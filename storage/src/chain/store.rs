@@ -14,6 +14,7 @@ use crate::engine::database::{Database, Durability, Family, KeyRange, Writes};
 use crate::engine::error::StorageError;
 use crate::engine::metadata::{self, Metadata};
 use crate::engine::options::Instance;
+use crate::engine::scale;
 use crate::engine::table::{DiskUsage, TableUsage};
 use crate::state::cache::Cache;
 use crate::state::decoded::Decoded;
@@ -241,7 +242,7 @@ impl ChainStore {
             database: Arc::new(database),
             cache: Cache::new(LONG_VALUES_BYTES),
             location,
-            runs_bytes: RUNS_BYTES,
+            runs_bytes: scale::buffer(RUNS_BYTES as u64) as usize,
             published: RwLock::new(published),
             writer: Mutex::default(),
             past: Mutex::default(),

@@ -6,6 +6,7 @@
 
 use crate::engine::database::Family;
 use crate::engine::error::StorageError;
+use crate::engine::scale;
 use rocksdb::{
     BlockBasedIndexType, BlockBasedOptions, Cache, DBCompactionStyle, DBCompressionType, DBRecoveryMode, Env, LogLevel,
     Options,
@@ -123,6 +124,10 @@ const MISSES_BITS_PER_KEY: f64 = 16.0;
 const TABLE_FORMAT: i32 = 5;
 /// Size of a block of a table file. Values are about 100 bytes.
 const BLOCK_BYTES: usize = 8 * 1024;
+/// RocksDB's defaults for the steps in which a memtable grows, and for the base level.
+const ARENA_BLOCK_BYTES: u64 = 1024 * 1024;
+const BASE_LEVEL_BYTES: u64 = 256 * 1024 * 1024;
+const FILE_BYTES: u64 = 64 * 1024 * 1024;
 /// Size of a table file of used keys.
 const MISSES_FILE_BYTES: u64 = 256 * 1024 * 1024;
 /// The same with partitioned filters: 3,000 open files hold 25 TB. Writing one keeps its filter of 80 MB in memory.
@@ -172,20 +177,22 @@ impl Instance {
         }
     }
 
-    pub(crate) const fn cache_bytes(self) -> usize {
-        match self {
+    pub(crate) fn cache_bytes(self) -> usize {
+        let bytes = match self {
             Self::Chain => CHAIN_CACHE_BYTES,
             Self::Batches => BATCHES_CACHE_BYTES,
             Self::Journal | Self::Search => JOURNAL_CACHE_BYTES,
-        }
+        };
+        scale::capacity(bytes as u64) as usize
     }
 
-    const fn memtables_bytes(self) -> usize {
-        match self {
+    fn memtables_bytes(self) -> usize {
+        let bytes = match self {
             Self::Chain => CHAIN_MEMTABLES_BYTES,
             Self::Batches | Self::Search => BATCHES_MEMTABLES_BYTES,
             Self::Journal => JOURNAL_MEMTABLES_BYTES,
-        }
+        };
+        scale::buffer(bytes as u64) as usize
     }
 
     const fn logs_bytes(self) -> u64 {
@@ -280,10 +287,13 @@ impl Instance {
         options.set_block_based_table_factory(&tables);
         options.set_compression_type(DBCompressionType::Lz4);
         options.set_level_compaction_dynamic_level_bytes(true);
+        options.set_arena_block_size(scale::buffer(ARENA_BLOCK_BYTES) as usize);
+        options.set_max_bytes_for_level_base(scale::capacity(BASE_LEVEL_BYTES));
+        options.set_target_file_size_base(scale::buffer(FILE_BYTES));
         if is_index {
-            options.set_max_bytes_for_level_base(INDEX_BASE_LEVEL_BYTES);
+            options.set_max_bytes_for_level_base(scale::capacity(INDEX_BASE_LEVEL_BYTES));
             options.set_max_bytes_for_level_multiplier(INDEX_LEVEL_FACTOR);
-            options.set_target_file_size_base(INDEX_FILE_BYTES);
+            options.set_target_file_size_base(scale::buffer(INDEX_FILE_BYTES));
         }
         if has_keys {
             // Used keys are mostly digests, which do not compress. Each write touches the whole key range, so leveled compaction
@@ -291,10 +301,10 @@ impl Instance {
             options.set_compression_type(DBCompressionType::None);
             // With this style, ingestion relies on overlapping key ranges: see `used_keys::write`.
             options.set_compaction_style(DBCompactionStyle::Universal);
-            options.set_target_file_size_base(MISSES_FILE_BYTES);
+            options.set_target_file_size_base(scale::buffer(MISSES_FILE_BYTES));
         }
         if reads == Reads::ManyMisses {
-            options.set_target_file_size_base(MANY_MISSES_FILE_BYTES);
+            options.set_target_file_size_base(scale::buffer(MANY_MISSES_FILE_BYTES));
         }
         options
     }

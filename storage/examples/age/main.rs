@@ -1,0 +1,56 @@
+//! What a payment, a lookup, a backup and pruning cost as the stores age: see `scripts/soak-age`.
+//!
+//! The stores get 2,000 keyed payments a second among 50 million accounts, with both numbers and all capacities divided by one
+//! factor. A flush costs several fsyncs however small it is, so write buffers and files have a smaller divisor.
+#![allow(clippy::unwrap_used, reason = "a store that fails ends the measurement")]
+
+#[allow(dead_code, reason = "the tests of the stores use the rest")]
+#[path = "../../tests/durable/fixture.rs"]
+mod fixture;
+mod measure;
+mod meters;
+mod node;
+
+use measure::{Figures, ROWS};
+use node::{Node, Size};
+
+/// Ages a node, and measures it on each of some days.
+fn run(size: Size, ages: &[u64]) -> Vec<Figures> {
+    syndic_storage::divide_size_limits(size.divisor, size.buffer_divisor);
+    let directory = tempfile::tempdir().unwrap();
+    let mut node = Node::open(directory.path(), size);
+    let mut all = Vec::new();
+    for age in ages {
+        let (reopened, figures) = measure::at_age(node, *age);
+        eprintln!("day {age}: {figures:.1?}");
+        all.push(figures);
+        node = reopened;
+    }
+    all
+}
+
+fn table(ages: &[u64], figures: &[Figures]) -> String {
+    let days: String = ages.iter().map(|age| format!(" Day {age} |")).collect();
+    let mut text = format!("| |{days} Ratio |\n|{}\n", " --- |".repeat(ages.len() + 2));
+    for (name, of) in ROWS {
+        let values: Vec<f64> = figures.iter().map(of).collect();
+        let digits = |value: f64| usize::from(value < 100.0) + usize::from(value < 10.0);
+        let cells: String = values.iter().map(|value| format!(" {value:.*} |", digits(*value))).collect();
+        text += &format!("| {name} |{cells} {:.1} |\n", values.last().unwrap() / values.first().unwrap());
+    }
+    text
+}
+
+fn main() -> std::process::ExitCode {
+    let numbers: Result<Vec<u64>, _> = std::env::args().skip(1).map(|text| text.parse()).collect();
+    let Ok(&[divisor @ 1..=1_000_000, buffer_divisor @ 1..=1024, ref ages @ ..]) = numbers.as_deref() else {
+        eprintln!("usage: age DIVISOR BUFFER_DIVISOR DAY...");
+        return 2.into();
+    };
+    if ages.first().is_none_or(|first| *first < measure::AGE_MIN) || !ages.is_sorted_by(|one, next| one * 2 <= *next) {
+        eprintln!("error: the first day must be at least {}, and each at least twice the one before", measure::AGE_MIN);
+        return 2.into();
+    }
+    print!("{}", table(ages, &run(Size { divisor, buffer_divisor }, ages)));
+    std::process::ExitCode::SUCCESS
+}
