@@ -176,11 +176,15 @@ const STEPS: Record<string, (cast: Cast, amount: string) => Promise<Observation[
   'refund-with-to-bank': async (cast, amount) => {
     const page = await enterPayment(cast, { payer: cast.shop, payee: cast.settlement, amount });
     await tick(page.getByRole('checkbox', { name: 'meant for the bank itself' }));
-    const [answer, outcome] = await Promise.all([
-      page.waitForResponse(/\/v1\/reviews/),
-      confirmed(page, WORDS.en.pay, PAID),
-    ]);
-    const { findings } = (await answer.json()) as sdk.Api['Review'];
+    // A busy Chromium may have dropped a response's body by the time that the test asks for it.
+    let review: sdk.Api['Review'] | undefined;
+    await page.route(/\/v1\/reviews/, async (route) => {
+      const response = await route.fetch();
+      review = (await response.json()) as sdk.Api['Review'];
+      await route.fulfill({ response });
+    });
+    const outcome = await confirmed(page, WORDS.en.pay, PAID);
+    const { findings } = review ?? assert.fail('the wallet signed without a review');
     return [{ outcome, findings: findings.map(({ code }) => code) }];
   },
   'payment-to-settlement-account': async (cast, amount) => [
