@@ -452,7 +452,9 @@ impl<'a> Matcher<'a> {
                 && !pair.texts_differ()
                 && !pair.references_differ();
             // Daily wages look like this, and so does yesterday's export under today's run.
-            let is_repeated = pair.request.file && versions.has_same_id_and_own_text(pair) && pair.payment.was_paid();
+            let is_alike = versions.has_same_id_and_own_text(pair)
+                || (pair.row.due.is_none() && pair.has_same_id() && !pair.texts_differ());
+            let is_repeated = pair.request.file && is_alike && pair.payment.was_paid();
             is_returned
                 || (is_repeated && !pair.references_differ() && pair.is_current())
                 || (has_other_id && pair.is_current())
