@@ -155,9 +155,10 @@ impl Store {
         })
     }
 
-    /// Shows with a committed write that the store works.
+    /// Shows with a committed write that the store works, and finishes a [`Self::purge`] that has failed or was interrupted.
     pub fn probe(&self) -> Result<(), Error> {
-        self.write(|session| session.set("health", &now().to_string()))
+        self.write(|session| session.set("health", &now().to_string()))?;
+        self.empty_log(Duration::ZERO).map(drop)
     }
 
     /// Closes the idle connections. After a failover, they may lead to a server that is silent or takes no writes.
@@ -332,12 +333,24 @@ impl Store {
         }
     }
 
-    /// Empties an embedded store's write-ahead log, which still has the rows that were deleted.
+    /// Empties an embedded store's write-ahead log, which still has the rows that were deleted. It fails while a long read, such
+    /// as a backup, needs them; [`Self::probe`] then finishes the work.
     pub fn purge(&self) -> Result<(), Error> {
-        if self.is_shared() {
-            Ok(())
-        } else {
-            self.read(|session| session.run("PRAGMA wal_checkpoint(TRUNCATE)", values![]))
+        if self.empty_log(PATIENCE)? {
+            return Ok(());
         }
+        Err(Error("a backup or another reader keeps erased rows on the disk until it ends".to_owned()))
+    }
+
+    /// Returns false if a reader is still in the way after `patience`. Writers wait meanwhile.
+    fn empty_log(&self, patience: Duration) -> Result<bool, Error> {
+        self.read(|session| {
+            let Connection::Embedded(connection) = &session.0 else { return Ok(true) };
+            connection.busy_timeout(patience)?;
+            // SQLite reports a reader in the first column, and not as an error.
+            let is_busy: bool = connection.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |row| row.get(0))?;
+            connection.busy_timeout(PATIENCE)?;
+            Ok(!is_busy)
+        })
     }
 }

@@ -52,6 +52,31 @@ fn the_suite_passes_on_postgresql_with_tls_and_survives_its_crash() {
     assert_eq!(probe(&store).unwrap(), "kept");
 }
 
+fn is_in_files(directory: &std::path::Path, name: &str) -> bool {
+    let files = std::fs::read_dir(directory.join(DIRECTORY)).unwrap();
+    let bytes = Vec::from_iter(files.flat_map(|file| std::fs::read(file.unwrap().path()).unwrap()));
+    bytes.windows(name.len()).any(|text| text == name.as_bytes())
+}
+
+#[test]
+fn an_erasure_beside_a_reader_fails_and_is_finished_after_it() {
+    let data = tempfile::tempdir().unwrap();
+    let store = Store::new(None, data.path(), OWNER);
+    name(&store, 1, "zyzzyva");
+    let erase_beside = |reader: &Session| {
+        reader.script("BEGIN")?;
+        reader.setting("version")?;
+        store.write(|session| session.erase(&account(1), 5))?;
+        assert!(store.purge().unwrap_err().0.contains("another reader"));
+        store.probe()?;
+        reader.script("COMMIT")
+    };
+    Store::found_in(data.path()).unwrap().read(erase_beside).unwrap();
+    assert!(is_in_files(data.path(), "zyzzyva"));
+    store.probe().unwrap();
+    assert!(!is_in_files(data.path(), "zyzzyva"));
+}
+
 #[test]
 fn erased_names_leave_the_files_and_a_copy_is_whole() {
     let [data, backup] = [(); 2].map(|()| tempfile::tempdir().unwrap());
@@ -60,11 +85,7 @@ fn erased_names_leave_the_files_and_a_copy_is_whole() {
     Store::found_in(data.path()).unwrap().copy_to(backup.path()).unwrap();
     store.write(|session| session.erase(&account(1), 5)).unwrap();
     store.purge().unwrap();
-    for (directory, has_name) in [(&data, false), (&backup, true)] {
-        let files = std::fs::read_dir(directory.path().join(DIRECTORY)).unwrap();
-        let bytes = Vec::from_iter(files.flat_map(|file| std::fs::read(file.unwrap().path()).unwrap()));
-        assert_eq!(bytes.windows(7).any(|text| text == b"zyzzyva"), has_name);
-    }
+    assert_eq!([&data, &backup].map(|directory| is_in_files(directory.path(), "zyzzyva")), [false, true]);
     let copy = Store::found_in(backup.path()).unwrap();
     copy.verify().unwrap();
     let tables =
