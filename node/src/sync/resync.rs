@@ -19,7 +19,7 @@ use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::supervisor::Supervisor;
-use syndic_storage::{Head, StorageError};
+use syndic_storage::{Head, StorageError, TableUsage};
 use syndic_types::codec;
 use syndic_types::epoch::EpochTerms;
 use syndic_types::message::{Request, Response};
@@ -157,7 +157,7 @@ struct Sizes {
     since: Stretch,
     /// The last of them.
     head: Height,
-    /// The state.
+    /// A snapshot.
     state: u64,
 }
 
@@ -169,7 +169,7 @@ impl Sizes {
             return Ok(Self { since: known.since.with(shared, head, head.since(known.head))?, head, ..known });
         }
         let tables = shared.store.disk_usage()?.tables;
-        let state = tables.iter().find(|table| table.name == "state").map_or(0, |table| table.bytes);
+        let state = snapshot_bytes(&tables);
         let none = Stretch::default();
         Ok(Self { before: none.with(shared, head, BLOCKS_MEASURED)?, since: none, head, state })
     }
@@ -180,6 +180,11 @@ impl Sizes {
         let seen = if self.since.bytes >= self.state.saturating_add(SAVED_MIN) { self.since } else { self.before };
         seen.bytes / seen.blocks.max(1)
     }
+}
+
+/// About how large a snapshot is. On an old chain, the used keys are far more than the state.
+fn snapshot_bytes(tables: &[TableUsage]) -> u64 {
+    tables.iter().filter(|table| ["state", "used_keys"].contains(&table.name)).map(|table| table.bytes).sum()
 }
 
 /// Some blocks, and their bytes with their batches.
@@ -217,6 +222,14 @@ mod tests {
         assert_eq!([(); 2].map(|()| begin(data).unwrap()), [Some(Height::new(1300)), None]);
         write_note(data, "").unwrap();
         assert_eq!(begin(data).unwrap(), None);
+    }
+
+    #[test]
+    fn the_used_keys_count_for_the_size_of_a_snapshot() {
+        let world = crate::sync::test_chain::World::new();
+        let mut tables = world.store.disk_usage().unwrap().tables;
+        tables.iter_mut().for_each(|table| table.bytes = 1);
+        assert_eq!(snapshot_bytes(&tables), 2);
     }
 
     #[test]
