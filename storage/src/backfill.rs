@@ -108,6 +108,7 @@ impl ChainStore {
             let origin: EncodedOrigin = (block.height, block.timestamp, List::new());
             writes.put::<Metadata>(&self.database, &metadata::ORIGIN, &codec::encode(&origin))?;
         }
+        self.database.lower_floor(0);
         let _no_ingestion = self.database.exclude_files();
         self.database.write(writes, Durability::Process).map(|()| Extension::Moved)
     }

@@ -2,6 +2,7 @@
 //!
 //! - the chain is copied first, then the batches, which are stored before a block lists them; nothing of the past goes in
 //!   between: so a copy has the batches of all its blocks, as far as this node had them;
+//! - no commit waits for a copy, which is like a store after a crash;
 //! - a copy is a data directory without a vote journal, and nothing here knows where that lies.
 
 pub(crate) mod record;
@@ -27,17 +28,15 @@ impl ChainStore {
     pub fn back_up(&self, batches: &BatchStore, directory: &Path) -> Result<Head, StorageError> {
         let _no_pruning = self.lock_past();
         create_directory(directory)?;
-        // Commits wait only for what is written from here on.
-        self.database.flush_all()?;
-        let head = {
-            let _no_commit = self.lock_writer();
-            self.database.copy_to(&directory.join(Instance::Chain.directory_name()))?;
-            self.head()
-        };
+        let chain = directory.join(Instance::Chain.directory_name());
+        // The copy gets the table files of one moment and the log of a later one. A run that is deleted in between would be in
+        // neither.
+        self.lock_writer().keeps_runs = true;
+        let copied = self.database.copy_to(&chain);
+        self.lock_writer().keeps_runs = false;
+        copied?;
         batches.copy_to(&directory.join(Instance::Batches.directory_name()))?;
-        self.database.merge_small_tables();
-        batches.merge_small_tables();
-        Ok(head)
+        verification::head_of(&chain, self.location.chain)
     }
 
     /// Whether a process has the chain of a data directory open.

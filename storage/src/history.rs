@@ -53,7 +53,7 @@ impl ChainStore {
         Ok((lost.0 > self.origin_height()?).then_some(lost))
     }
 
-    fn origin_height(&self) -> Result<Height, StorageError> {
+    pub(crate) fn origin_height(&self) -> Result<Height, StorageError> {
         Ok(self.origin()?.map_or(Height::ZERO, |origin| origin.height))
     }
 
@@ -205,6 +205,7 @@ impl ChainStore {
 
     /// Stores account histories of blocks at or below the origin.
     pub fn add_index_page(&self, page: &IndexPage) -> Result<(), StorageError> {
+        self.database.lower_floor(0);
         let mut writes = Writes::default();
         for (key, positions) in &page.entries {
             writes.put::<Histories>(&self.database, key, &positions.to_vec())?;

@@ -3,6 +3,7 @@
 //!
 //! - the new beginning is noted durably before anything goes, so nobody is shown a chain with holes, and what an interrupted
 //!   attempt left goes with the next one;
+//! - account histories are hidden at once, and compaction discards them;
 //! - the state stays whole, and so does what proves later epochs from the genesis on.
 
 use crate::batches::store::BatchStore;
@@ -18,9 +19,9 @@ use crate::tables::block_heights::BlockHeights;
 use crate::tables::blocks::Blocks;
 use crate::tables::epochs::Epochs;
 use crate::tables::finalizations::Finalizations;
-use crate::tables::histories::Histories;
 use crate::tables::receipts::Receipts;
 use crate::tables::roots::Roots;
+use crate::tables::runs::Runs;
 use crate::tables::transactions::Transactions;
 use rocksdb::Direction;
 use std::collections::BTreeSet;
@@ -71,52 +72,63 @@ impl ChainStore {
         }
         let Some(origin) = self.origin()?.filter(|origin| origin.timestamp < before) else { return Ok(None) };
         let mut deleting = Deleting { database: &self.database, writes: Writes::default(), count: 0 };
-        // While there are old blocks, there may be old histories: the blocks go last.
-        let is_left = self.first_block_above(Height::ZERO)?.is_some_and(|first| first < origin.height);
-        if is_left {
+        self.database.raise_floor(origin.height.get());
+        // The genesis block stays: it is every chain's.
+        let left = self.first_block_above(Height::ZERO)?.filter(|first| *first < origin.height);
+        // A run would bring its transaction ids back.
+        if left.is_some() && self.database.contains::<Runs>(&origin.height.saturating_sub(1))? {
             self.write_runs_to_tables()?;
-            deleting.histories(origin.height, &goes_on)?;
         }
         if !goes_on() {
-            deleting.flush()?;
             return Ok(None);
         }
-        let blocks = if is_left { self.forget_blocks(&mut deleting, origin.height, &goes_on)? } else { 0 };
+        let blocks = left.map_or(Ok(0), |first| self.forget_blocks(&mut deleting, (first, origin.height), &goes_on))?;
         deleting.flush()?;
         // What a later block lists is no older than this.
         let batches = batches.remove_before(origin.timestamp.saturating_sub(BATCH_WINDOW_MILLISECONDS))?;
         Ok((blocks > 0 || batches > 0).then_some(Pruned { height: origin.height, blocks, batches }))
     }
 
+    /// Merges the small table files of the chain and the batches, for as long as `goes_on` agrees. Call it every few minutes, and
+    /// not during [`Self::prune`]. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// The disk fails.
+    #[doc(hidden)]
+    pub fn merge_small_files(&self, batches: &BatchStore, goes_on: impl Fn() -> bool) -> Result<(), StorageError> {
+        self.database.merge_small_files(&goes_on)?;
+        batches.merge_small_files(&goes_on)
+    }
+
+    /// The heights at which the epochs end, from that of a stored block on.
+    fn epoch_ends(&self, from: Height) -> Result<impl Iterator<Item = Result<Height, StorageError>>, StorageError> {
+        let from = self.block(from)?.map(|block| Epochs::encode_key(&block.epoch));
+        let epochs = self.database.scan::<Epochs>(&KeyRange { from, ..KeyRange::default() }, Direction::Forward)?;
+        Ok(epochs.map(|epoch| Ok(epoch?.1.after)))
+    }
+
     /// The last block of an epoch above a height and before a time.
     fn last_end(&self, above: Height, before: Timestamp) -> Result<Option<Block>, StorageError> {
-        for entry in self.database.scan::<Epochs>(&KeyRange::default(), Direction::Reverse)? {
-            let (_, terms) = entry?;
-            if terms.after <= above {
-                break;
-            }
-            if let Some(end) = self.block(terms.after)?.filter(|end| end.timestamp < before) {
-                return Ok(Some(end));
+        let mut last = None;
+        for end in self.epoch_ends(above)? {
+            match Some(end?).filter(|end| *end > above).map(|end| self.block(end)).transpose()?.flatten() {
+                Some(block) if block.timestamp >= before => break,
+                block => last = block.or(last),
             }
         }
-        Ok(None)
+        Ok(last)
     }
 
     fn forget_blocks(
         &self,
         deleting: &mut Deleting<'_>,
-        below: Height,
+        (first, below): (Height, Height),
         goes_on: &impl Fn() -> bool,
     ) -> Result<u64, StorageError> {
-        let ends: Result<BTreeSet<Height>, StorageError> = self
-            .database
-            .scan::<Epochs>(&KeyRange::default(), Direction::Forward)?
-            .map(|epoch| Ok(epoch?.1.after))
-            .collect();
-        let ends = ends?;
-        // The genesis block stays: it is every chain's.
+        let ends = self.epoch_ends(first)?.take_while(|end| !end.as_ref().is_ok_and(|end| *end >= below));
+        let ends = ends.collect::<Result<BTreeSet<Height>, StorageError>>()?;
         let range = KeyRange {
-            from: Some(tables::encode_height(&Height::new(1))),
+            from: Some(tables::encode_height(&first)),
             to: Some(tables::encode_height(&below)),
             is_read_once: true,
         };
@@ -167,32 +179,5 @@ impl Deleting<'_> {
         self.count = 0;
         let _alone = self.database.exclude_files();
         self.database.write(std::mem::take(&mut self.writes), Durability::Process)
-    }
-
-    /// Of each account what lies below a height. What lies above is passed over, not read.
-    fn histories(&mut self, below: Height, goes_on: &impl Fn() -> bool) -> Result<(), StorageError> {
-        let mut from = None;
-        loop {
-            let range = KeyRange { from: from.take(), to: None, is_read_once: true };
-            for entry in self.database.scan_raw::<Histories>(&range, Direction::Forward)? {
-                let (key, _) = entry?;
-                let (account, height) = self.database.decode_key::<Histories>(&key)?;
-                if height >= below {
-                    from = Some(Histories::encode_key(&(account, Height::new(u64::MAX))));
-                    break;
-                }
-                self.delete::<Histories>(&(account, height))?;
-                // One account may have taken part in every block for years.
-                if self.count >= DELETED_AT_ONCE {
-                    self.flush()?;
-                    if !goes_on() {
-                        return Ok(());
-                    }
-                }
-            }
-            if from.is_none() || !goes_on() {
-                return Ok(());
-            }
-        }
     }
 }

@@ -4,11 +4,13 @@
 //! damaged is built again. Its entries are hints, which the reader checks against the transactions.
 //!
 //! The indexed blocks are one range. It grows upwards with the chain, downwards with a backfill, and shrinks with pruning.
+//! A kind of terms that a later release added has a gap at the lower end of that range, until it is filled.
 
 use crate::engine::database::{Database, Durability, Family, KeyRange, Writes, disk_error};
 use crate::engine::error::StorageError;
 use crate::engine::options::{Instance, Reads};
-use crate::engine::table::{Table, decode};
+use crate::engine::scale;
+use crate::engine::table::{Expiry, Table, decode};
 use rocksdb::Direction;
 use std::ops::Range;
 use std::path::Path;
@@ -26,15 +28,12 @@ const FILE_TERMS_MIN: usize = 20_000;
 /// Stepping over so many entries costs about as much as a seek.
 const SKIPS_MAX: usize = 16;
 
-/// How many entries one step of pruning reads.
-const PRUNING_READS_MAX: usize = 20_000;
-
 /// The key of the last block that was indexed.
 const LAST: u8 = 0;
 /// The key of the first block that was indexed. Its digest is zero.
 const FIRST: u8 = 1;
-/// The key of the height below which the last finished pruning left no entry. Its digest is zero.
-const PRUNED: u8 = 2;
+/// The key of the first later kind's gap, which those of the others follow. Key 2 belongs to earlier releases.
+const GAPS: u8 = 3;
 
 /// The positions of the transactions of one block that have a term.
 struct Terms;
@@ -43,6 +42,7 @@ impl Table for Terms {
     const NAME: &'static str = "terms";
     const READS: Reads = Reads::Ranges;
     const IS_INDEX: bool = true;
+    const EXPIRY: Expiry = Expiry::Always(crate::tables::ends_with_height_below);
     type Key = (Term, Height);
     type Value = Vec<u32>;
 
@@ -132,16 +132,48 @@ impl SearchIndex {
     /// # Errors
     /// The disk fails.
     pub fn add(&self, height: Height, block: Digest, terms: Vec<(Term, u32)>) -> Result<(), StorageError> {
-        self.add_blocks(height, block, at_height(height, terms))
+        self.add_blocks(height, block, at_height(height, terms), &[])
     }
 
-    /// Adds the blocks up to `last`: each term with the height and position of a transaction. Internal to Syndic's crates.
+    /// Adds the blocks up to `last`: each term with the height and position of a transaction. They have every later kind of terms,
+    /// and `gaps` has the [end of the gap](Self::gap_end) of each. Internal to Syndic's crates.
     ///
     /// # Errors
     /// The disk fails.
     #[doc(hidden)]
-    pub fn add_blocks(&self, last: Height, block: Digest, terms: Vec<(Term, Height, u32)>) -> Result<(), StorageError> {
-        self.write(LAST, (last, block), terms)
+    pub fn add_blocks(
+        &self,
+        last: Height,
+        block: Digest,
+        terms: Vec<(Term, Height, u32)>,
+        gaps: &[Height],
+    ) -> Result<(), StorageError> {
+        let gaps = (GAPS..).zip(gaps).map(|(key, end)| (key, (*end, block)));
+        self.write(gaps.chain([(LAST, (last, block))]), terms)
+    }
+
+    /// The height below which the indexed blocks may lack a later kind of terms, which are numbered from zero. A gap is recorded
+    /// with the last block, so that it counts only while no release without that kind has added blocks. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// The disk fails.
+    #[doc(hidden)]
+    pub fn gap_end(&self, kind: u8) -> Result<Height, StorageError> {
+        let Some((last, block)) = self.indexed()? else { return Ok(Height::ZERO) };
+        let gap = self.database.get::<Indexed>(&GAPS.saturating_add(kind))?.filter(|(_, own)| *own == block);
+        Ok(gap.map_or(last.saturating_add(1), |(end, _)| end))
+    }
+
+    /// Adds the terms of a later kind to the blocks from `end` on. For a term that older kinds share, `terms` must have all
+    /// positions in the block. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// The disk fails.
+    #[doc(hidden)]
+    pub fn fill_gap(&self, kind: u8, end: Height, terms: Vec<(Term, Height, u32)>) -> Result<(), StorageError> {
+        // Older blocks will be indexed with all kinds.
+        let end = if self.first()?.is_some_and(|first| end <= first) { Height::ZERO } else { end };
+        self.write(self.indexed()?.map(|(_, block)| (GAPS.saturating_add(kind), (end, block))), terms)
     }
 
     /// The first damage that a read has met since the store was opened. Internal to Syndic's crates.
@@ -181,58 +213,32 @@ impl SearchIndex {
     /// The disk fails.
     #[doc(hidden)]
     pub fn begin_at(&self, height: Height, terms: Vec<(Term, u32)>) -> Result<(), StorageError> {
-        self.write(FIRST, (height, Digest::ZERO), at_height(height, terms))
+        self.database.lower_floor(height.get());
+        self.write([(FIRST, (height, Digest::ZERO))], at_height(height, terms))
     }
 
-    /// The lowest height that may still have entries. Internal to Syndic's crates.
+    /// Gives up the blocks below a height. Compaction then discards their entries. Internal to Syndic's crates.
     ///
     /// # Errors
     /// The disk fails.
     #[doc(hidden)]
-    pub fn oldest(&self) -> Result<Height, StorageError> {
-        let pruned = self.database.get::<Indexed>(&PRUNED)?.map_or(Height::new(1), |(height, _)| height);
-        Ok(self.first()?.map_or(pruned, |first| first.min(pruned)))
-    }
-
-    /// One step of deleting the entries below a height. Begin without a key, and repeat with the returned one until there is
-    /// none. Blocks may be added between two steps, but not during one. Internal to Syndic's crates.
-    ///
-    /// # Errors
-    /// The disk fails.
-    #[doc(hidden)]
-    pub fn prune(&self, below: Height, from: Option<(Term, Height)>) -> Result<Option<(Term, Height)>, StorageError> {
-        if from.is_none() && self.first()?.is_some_and(|first| first < below) {
+    pub fn prune(&self, below: Height) -> Result<(), StorageError> {
+        if self.database.floor() >= below.get() {
+            return Ok(());
+        }
+        if self.first()?.is_some_and(|first| first < below) {
             self.begin_at(below, Vec::new())?;
         }
-        // Blocks that were backfilled and indexed since the first step stay.
-        let below = self.first()?.map_or(below, |first| first.min(below));
-        let range = KeyRange { from: from.as_ref().map(Terms::encode_key), to: None, is_read_once: true };
-        let (mut writes, mut next) = (Writes::default(), None);
-        for (read, entry) in self.database.scan_raw::<Terms>(&range, Direction::Forward)?.enumerate() {
-            let (key, _) = entry?;
-            let key = self.database.decode_key::<Terms>(&key)?;
-            if read >= PRUNING_READS_MAX {
-                next = Some(key);
-                break;
-            }
-            if key.1 < below {
-                writes.delete::<Terms>(&self.database, &key)?;
-            }
-        }
-        if next.is_none() {
-            writes.put::<Indexed>(&self.database, &PRUNED, &(below, Digest::ZERO))?;
-        }
-        self.database.write(writes, Durability::Process)?;
-        Ok(next)
+        self.database.sync().map(|()| self.database.raise_floor(below.get()))
     }
 
-    /// Writes the terms of some blocks, and then the new bound. After a crash between the two, the blocks are indexed again.
+    /// Writes the terms of some blocks, and then the new bounds. After a crash between the two, the blocks are indexed again.
     fn write(
         &self,
-        bound: u8,
-        (height, block): (Height, Digest),
+        bounds: impl IntoIterator<Item = (u8, (Height, Digest))>,
         mut terms: Vec<(Term, Height, u32)>,
     ) -> Result<(), StorageError> {
+        self.database.lower_floor(terms.iter().map(|(_, height, _)| height.get()).min().unwrap_or(u64::MAX));
         terms.sort_unstable();
         terms.dedup();
         let entries = terms.chunk_by(|one, next| (one.0, one.1) == (next.0, next.1)).filter_map(|same| {
@@ -240,17 +246,20 @@ impl SearchIndex {
             Some(((term, height), positions.collect::<Vec<u32>>()))
         });
         let mut writes = Writes::default();
-        if terms.len() >= FILE_TERMS_MIN {
+        if terms.len() as u64 >= scale::buffer(FILE_TERMS_MIN as u64) {
             let encoded: Vec<_> =
                 entries.map(|(key, positions)| (Terms::encode_key(&key), Terms::encode_value(&positions))).collect();
             let changes: Vec<_> = encoded.iter().map(|(key, value)| (key.as_slice(), Some(value.as_slice()))).collect();
             self.database.add_file::<Terms>(&changes)?;
+            self.database.fit_caches();
         } else {
             for (key, positions) in entries {
                 writes.put::<Terms>(&self.database, &key, &positions)?;
             }
         }
-        writes.put::<Indexed>(&self.database, &bound, &(height, block))?;
+        for (key, bound) in bounds {
+            writes.put::<Indexed>(&self.database, &key, &bound)?;
+        }
         self.database.write(writes, Durability::Process)
     }
 
@@ -324,7 +333,7 @@ mod tests {
         let few = [([1; 12], height(256), 1), ([1; 12], height(2), 9), ([1; 12], height(2), 4)];
         let index = open();
         index.add(height(1), Digest::ZERO, vec![([1; 12], 0)]).unwrap();
-        index.add_blocks(height(301), Digest::ZERO, many.chain(few).collect()).unwrap();
+        index.add_blocks(height(301), Digest::ZERO, many.chain(few).collect(), &[]).unwrap();
         assert_eq!(index.indexed().unwrap(), Some((height(301), Digest::ZERO)));
         index.add(height(302), Digest::ZERO, vec![([1; 12], 5)]).unwrap();
         drop(index);
@@ -352,27 +361,36 @@ mod tests {
     }
 
     #[test]
-    fn pruning_deletes_old_entries_in_steps_and_spares_blocks_that_were_backfilled_meanwhile() {
+    fn compaction_discards_pruned_entries_and_spares_blocks_that_were_backfilled_since() {
         let (directory, height) = (tempfile::tempdir().unwrap(), Height::new);
         let index = SearchIndex::open(directory.path(), ChainId(Digest::from_bytes([1; 32]))).unwrap();
-        let (early, late) = ([0; 12], [255; 12]);
-        let filler = (1..=PRUNING_READS_MAX as u64).map(|number| {
-            let mut term = [1; 12];
-            term[4..].copy_from_slice(&number.to_be_bytes());
-            (term, 0)
-        });
-        index.begin_at(height(1), filler.collect()).unwrap();
-        for at in 1..=3 {
-            index.add(height(at), Digest::ZERO, vec![(early, 0), (late, 0)]).unwrap();
-        }
-        let heights = |term: Term| -> Vec<u64> {
-            index.find(term, height(0)..height(9), false, 9).unwrap().into_iter().map(|(at, _)| at.get()).collect()
+        index.begin_at(height(1), Vec::new()).unwrap();
+        (1..=4).for_each(|at| index.add(height(at), Digest::ZERO, vec![([1; 12], 0)]).unwrap());
+        let compacted = || -> Vec<u64> {
+            index.database.rewrite_all();
+            index.find([1; 12], height(0)..height(9), false, 9).unwrap().into_iter().map(|(at, _)| at.get()).collect()
         };
-        let next = index.prune(height(3), None).unwrap();
-        assert_eq!((heights(early), heights(late)), (vec![3], vec![1, 2, 3]));
-        assert_eq!((index.first().unwrap(), index.oldest().unwrap()), (Some(height(3)), height(1)));
-        index.begin_at(height(2), vec![(early, 0), (late, 0)]).unwrap();
-        assert_eq!(index.prune(height(3), next).unwrap(), None);
-        assert_eq!((heights(early), heights(late), index.oldest().unwrap()), (vec![2, 3], vec![2, 3], height(2)));
+        assert_eq!(compacted(), [1, 2, 3, 4]);
+        index.prune(height(3)).unwrap();
+        assert_eq!((index.first().unwrap(), compacted()), (Some(height(3)), vec![3, 4]));
+        index.begin_at(height(2), vec![([1; 12], 0)]).unwrap();
+        assert_eq!(compacted(), [2, 3, 4]);
+    }
+
+    #[test]
+    fn a_later_kind_has_a_gap_wherever_a_release_without_it_has_indexed() {
+        let (directory, height) = (tempfile::tempdir().unwrap(), Height::new);
+        let index = SearchIndex::open(directory.path(), ChainId(Digest::from_bytes([1; 32]))).unwrap();
+        let add = |at: u8, gaps: &[Height]| {
+            index.add_blocks(height(at.into()), Digest::from_bytes([at; 32]), Vec::new(), gaps).unwrap();
+            [0, 1].map(|kind| index.gap_end(kind).unwrap().get())
+        };
+        index.begin_at(height(2), Vec::new()).unwrap();
+        assert_eq!((add(5, &[]), add(7, &[height(6)])), ([6, 6], [6, 8]));
+        for (end, left) in [(3, 3), (2, 0)] {
+            index.fill_gap(0, height(end), Vec::new()).unwrap();
+            assert_eq!(index.gap_end(0).unwrap(), height(left));
+        }
+        assert_eq!((add(8, &[Height::ZERO]), add(9, &[])), ([0, 9], [10, 10]));
     }
 }

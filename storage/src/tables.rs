@@ -35,3 +35,8 @@ pub(crate) fn decode_height(bytes: &[u8]) -> Option<Height> {
 pub(crate) fn decode_number(bytes: &[u8]) -> Option<u64> {
     bytes.try_into().ok().map(u64::from_be_bytes)
 }
+
+/// Whether a key ends with a height below a floor.
+pub(crate) fn ends_with_height_below(key: &[u8], _value: &[u8], floor: u64) -> bool {
+    key.last_chunk().is_some_and(|height| u64::from_be_bytes(*height) < floor)
+}

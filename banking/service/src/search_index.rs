@@ -1,5 +1,7 @@
 //! Keeping the search index up to date. The first search or duplicate check builds it, so a node that nobody asks has none. From then
 //! on a task indexes new and backfilled blocks, and prunes the index with the history; a request indexes what the task has not yet.
+//!
+//! An upgrade keeps the index. New terms are a [`LaterKind`], which only the searches that need it wait for.
 
 use crate::Service;
 use crate::access::caller::Scope;
@@ -23,6 +25,7 @@ use std::ops::Range;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::Duration;
 use syndic_api_schema::bank::suspense_account;
+use syndic_api_schema::booking::BookingsQuery;
 use syndic_api_schema::duplicates::decisions::second_key;
 use syndic_api_schema::gateway::GatewayInfo;
 use syndic_api_schema::payment_record::Conversion;
@@ -34,23 +37,39 @@ use syndic_types::account::AccountId;
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Height;
-use syndic_types::payment_record::Leg;
+use syndic_types::payment_record::{Leg, Payment};
 use syndic_types::receipt::Outcome;
 use tokio::time::Instant;
 
 /// For how long one request indexes before it asks to be repeated.
 const INDEXING_MAX: Duration = Duration::from_secs(3);
+/// For how long the task fills a gap at a time. Every duplicate check may have to wait for that.
+const GAP_STEP_MAX: Duration = Duration::from_millis(100);
 /// The terms of several blocks are written together, once there are so many.
 const STEP_TERMS: usize = 150_000;
 /// How often new blocks are indexed.
 const INDEXING_INTERVAL: Duration = Duration::from_secs(2);
-/// How often the index is compared with the history, and the pause between two steps of pruning.
-const PRUNING_INTERVAL: Duration = Duration::from_secs(60);
-const PRUNING_PAUSE: Duration = Duration::from_millis(10);
-/// Pruning reads the whole index, so it waits until the pruned blocks exceed a sixteenth of those that are kept.
-const PRUNING_DIVISOR: u64 = 16;
-/// Raised whenever a transaction gets other terms, so that an index with the former ones is built again.
-const TERMS_VERSION: u8 = 10;
+/// The pause between two steps of indexing, and after a failure.
+const STEP_PAUSE: Duration = Duration::from_millis(10);
+const FAILURE_PAUSE: Duration = Duration::from_secs(60);
+/// The version of the terms that every index has. Raising it makes every node build its index again: add a [`LaterKind`] instead.
+const TERMS_VERSION: u8 = 9;
+
+/// The terms that the index of an earlier release lacks. Their numbers are stored.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum LaterKind {
+    /// The numbers that cashiers typed, as end-to-end ids.
+    TypedNumbers = 0,
+}
+
+impl LaterKind {
+    const ALL: [Self; 1] = [Self::TypedNumbers];
+
+    /// The kind that a search needs beside the original ones.
+    pub(crate) fn of_query(query: &BookingsQuery) -> Option<Self> {
+        query.end_to_end_id.as_ref().map(|_| Self::TypedNumbers)
+    }
+}
 
 /// The index, once it is open.
 #[derive(Default)]
@@ -150,21 +169,23 @@ fn unavailable(error: StorageError) -> Failure {
     .with_hint("use another node, or list an account's bookings without a search filter; this node's log has the cause")
 }
 
+fn is_being_built(left: u64) -> Failure {
+    Failure::new(ProblemKind::NotReady, format!("the search index is being built: {left} blocks are left"))
+        .with_hint("repeat the request, which continues the work")
+        .with_instance(syndic_api_schema::problem::SEARCH_INDEX)
+}
+
 /// Extends the index with the chain and prunes it with the history, for as long as the API exists.
 pub async fn maintain(service: Weak<Service>) {
     let mut pause = INDEXING_INTERVAL;
-    let mut pruned = Instant::now();
     loop {
         tokio::time::sleep(pause).await;
         let Some(service) = service.upgrade() else { return };
-        let prunes = pruned.elapsed() >= PRUNING_INTERVAL;
-        pruned = if prunes { Instant::now() } else { pruned };
-        let step = move || if prunes { service.prune_index().map(|()| 0) } else { service.update_index() };
-        pause = match tokio::task::spawn_blocking(step).await {
-            Ok(Ok(1..)) => PRUNING_PAUSE,
+        pause = match tokio::task::spawn_blocking(move || service.update_index()).await {
+            Ok(Ok(1..)) => STEP_PAUSE,
             Ok(Err(failure)) => {
                 tracing::warn!("cannot maintain the search index: {}", failure.0.detail);
-                PRUNING_INTERVAL
+                FAILURE_PAUSE
             }
             _ => INDEXING_INTERVAL,
         };
@@ -194,19 +215,28 @@ impl Service {
 
     /// The index with all of these blocks that the node has.
     pub fn indexed(&self, heights: &Range<Height>) -> Result<Arc<SearchIndex>, Failure> {
+        self.indexed_with(None, heights)
+    }
+
+    /// The same with a later kind of terms.
+    pub(crate) fn indexed_with(
+        &self,
+        kind: Option<LaterKind>,
+        heights: &Range<Height>,
+    ) -> Result<Arc<SearchIndex>, Failure> {
         self.indexed_store()?;
-        let (index, left) = self.with_index(|index| Ok((Arc::clone(index), self.extend_index(index, heights)?)))?;
-        if left > 0 {
-            let detail = format!("the search index is being built: {left} blocks are left");
-            return Err(Failure::new(ProblemKind::NotReady, detail)
-                .with_hint("repeat the request, which continues the work")
-                .with_instance(syndic_api_schema::problem::SEARCH_INDEX));
-        }
-        Ok(index)
+        let (index, left) = self.with_index(|index| {
+            let left = match (self.extend_index(index, heights)?, kind) {
+                (0, Some(kind)) => self.fill_gap(index, kind, heights.start, INDEXING_MAX)?,
+                (left, _) => left,
+            };
+            Ok((Arc::clone(index), left))
+        })?;
+        if left > 0 { Err(is_being_built(left)) } else { Ok(index) }
     }
 
     /// One step of indexing in the background, if the node has an index. Returns how many blocks are left.
-    fn update_index(&self) -> Result<u64, Failure> {
+    pub fn update_index(&self) -> Result<u64, Failure> {
         let shared = &self.shared;
         if shared.board.is_resting()
             || *shared.stopping.borrow()
@@ -215,11 +245,22 @@ impl Service {
         {
             return Ok(0);
         }
-        let kept = self.heights_kept()?;
-        // The newest blocks come first, because every duplicate check needs them.
-        self.with_index(|index| match self.extend_index(index, &(kept.end..kept.end))? {
-            0 => self.extend_index(index, &kept),
-            left => Ok(left),
+        self.with_index(|index| {
+            let kept = self.heights_kept()?;
+            if kept.start.get() > 1 {
+                index.prune(kept.start).map_err(unavailable)?;
+            }
+            // The newest blocks come first, because every duplicate check needs them.
+            let mut left = self.extend_index(index, &(kept.end..kept.end))?;
+            if left == 0 {
+                left = self.extend_index(index, &kept)?;
+            }
+            for kind in LaterKind::ALL {
+                if left == 0 {
+                    left = self.fill_gap(index, kind, kept.start, GAP_STEP_MAX)?;
+                }
+            }
+            Ok(left)
         })
     }
 
@@ -231,6 +272,7 @@ impl Service {
         let start = wanted.start.max(kept.start).min(kept.end.saturating_sub(1).max(kept.start));
         let mut first = start;
         let mut next = start;
+        let mut gaps = LaterKind::ALL.map(|_| Height::ZERO);
         // After a restore or a disaster recovery the chain may be another than the one that was indexed.
         if let Some((last, digest)) = index.indexed()?
             && last.saturating_add(1) >= kept.start
@@ -238,6 +280,9 @@ impl Service {
         {
             next = last.saturating_add(1);
             first = index.first()?.unwrap_or(next);
+            for (gap, kind) in gaps.iter_mut().zip(LaterKind::ALL) {
+                *gap = index.gap_end(kind as u8)?;
+            }
         } else if index.first()? != Some(first) {
             index.begin_at(first, Vec::new()).map_err(unavailable)?;
         }
@@ -254,7 +299,7 @@ impl Service {
             is_done = next >= wanted.end || started.elapsed() >= INDEXING_MAX;
             if is_done || terms.len() >= STEP_TERMS {
                 let mark = mark_of(reader.block(height)?.digest);
-                index.add_blocks(height, mark, std::mem::take(&mut terms)).map_err(unavailable)?;
+                index.add_blocks(height, mark, std::mem::take(&mut terms), &gaps).map_err(unavailable)?;
             }
         }
         while first > start && started.elapsed() < INDEXING_MAX {
@@ -262,6 +307,54 @@ impl Service {
             index.begin_at(first, self.block_terms(&mut reader, first, gateway.as_ref())?).map_err(unavailable)?;
         }
         Ok(wanted.end.since(next).saturating_add(first.since(start)))
+    }
+
+    /// Adds a later kind of terms to the indexed blocks from a height on, newest first and for a limited time. Returns how many
+    /// are left.
+    fn fill_gap(&self, index: &SearchIndex, kind: LaterKind, from: Height, limit: Duration) -> Result<u64, Failure> {
+        let kept = self.heights_kept()?;
+        let from = from.max(kept.start).max(index.first()?.unwrap_or(kept.end));
+        let mut end = index.gap_end(kind as u8)?.min(kept.end);
+        if end <= from {
+            return Ok(0);
+        }
+        let (started, gateway, mut reader) = (Instant::now(), other_banks(self)?, BookingReader::new(self));
+        let mut terms = Vec::new();
+        while end > from && terms.len() < STEP_TERMS && started.elapsed() < limit {
+            end = end.saturating_sub(1);
+            let new = self.later_terms(&mut reader, end, kind)?;
+            if !new.is_empty() {
+                let all = self.block_terms(&mut reader, end, gateway.as_ref())?.into_iter();
+                terms.extend(all.filter(|(term, _)| new.contains(term)).map(|(term, position)| (term, end, position)));
+            }
+        }
+        index.fill_gap(kind as u8, end, terms).map_err(unavailable)?;
+        Ok(end.since(from))
+    }
+
+    /// A block's terms of a later kind. [`Self::block_terms`] has them too.
+    fn later_terms(
+        &self,
+        reader: &mut BookingReader<'_>,
+        height: Height,
+        LaterKind::TypedNumbers: LaterKind,
+    ) -> Result<BTreeSet<Term>, Failure> {
+        let mut terms = BTreeSet::new();
+        for position in (0..u32::MAX).take(reader.block(height)?.receipts.len()) {
+            let read = |posted: &Posted<'_>| -> Result<(), Failure> {
+                for Payment { references, .. } in posted.payments().into_iter().flatten() {
+                    let typed = typed_number(references.end_to_end_id.as_deref(), references.remittance.as_deref());
+                    terms.extend(typed.map(id_term));
+                }
+                for refused in self.refused_payments(posted, position, &Scope::All)? {
+                    let typed = typed_number(refused.end_to_end_id.as_deref(), refused.remittance.as_deref());
+                    terms.extend(typed.map(refused_id_term));
+                }
+                Ok(())
+            };
+            reader.any_at((height, position), read)?.transpose()?;
+        }
+        Ok(terms)
     }
 
     /// Each term of a block, with the position of a transaction that has it.
@@ -283,26 +376,5 @@ impl Service {
             }
         }
         Ok(terms)
-    }
-
-    /// Deletes the entries of pruned blocks, if there are enough of them. Searches run between its steps.
-    pub fn prune_index(&self) -> Result<(), Failure> {
-        let kept = self.heights_kept()?;
-        if kept.start.get() <= 1 || self.shared.board.is_resting() || !SearchIndex::exists(&self.shared.data) {
-            return Ok(());
-        }
-        let oldest = self.with_index(|index| Ok(index.oldest()?))?;
-        if kept.start.since(oldest) <= kept.end.since(kept.start) / PRUNING_DIVISOR {
-            return Ok(());
-        }
-        let mut from = None;
-        loop {
-            from = self.with_index(|index| index.prune(kept.start, from).map_err(unavailable))?;
-            if from.is_none() || *self.shared.stopping.borrow() {
-                return Ok(());
-            }
-            // The lock is not fair: without a pause a waiting search might never get it.
-            std::thread::sleep(PRUNING_PAUSE);
-        }
     }
 }

@@ -1,4 +1,5 @@
-//! What a node does not have to keep goes, now and then: blocks, receipts and batches older than `keep`.
+//! What a node does not have to keep goes, now and then: blocks, receipts and batches older than `keep`. Small table files are
+//! merged at the same times.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -26,11 +27,8 @@ pub(crate) fn warning(config: &Config, parameters: &Parameters) -> Option<&'stat
     }
 }
 
-/// Forgets until the node ends. `keep` is in seconds; zero keeps everything.
+/// Prunes and merges until the node ends. `keep` is in seconds; zero keeps everything.
 pub(crate) async fn prune(shared: Arc<NodeContext>, stopper: Supervisor, keep: u64) {
-    if keep == 0 {
-        return;
-    }
     let mut stopping = shared.stopping.clone();
     let mut tick = tokio::time::interval(LOOK_EVERY);
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -43,7 +41,8 @@ pub(crate) async fn prune(shared: Arc<NodeContext>, stopper: Supervisor, keep: u
         let pruned = tokio::task::spawn_blocking(move || {
             let goes_on = || !*stops.borrow() && !pruning.board.is_resting();
             let keep = keep.saturating_mul(1000);
-            if goes_on() { pruning.store.prune(&pruning.batches, keep, goes_on) } else { Ok(None) }
+            pruning.store.merge_small_files(&pruning.batches, goes_on)?;
+            if keep > 0 && goes_on() { pruning.store.prune(&pruning.batches, keep, goes_on) } else { Ok(None) }
         });
         match pruned.await {
             Ok(Ok(Some(pruned))) => tracing::info!(

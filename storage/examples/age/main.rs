@@ -54,3 +54,16 @@ fn main() -> std::process::ExitCode {
     print!("{}", table(ages, &run(Size { divisor, buffer_divisor }, ages)));
     std::process::ExitCode::SUCCESS
 }
+
+/// Only counts, because times depend on the machine.
+#[test]
+fn with_thirty_times_the_history_the_counts_stay_flat() {
+    let ages = [10, 300];
+    let figures = run(Size { divisor: 1_000_000, buffer_divisor: 256 }, &ages);
+    let ([young, old], table) = (figures.first_chunk().unwrap(), table(&ages, &figures));
+    assert!(old.written_bytes <= 2.5 * young.written_bytes, "{table}");
+    // Merged files have at least 64 MiB, before the division.
+    assert!(old.files.iter().sum::<f64>() <= 100.0 + old.stored_bytes / f64::from((64 << 20) / 256), "{table}");
+    assert!(old.transaction_reads.max(old.history_reads) <= 12.0, "{table}");
+    assert!(old.pruning_bytes <= 10_000.0, "{table}");
+}

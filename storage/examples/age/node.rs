@@ -24,6 +24,8 @@ const BLOCK_PAYMENTS: u64 = 10_000;
 const BATCH_PAYMENTS_MAX: u64 = 800;
 /// The search index is written after so many blocks.
 const INDEXED_AT_ONCE: u64 = 4;
+/// Small files are merged after so many blocks: ten minutes of them.
+const MERGING_BLOCKS: u64 = 120;
 
 /// By how much everything is smaller than in production.
 #[derive(Clone, Copy)]
@@ -166,10 +168,13 @@ impl Node {
             let places = (height + 1 - INDEXED_AT_ONCE..=height)
                 .flat_map(|at| numbers(at).zip(0..).map(move |(number, place)| (number, Height::new(at), place)));
             let terms = places.flat_map(|(number, at, place)| self.terms(number).map(|term| (term, at, place)));
-            self.search.add_blocks(Height::new(height), executed.block.digest(), terms.collect()).unwrap();
+            self.search.add_blocks(Height::new(height), executed.block.digest(), terms.collect(), &[]).unwrap();
         }
         if height.is_multiple_of(self.size.daily_blocks()) {
             self.end_epoch(height);
+        }
+        if height.is_multiple_of(MERGING_BLOCKS) {
+            self.chain.merge_small_files(&self.batches, || true).unwrap();
         }
     }
 
@@ -195,9 +200,6 @@ impl Node {
         let keep = self.chain.head().timestamp.since(begins) - DAY - DAY / 2;
         let pruned = self.chain.prune(&self.batches, keep, || true).unwrap().unwrap();
         assert!(pruned.blocks <= self.size.daily_blocks());
-        let mut from = None;
-        while let Some(next) = self.search.prune(pruned.height, from).unwrap() {
-            from = Some(next);
-        }
+        self.search.prune(pruned.height).unwrap();
     }
 }

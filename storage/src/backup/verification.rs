@@ -92,6 +92,12 @@ fn lost_batches(
     Ok(None)
 }
 
+/// The last block of a copy of the chain.
+pub(super) fn head_of(path: &Path, chain: ChainId) -> Result<Head, StorageError> {
+    let database = Database::open_read_only(path, Instance::Chain, &TABLES, chain)?;
+    last_block(&database.ok_or_else(|| StorageError::defect("the copy of the chain is empty"))?)
+}
+
 /// The block that the head record names.
 fn last_block(database: &Database) -> Result<Head, StorageError> {
     let record = database.get::<Metadata>(&metadata::HEAD)?;

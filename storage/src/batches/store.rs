@@ -240,9 +240,9 @@ impl BatchStore {
         self.remove(Some(from), None, |_| true)
     }
 
-    /// See [`Database::merge_small_tables`].
-    pub(crate) fn merge_small_tables(&self) {
-        self.database.merge_small_tables();
+    /// See [`Database::merge_small_files`].
+    pub(crate) fn merge_small_files(&self, goes_on: &impl Fn() -> bool) -> Result<(), StorageError> {
+        self.database.merge_small_files(goes_on)
     }
 
     /// See [`Database::copy_to`].

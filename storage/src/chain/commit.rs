@@ -93,7 +93,7 @@ impl ChainStore {
             published.runs.bytes() / 2 >= self.runs_bytes || published.state.is_full()
         };
         let in_tables = writer.in_tables(is_full)?;
-        if let Some(after) = in_tables.and_then(Height::next) {
+        if let Some(after) = in_tables.and_then(Height::next).filter(|_| !writer.keeps_runs) {
             writes.delete_range::<Runs>(&self.database, &[], &Runs::encode_key(&after))?;
         }
         self.database.write(writes, Durability::Process)?;

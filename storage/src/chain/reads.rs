@@ -2,7 +2,9 @@
 //!
 //! - what a block left is readable once the block is committed, and not before;
 //! - a finalization is that of the block at its height; ranges of blocks end with one, or with the attested last block of an
-//!   epoch, so that whoever receives them can check them.
+//!   epoch, so that whoever receives them can check them;
+//! - histories leave out the entries of pruned blocks, which compaction has not discarded yet. After a backfill, the block at the
+//!   origin is one of those.
 
 use crate::chain::lean;
 use crate::chain::store::{ChainStore, Head};
@@ -240,6 +242,11 @@ impl ChainStore {
     ) -> Result<Vec<(Height, u32)>, StorageError> {
         self.check_histories()?;
         let mut range = KeyRange::prefix(&codec::encode(account));
+        let first = self.origin_height()?;
+        if before.is_some_and(|before| before <= first) {
+            return Ok(Vec::new());
+        }
+        range.from = Some(Histories::encode_key(&(*account, first)));
         if let Some(before) = before {
             range.to = Some(Histories::encode_key(&(*account, before)));
         }
@@ -255,6 +262,9 @@ impl ChainStore {
             }
             let (key, value) = entry?;
             let (_, height) = self.database.decode_key::<Histories>(&key)?;
+            if height == first && !self.has_receipts(first)? {
+                break;
+            }
             let positions = self.database.decode::<Histories>(&value)?;
             found.extend(positions.into_iter().rev().map(|position| (height, position)));
         }
@@ -273,13 +283,17 @@ impl ChainStore {
     ) -> Result<Vec<(Height, u32)>, StorageError> {
         self.check_histories()?;
         let mut range = KeyRange::prefix(&codec::encode(account));
-        range.from = Some(Histories::encode_key(&(*account, from)));
+        let first = self.origin_height()?;
+        range.from = Some(Histories::encode_key(&(*account, from.max(first))));
         let runs = self.read_published().runs.clone();
         let mut found = Vec::new();
         for entry in runs.over::<Histories, _>(&range, self.database.scan_raw::<Histories>(&range, Direction::Forward)?)
         {
             let (key, value) = entry?;
             let (_, height) = self.database.decode_key::<Histories>(&key)?;
+            if height == first && !self.has_receipts(first)? {
+                continue;
+            }
             found.extend(self.database.decode::<Histories>(&value)?.into_iter().map(|position| (height, position)));
             if found.len() >= limit {
                 break;

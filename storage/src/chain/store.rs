@@ -136,6 +136,8 @@ impl Published {
 #[derive(Default)]
 pub(crate) struct Writer {
     pub(crate) is_closed: bool,
+    /// Whether runs stay on the disk although the tables have them. They then go together with the next ones.
+    pub(crate) keeps_runs: bool,
     /// The thread that makes table files of runs, if it has not been joined.
     pub(crate) tables: Option<TablesThread>,
 }

@@ -5,8 +5,10 @@
 //!   on with a log that failed. Reading goes on;
 //! - this file, `options.rs`, `lost_table.rs` and the snapshot in `state_view.rs` are the only ones that name the library.
 
+mod floor;
 mod generations;
 mod lean;
+mod merging;
 mod opening;
 #[cfg(test)]
 mod tests;
@@ -14,16 +16,16 @@ mod tests;
 pub(crate) use crate::engine::directory::{check_unlocked, create_directory, files, is_new, is_write_ahead_log};
 use crate::engine::error::{CURE_RESYNC, StorageError, one_line};
 use crate::engine::metadata::{self, Metadata};
-use crate::engine::options::{Caches, Instance, Reads};
+use crate::engine::options::{Caches, Instance, Reads, WITHOUT_AGEING};
 use crate::engine::sorted_run::Change;
-use crate::engine::table::{DiskUsage, IsBelow, Table, TableUsage};
+use crate::engine::table::{DiskUsage, Expiry, Table, TableUsage};
 use crate::engine::table_file;
 use crate::engine::wal_check::LogsEnd;
 pub(crate) use generations::Generation;
 use rocksdb::checkpoint::Checkpoint;
 use rocksdb::{
-    BottommostLevelCompaction, BoundColumnFamily, CompactOptions, DBPinnableSlice, DBWithThreadMode, Direction,
-    ErrorKind, IngestExternalFileOptions, IteratorMode, MultiThreaded, ReadOptions, WriteBatch, WriteOptions,
+    BoundColumnFamily, DBPinnableSlice, DBWithThreadMode, Direction, ErrorKind, IngestExternalFileOptions,
+    IteratorMode, MultiThreaded, ReadOptions, WriteBatch, WriteOptions,
 };
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicUsize;
@@ -42,17 +44,22 @@ pub(crate) struct Family {
     pub(crate) name: &'static str,
     pub(crate) reads: Reads,
     pub(crate) is_index: bool,
-    pub(crate) is_below: Option<IsBelow>,
+    pub(crate) expiry: Expiry,
 }
 
 impl Family {
     pub(crate) const fn of<T: Table>() -> Self {
-        Self { name: T::NAME, reads: T::READS, is_index: T::IS_INDEX, is_below: T::IS_BELOW }
+        Self { name: T::NAME, reads: T::READS, is_index: T::IS_INDEX, expiry: T::EXPIRY }
     }
 
     /// A family that is no [`Table`].
     const fn plain(name: &'static str, reads: Reads) -> Self {
-        Self { name, reads, is_index: false, is_below: None }
+        Self { name, reads, is_index: false, expiry: Expiry::Never }
+    }
+
+    /// See [`WITHOUT_AGEING`]. The other families are small, or their old files never have newer ones above them.
+    pub(crate) const fn keeps_old_files(self) -> bool {
+        self.is_index || matches!(self.reads, Reads::Misses | Reads::ManyMisses)
     }
 }
 
@@ -69,8 +76,8 @@ pub(crate) struct Database {
     families: Vec<Family>,
     /// The last day and the name of each [`Generation`], oldest first.
     generations: RwLock<Vec<(u64, String)>>,
-    /// Only a lean instance has one.
-    floor: Option<lean::Floor>,
+    is_lean: bool,
+    floor: floor::Floor,
     /// Why the first write failed.
     failed: OnceLock<StorageError>,
     /// The first checksum error since the instance was opened.
@@ -80,9 +87,6 @@ pub(crate) struct Database {
     /// See [`Database::exclude_files`].
     adding: Mutex<()>,
 }
-
-/// A table up to this size is rewritten in a moment.
-const SMALL_TABLE_BYTES: u64 = 16 * 1024 * 1024;
 
 /// The family that the library wants in every instance.
 pub(crate) const DEFAULT_FAMILY: &str = "default";
@@ -226,7 +230,7 @@ impl Database {
         &self,
         range: &KeyRange,
         direction: Direction,
-    ) -> Result<impl Iterator<Item = Result<RawEntry, StorageError>> + '_, StorageError> {
+    ) -> Result<impl Iterator<Item = Result<RawEntry, StorageError>> + use<'_, T>, StorageError> {
         let mode = match direction {
             Direction::Forward => IteratorMode::Start,
             Direction::Reverse => IteratorMode::End,
@@ -242,7 +246,7 @@ impl Database {
         &self,
         range: &KeyRange,
         direction: Direction,
-    ) -> Result<impl Iterator<Item = Entry<T>> + '_, StorageError> {
+    ) -> Result<impl Iterator<Item = Entry<T>> + use<'_, T>, StorageError> {
         let entries = self.scan_raw::<T>(range, direction)?;
         Ok(entries.map(|entry| {
             let (key, value) = entry?;
@@ -319,17 +323,9 @@ impl Database {
         counts.iter().any(|count| self.db.property_int_value_cf(family, *count).ok().flatten() != Some(0))
     }
 
-    /// Merges the files of small tables. Each backup adds a file to every table, and each file stays open.
-    pub(crate) fn merge_small_tables(&self) {
-        let mut options = CompactOptions::default();
-        options.set_bottommost_level_compaction(BottommostLevelCompaction::Force);
-        for handle in self.families.iter().filter_map(|family| self.db.cf_handle(family.name)) {
-            let bytes =
-                self.db.property_int_value_cf(&handle, rocksdb::properties::TOTAL_SST_FILES_SIZE).ok().flatten();
-            if self.failed.get().is_none() && bytes.is_some_and(|bytes| bytes <= SMALL_TABLE_BYTES) {
-                self.db.compact_range_cf_opt(&handle, None::<&[u8]>, None::<&[u8]>, &options);
-            }
-        }
+    /// Lets compaction begin in a family that [keeps its old files](Family::keeps_old_files).
+    fn start_compaction(&self, family: &Handle<'_>) -> Result<(), StorageError> {
+        self.unless_failed(|db| db.set_options_cf(family, &WITHOUT_AGEING))
     }
 
     /// Makes durable what was written so far.

@@ -89,11 +89,13 @@ const CHAIN_FILES_MAX: i32 = 256;
 /// The same if the process may open [`OPEN_FILES_WANTED`]. Every file of used keys must stay open, because lookups hit all
 /// of them evenly, and RocksDB reads a file's whole filter when it opens the file, even a partitioned one.
 const CHAIN_FILES_WANTED: i32 = 4096;
-/// With this open file limit, the chain keeps more files open than [`OPEN_FILES_MAX`] counts. Internal to Syndic's crates.
+/// With this open file limit, the stores keep more files open than [`OPEN_FILES_MAX`] counts. Internal to Syndic's crates.
 pub const OPEN_FILES_WANTED: u64 = 4 * CHAIN_FILES_WANTED as u64;
 /// The same as [`CHAIN_FILES_MAX`] for batches, which are read by time and seldom when old.
 const BATCHES_FILES_MAX: i32 = 96;
-/// The same for the journal.
+/// The same as [`CHAIN_FILES_WANTED`] for the batches and for the search index, whose lookups hit all files of an index evenly.
+const INDEX_FILES_WANTED: i32 = 1024;
+/// The same as [`CHAIN_FILES_MAX`] for the journal.
 const JOURNAL_FILES_MAX: i32 = 32;
 /// The open files of a snapshot that serves linked keys. Internal to Syndic's crates.
 pub const SNAPSHOT_FILES_MAX: u64 = JOURNAL_FILES_MAX as u64;
@@ -108,14 +110,17 @@ pub const OPEN_FILES_MAX: u64 =
 /// The library's own log: this many files of this size for each instance.
 const LIBRARY_LOG_FILES_MAX: usize = 4;
 const LIBRARY_LOG_BYTES_MAX: usize = 4 * 1024 * 1024;
-/// The manifest is rolled over at this size.
-const MANIFEST_BYTES_MAX: usize = 16 * 1024 * 1024;
+/// The manifest is rolled over at this size. It begins with about 100 bytes for each table file, and one that begins above the
+/// limit would be rewritten at every flush.
+const MANIFEST_BYTES_MAX: usize = 256 * 1024 * 1024;
+/// The same for the journal, which has few files and may have a small disk.
+const JOURNAL_MANIFEST_BYTES_MAX: usize = 16 * 1024 * 1024;
 /// Concurrent background jobs of an instance: one flush and one compaction.
 const BACKGROUND_JOBS_MAX: i32 = 2;
-/// The chain has up to three compactions, so that a long one of used keys does not stall its writes.
+/// The chain and the search index have up to three compactions, so that a long one of a deep level does not stall their writes.
 const CHAIN_JOBS_MAX: i32 = 4;
 /// The size of each of the process's two thread pools, for flushes and for compactions: enough for every [`Instance`] at once.
-const POOL_THREADS: i32 = 6;
+const POOL_THREADS: i32 = 8;
 /// Bits of bloom filter for each key: about 1 in 100 lookups of an absent key reads a block for nothing.
 const FILTER_BITS_PER_KEY: f64 = 10.0;
 /// The same for used keys, which are looked for in a dozen files: about 1 in 1,000 for each file.
@@ -127,10 +132,11 @@ const BLOCK_BYTES: usize = 8 * 1024;
 /// RocksDB's defaults for the steps in which a memtable grows, and for the base level.
 const ARENA_BLOCK_BYTES: u64 = 1024 * 1024;
 const BASE_LEVEL_BYTES: u64 = 256 * 1024 * 1024;
-const FILE_BYTES: u64 = 64 * 1024 * 1024;
-/// Size of a table file of used keys.
-const MISSES_FILE_BYTES: u64 = 256 * 1024 * 1024;
-/// The same with partitioned filters: 3,000 open files hold 25 TB. Writing one keeps its filter of 80 MB in memory.
+/// The size of a table file, unless one of the following applies.
+pub(super) const FILE_BYTES: u64 = 256 * 1024 * 1024;
+/// RocksDB's default for the input of one compaction. It also bounds what pruning's tombstones drag along.
+const COMPACTION_BYTES_MAX: u64 = 1600 * 1024 * 1024;
+/// The size of a file of used keys with partitioned filters: 3,000 open files hold 25 TB. Writing one keeps its filter of 80 MB in memory.
 const MANY_MISSES_FILE_BYTES: u64 = 8 * 1024 * 1024 * 1024;
 /// So many new files of a table are merged into its base level at once. Their keys lie scattered, so each time that whole level
 /// is written again; a scan looks into each.
@@ -140,9 +146,13 @@ const SELDOM_NEW_FILES_MAX: i32 = 24;
 /// The base level of an index is about as large as the new files that are merged into it. With RocksDB's default of 256 MiB, the
 /// histories of the first 20 million payments would be one level, and each entry would be rewritten 28 times instead of 7.
 const INDEX_BASE_LEVEL_BYTES: u64 = 16 * 1024 * 1024;
-/// Each level of an index is so many times the one above it.
-const INDEX_LEVEL_FACTOR: f64 = 4.0;
+/// Each level of an index is so many times the one above it, so that RocksDB's seven levels hold 16 TiB. Beyond that only the last
+/// one grows, and write amplification with it. Earlier releases could not open a store with more levels.
+const INDEX_LEVEL_FACTOR: u64 = 16;
+/// The size of an index's files in its base level. It doubles with each level, so that 16 TiB are 16,000 files.
 const INDEX_FILE_BYTES: u64 = 32 * 1024 * 1024;
+/// Room for a file of the last level but one, and for the files below it.
+const INDEX_COMPACTION_BYTES_MAX: u64 = 32 * INDEX_FILE_BYTES * INDEX_LEVEL_FACTOR;
 /// Table files are written back in steps of this size, so that the disk never gets a burst that delays a vote.
 const BYTES_PER_SYNC: u64 = 1024 * 1024;
 
@@ -204,9 +214,10 @@ impl Instance {
     }
 
     fn files_max(self) -> i32 {
-        let limit = getrlimit(Resource::Nofile).current;
+        let has_room = getrlimit(Resource::Nofile).current.is_none_or(|limit| limit >= OPEN_FILES_WANTED);
         match self {
-            Self::Chain if limit.is_none_or(|limit| limit >= OPEN_FILES_WANTED) => CHAIN_FILES_WANTED,
+            Self::Chain if has_room => CHAIN_FILES_WANTED,
+            Self::Batches | Self::Search if has_room => INDEX_FILES_WANTED,
             Self::Chain => CHAIN_FILES_MAX,
             Self::Batches => BATCHES_FILES_MAX,
             Self::Journal | Self::Search => JOURNAL_FILES_MAX,
@@ -236,8 +247,16 @@ impl Instance {
         options.set_table_cache_num_shard_bits(self.table_cache_shard_bits());
         options.set_keep_log_file_num(LIBRARY_LOG_FILES_MAX);
         options.set_max_log_file_size(LIBRARY_LOG_BYTES_MAX);
-        options.set_max_manifest_file_size(MANIFEST_BYTES_MAX);
-        options.set_max_background_jobs(if self == Self::Chain { CHAIN_JOBS_MAX } else { BACKGROUND_JOBS_MAX });
+        options.set_max_manifest_file_size(if self == Self::Journal {
+            JOURNAL_MANIFEST_BYTES_MAX
+        } else {
+            MANIFEST_BYTES_MAX
+        });
+        options.set_max_background_jobs(if matches!(self, Self::Chain | Self::Search) {
+            CHAIN_JOBS_MAX
+        } else {
+            BACKGROUND_JOBS_MAX
+        });
         options.set_bytes_per_sync(BYTES_PER_SYNC);
         // The library's own log lies on the same disk, and the library aborts the process when it goes on with a log
         // file of which a write failed: beyond what it says while it opens it only says what is fatal. What fails
@@ -258,7 +277,8 @@ impl Instance {
     }
 
     /// Options of one column family.
-    pub(crate) fn family_options(self, Family { reads, is_index, .. }: Family, caches: &Caches) -> Options {
+    pub(crate) fn family_options(self, family: Family, caches: &Caches) -> Options {
+        let Family { reads, is_index, .. } = family;
         let has_keys = matches!(reads, Reads::Misses | Reads::ManyMisses);
         let mut tables = BlockBasedOptions::default();
         tables.set_block_cache(if reads == Reads::ManyMisses { &caches.keys } else { &caches.tables });
@@ -290,25 +310,38 @@ impl Instance {
         options.set_arena_block_size(scale::buffer(ARENA_BLOCK_BYTES) as usize);
         options.set_max_bytes_for_level_base(scale::capacity(BASE_LEVEL_BYTES));
         options.set_target_file_size_base(scale::buffer(FILE_BYTES));
+        options.set_max_compaction_bytes(scale::buffer(COMPACTION_BYTES_MAX));
         if is_index {
             options.set_max_bytes_for_level_base(scale::capacity(INDEX_BASE_LEVEL_BYTES));
-            options.set_max_bytes_for_level_multiplier(INDEX_LEVEL_FACTOR);
+            options.set_max_bytes_for_level_multiplier(INDEX_LEVEL_FACTOR as f64);
             options.set_target_file_size_base(scale::buffer(INDEX_FILE_BYTES));
+            options.set_target_file_size_multiplier(2);
+            options.set_max_compaction_bytes(scale::buffer(INDEX_COMPACTION_BYTES_MAX));
+            // The last level gets no filters: most lookups end there, and opening a file reads its whole filter.
+            options.set_optimize_filters_for_hits(true);
         }
         if has_keys {
             // Used keys are mostly digests, which do not compress. Each write touches the whole key range, so leveled compaction
-            // would rewrite a key about ten times where this does so about four times.
+            // would rewrite them more often than this does.
             options.set_compression_type(DBCompressionType::None);
             // With this style, ingestion relies on overlapping key ranges: see `used_keys::write`.
             options.set_compaction_style(DBCompactionStyle::Universal);
-            options.set_target_file_size_base(scale::buffer(MISSES_FILE_BYTES));
+            // Zero is RocksDB's default, which follows the size of the files.
+            options.set_max_compaction_bytes(0);
         }
         if reads == Reads::ManyMisses {
             options.set_target_file_size_base(scale::buffer(MANY_MISSES_FILE_BYTES));
         }
+        options.set_disable_auto_compactions(family.keeps_old_files());
         options
     }
 }
+
+/// By default, RocksDB rewrites files once they are 30 days old, which costs more with every month. The bindings can change that
+/// only in an open family, so one that [keeps its old files](Family::keeps_old_files) is opened without compaction, and then gets
+/// these options.
+pub(crate) const WITHOUT_AGEING: [(&str, &str); 3] =
+    [("ttl", "0"), ("periodic_compaction_seconds", "0"), ("disable_auto_compactions", "false")];
 
 #[cfg(test)]
 mod tests {
@@ -363,7 +396,7 @@ mod tests {
         database.write(writes, Durability::Process).unwrap();
         database.add_file::<BatchBodies>(&[(b"a", Some(b"2"))]).unwrap();
         check(2);
-        database.merge_small_tables();
+        database.rewrite_all();
         check(1);
     }
 

@@ -3,8 +3,16 @@
 use crate::engine::options::Reads;
 use syndic_types::codec::{self, Decode, ENCODED_BYTES_MAX, Encode};
 
-/// Whether an encoded value belongs to a block below a height.
-pub(crate) type IsBelow = fn(&[u8], u64) -> bool;
+/// Whether an encoded key and its value belong to a block below a height.
+pub(crate) type IsBelow = fn(&[u8], &[u8], u64) -> bool;
+
+/// Whether compaction discards a table's entries below the floor of its instance.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum Expiry {
+    Never,
+    IfLean(IsBelow),
+    Always(IsBelow),
+}
 
 /// A column family's name, use, and the form of its entries.
 pub(crate) trait Table {
@@ -15,8 +23,7 @@ pub(crate) trait Table {
     const DELETES_RANGES: bool = false;
     /// Whether it grows with every payment, by keys that fall between all older ones. Compaction then decides what it costs.
     const IS_INDEX: bool = false;
-    /// Set if a lean instance discards its old entries.
-    const IS_BELOW: Option<IsBelow> = None;
+    const EXPIRY: Expiry = Expiry::Never;
     type Key;
     type Value;
 

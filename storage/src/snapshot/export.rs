@@ -281,7 +281,6 @@ impl ChainStore {
         let keys = is_linked.then(|| LinkedKeys::write(directory, &runs, next..next + key_parts)).transpose()?;
         if is_linked {
             next += key_parts;
-            self.database.merge_small_tables();
         }
         let mut write = |part: SnapshotPart| {
             check_room()?;

@@ -2,7 +2,7 @@
 //! an account tells its own end, so no account's entries lie between another's.
 
 use crate::engine::options::Reads;
-use crate::engine::table::Table;
+use crate::engine::table::{Expiry, Table};
 use crate::tables;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, List};
@@ -21,6 +21,7 @@ impl Table for Histories {
     const NAME: &'static str = "histories";
     const READS: Reads = Reads::Ranges;
     const IS_INDEX: bool = true;
+    const EXPIRY: Expiry = Expiry::Always(tables::ends_with_height_below);
     type Key = (AccountId, Height);
     type Value = Vec<u32>;
 

@@ -2,7 +2,7 @@
 //! within the batch. What is derived from these (the batch's digest) is read from the block.
 
 use crate::engine::options::Reads;
-use crate::engine::table::{IsBelow, Table};
+use crate::engine::table::{Expiry, Table};
 use crate::tables;
 use syndic_types::codec;
 use syndic_types::hash::Digest;
@@ -20,7 +20,7 @@ impl Table for Transactions {
     const READS: Reads = Reads::Points;
     const IS_INDEX: bool = true;
     // The age of an id from a snapshot is not known, so it stays.
-    const IS_BELOW: Option<IsBelow> = Some(|value, floor| {
+    const EXPIRY: Expiry = Expiry::IfLean(|_, value, floor| {
         floor > 0 && Self::decode_value(value).is_ok_and(|place| place != ELSEWHERE && place.0.get() < floor)
     });
     type Key = TransactionId;

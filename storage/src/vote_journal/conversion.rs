@@ -35,7 +35,7 @@ impl VoteJournal {
             writes.put::<Metadata>(&database, &metadata::VOTE_KEY, &after)?;
             database.write(writes, Durability::Disk)?;
             database.flush_all()?;
-            database.merge_small_tables();
+            database.rewrite_all();
             let path = database.path().to_owned();
             drop(database);
             if after == key.seed() { Ok(()) } else { check_gone(&path, &key.seed()) }

@@ -8,7 +8,7 @@ use syndic_types::genesis::Genesis;
 use syndic_types::numbers::Height;
 
 /// Stores a batch with a transfer and commits a block that lists it.
-fn pay(store: &ChainStore, batches: &BatchStore, genesis: &Genesis, number: u64) {
+pub(crate) fn pay(store: &ChainStore, batches: &BatchStore, genesis: &Genesis, number: u64) {
     let made = store.head().timestamp;
     let transfers = vec![transfer(genesis, 1, 2, made.saturating_add(1000), number)];
     let listed = batch(genesis, transfers, made, number);
@@ -47,7 +47,8 @@ fn check_whole(copy: &Path, genesis: &Genesis) -> Head {
 fn a_copy_made_under_load_is_whole_and_goes_on() {
     let [directory, copies] = [(); 2].map(|()| tempfile::tempdir().unwrap());
     let genesis = genesis(10);
-    let (store, _) = open(directory.path(), &genesis);
+    // Runs become table files all the time.
+    let store = open(directory.path(), &genesis).0.with_runs_of(1);
     let batches = BatchStore::open(directory.path(), genesis.chain()).unwrap();
     let (place, done) = (|number: u64| copies.path().join(number.to_string()), AtomicBool::new(false));
     let copied: Vec<Result<Head, StorageError>> = std::thread::scope(|scope| {
@@ -93,24 +94,4 @@ fn a_copy_keeps_what_its_chain_forgets_later_and_is_never_put_in_the_place_of_an
     std::fs::remove_dir_all(directory.path().join("chain")).unwrap();
     std::fs::remove_dir_all(directory.path().join("batches")).unwrap();
     assert_eq!(check_whole(&copy, &genesis), head);
-}
-
-#[test]
-fn backups_leave_no_more_and_more_table_files() {
-    let [directory, copies] = [(); 2].map(|()| tempfile::tempdir().unwrap());
-    let genesis = genesis(10);
-    let (store, _) = open(directory.path(), &genesis);
-    let batches = BatchStore::open(directory.path(), genesis.chain()).unwrap();
-    let tables = [0, 1, 2, 3, 4].map(|number| {
-        pay(&store, &batches, &genesis, number);
-        store.back_up(&batches, &copies.path().join(number.to_string())).unwrap();
-        let files = ["chain", "batches"].map(|name| std::fs::read_dir(directory.path().join(name)).unwrap());
-        files
-            .into_iter()
-            .flatten()
-            .flatten()
-            .filter(|file| file.path().extension().is_some_and(|end| end == "sst"))
-            .count()
-    });
-    assert!(tables[4] <= tables[1] + 2, "{tables:?}");
 }

@@ -71,15 +71,17 @@ fn compaction_discards_old_ids_and_keeps_those_that_prevent_a_replay() {
     wait(&store, &genesis, 3 * HOUR);
     let recent = pay(&store, &genesis, 5);
     wait(&store, &genesis, HOUR / 2);
-    flush(&store, &genesis);
-    // A backup ends by compacting the small tables.
+    // Twelve new files start a compaction.
+    for _ in (0..200).take_while(|_| table_bytes(&store, "transactions") >= 2000 * 30) {
+        flush(&store, &genesis);
+    }
     let copy = directory.path().join("copy");
     store.back_up(&batches, &copy).unwrap();
     verify_backup(&copy, genesis.chain(), &copy, |_, _| {}).unwrap();
     drop(store);
 
     let store = open(directory.path(), &genesis).0;
-    assert!(table_bytes(&store, "transactions") < 10_000, "{}", table_bytes(&store, "transactions"));
+    assert!(table_bytes(&store, "transactions") < 2000 * 10, "{}", table_bytes(&store, "transactions"));
     for store in [store, open(&copy, &genesis).0] {
         assert!(!store.has_indexes());
         assert_eq!(next_block(&store, &genesis, &[&recent]).effects.receipts, []);

@@ -13,4 +13,5 @@ mod lean;
 mod pruning;
 mod shortcuts;
 mod snapshots;
+mod table_files;
 mod used_keys;

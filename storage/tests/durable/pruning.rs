@@ -85,30 +85,29 @@ fn no_batch_is_called_abandoned_that_a_block_before_the_first_may_have_listed() 
     assert_eq!(made.map(|batch| batches.contains(&batch.digest).unwrap()), [true, true, false]);
 }
 
-/// As where an archive is to keep less from now on: deleted all at once, its histories would take more memory than there is.
 #[test]
-fn long_histories_go_little_by_little() {
-    const ACCOUNTS: u64 = 3000;
-    const TRANSFERS: u64 = 2000;
+fn old_histories_are_hidden_at_once_and_discarded_by_compaction_unless_they_are_copied_back() {
     let directory = tempfile::tempdir().unwrap();
-    let genesis = genesis(ACCOUNTS);
-    let (store, _) = open(directory.path(), &genesis);
+    let genesis = genesis(10);
+    let store = open(directory.path(), &genesis).0.with_runs_of(1);
     let batches = BatchStore::open(directory.path(), genesis.chain()).unwrap();
-    for number in 0..4 {
-        let numbers = number * TRANSFERS..(number + 1) * TRANSFERS;
-        let batch = unsigned_batch(genesis.chain(), ACCOUNTS, numbers, store.head().timestamp);
-        store.commit(&next_block(&store, &genesis, &[&batch]).commit()).unwrap();
-    }
-    // The blocks that stay are in nobody's history.
-    for _ in 0..2 {
-        store.commit(&next_block(&store, &genesis, &[]).commit()).unwrap();
-    }
+    run_blocks(&store, &genesis, 6);
     end_epoch(&store, &genesis, 5);
-    let has_history = |number: &u64| !store.history(&account(*number), None, 1).unwrap().is_empty();
-    let left = || (1..=ACCOUNTS).filter(has_history).count();
-    let all = left();
-    store.prune(&batches, 0, || false).unwrap();
-    assert!((1..all).contains(&left()), "{} of {all} are left", left());
-    store.prune(&batches, 0, || true).unwrap();
-    assert_eq!(left(), 0);
+    let stored = || store.index_page((Height::ZERO, Height::new(4)), None).unwrap();
+    let old = stored();
+    store.prune(&batches, 0, || true).unwrap().unwrap();
+    assert_eq!(stored().entries, old.entries);
+    let newest_first = store.history(&account(1), None, 99).unwrap();
+    assert_eq!(newest_first.iter().map(|(height, _)| height.get()).collect::<Vec<_>>(), [6, 5]);
+    assert!(store.history_from(&account(1), Height::ZERO, 99).unwrap().iter().eq(newest_first.iter().rev()));
+    assert_eq!(store.history(&account(1), Some(Height::new(3)), 99).unwrap(), []);
+
+    let blocks =
+        (0..2000).take_while(|_| !stored().entries.is_empty()).map(|_| run_blocks(&store, &genesis, 1)).count();
+    assert!(
+        stored().entries.is_empty() && store.history(&account(1), Some(Height::new(7)), 99).unwrap() == newest_first
+    );
+    store.add_index_page(&old).unwrap();
+    run_blocks(&store, &genesis, 4 * blocks as u64);
+    assert_eq!(stored().entries, old.entries);
 }

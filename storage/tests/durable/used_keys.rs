@@ -21,7 +21,7 @@ use syndic_types::used_keys::{day_of, paid_prefix};
 const HOUR: u64 = 60 * 60 * 1000;
 const RETENTION: u64 = 100 * HOUR;
 
-fn founded() -> Genesis {
+pub(crate) fn founded() -> Genesis {
     let mut genesis = genesis(10);
     (genesis.parameters.protocol, genesis.parameters.order_retention) = (4, RETENTION);
     genesis
@@ -48,7 +48,7 @@ fn payments(genesis: &Genesis, numbers: Range<u64>, now: Timestamp) -> CheckedBa
 }
 
 /// Commits payments so many milliseconds after the last block, and gives the numbers of those that were applied.
-fn pay(store: &ChainStore, genesis: &Genesis, numbers: Range<u64>, after: u64) -> Vec<u64> {
+pub(crate) fn pay(store: &ChainStore, genesis: &Genesis, numbers: Range<u64>, after: u64) -> Vec<u64> {
     let now = store.head().timestamp.saturating_add(after);
     let executed = block_at(store, genesis, &[&payments(genesis, numbers.clone(), now)], now);
     store.commit(&executed.commit()).unwrap();
@@ -60,7 +60,7 @@ fn pay(store: &ChainStore, genesis: &Genesis, numbers: Range<u64>, after: u64) -
         .collect()
 }
 
-fn generations(directory: &Path) -> Vec<String> {
+pub(crate) fn generations(directory: &Path) -> Vec<String> {
     let all = rocksdb::DB::list_cf(&rocksdb::Options::default(), directory.join("chain")).unwrap();
     all.into_iter().filter(|name| name.starts_with("used_keys")).collect()
 }

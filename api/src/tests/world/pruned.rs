@@ -3,6 +3,7 @@
 use super::*;
 use crate::context::Api;
 use syndic_service::history::terms::amount_term;
+use syndic_storage::SearchIndex;
 use syndic_types::numbers::Height;
 use syndic_types::validator_set::ValidatorSetContent;
 
@@ -66,12 +67,39 @@ async fn the_search_index_follows_the_history_in_both_directions() {
     let count = || index.find(amount_term(1), all.clone(), false, 1_000).unwrap().len();
     assert_eq!(count(), 100);
     // As after a backfill, the history now has blocks below the first one of the index.
-    assert_eq!((index.prune(Height::new(61), None).unwrap(), count()), (None, 40));
+    index.prune(Height::new(61)).unwrap();
+    assert_eq!(index.first().unwrap(), Some(Height::new(61)));
     api.indexed(&all).unwrap();
-    assert_eq!(count(), 100);
+    assert_eq!((index.first().unwrap(), count()), (Some(Height::new(1)), 100));
     world.shared.store.prune(&world.shared.batches, 0, || true).unwrap();
-    api.prune_index().unwrap();
-    assert_eq!(count(), 70);
+    api.update_index().unwrap();
+    assert_eq!(index.first().unwrap(), Some(world.shared.store.history_start().unwrap().unwrap().height));
+}
+
+#[tokio::test]
+async fn an_upgrade_keeps_the_search_index_and_adds_new_terms_for_the_searches_that_need_them() {
+    let world = World::new().await;
+    let paid = |id: &str| {
+        let mut instruction = world.pay(1, None).content.instructions[0].clone();
+        let Instruction::Transfer(transfer) = &mut instruction else { unreachable!() };
+        transfer.end_to_end_id = Some(id.parse().unwrap());
+        world.sign(instruction, clock::now().saturating_add(60_000)).verify(world.shared.chain).unwrap()
+    };
+    world.execute(vec![paid("1001"), paid("1001~9F3A-K7M2QX")], clock::now());
+    let (first, data) = (Height::new(1), &world.shared.data);
+    let index = Api::new(world.shared.clone(), Arc::default()).indexed(&(first..Height::new(2))).unwrap();
+    let (last, mark) = index.indexed().unwrap().unwrap();
+    drop(index);
+    // An index without the later kind. Its term for the amount lacks a payment, which a rebuild would add.
+    SearchIndex::delete(data).unwrap();
+    let index = SearchIndex::open(data, world.shared.chain).unwrap();
+    index.begin_at(first, Vec::new()).and_then(|()| index.add(last, mark, vec![(amount_term(1), 0)])).unwrap();
+    drop(index);
+    let count = async |filter: &str| {
+        let page: serde_json::Value = world.get(&format!("/v1/payments?{filter}")).await;
+        page["payments"].as_array().unwrap().len()
+    };
+    assert_eq!([count("amount=1").await, count("end_to_end_id=1001").await, count("amount=1").await], [1, 2, 1]);
 }
 
 #[tokio::test]

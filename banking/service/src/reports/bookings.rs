@@ -6,6 +6,7 @@ use crate::failure::{Failure, parsed};
 use crate::history::bookings::{BookingReader, Posted};
 use crate::history::terms::{amount_term, id_term, pair_term};
 use crate::objects::accounts::read_place;
+use crate::search_index::LaterKind;
 use crate::statuses::tracking::Place;
 use std::ops::Range;
 use std::sync::Arc;
@@ -220,7 +221,8 @@ impl Search {
             _ if heights.is_empty() => Vec::new(),
             (Some(id), ..) => Vec::from_iter(service.locate(&TransactionId(id.0))?.map(|at| (at.height, at.position))),
             (_, Some(term), _) => {
-                service.indexed(&heights)?.find(term, heights.clone(), self.is_newest_first, READ_MAX)?
+                let index = service.indexed_with(LaterKind::of_query(query), &heights)?;
+                index.find(term, heights.clone(), self.is_newest_first, READ_MAX)?
             }
             (.., Some(account)) if self.is_newest_first => {
                 service.indexed_store()?.history(&account, Some(heights.end), READ_MAX)?

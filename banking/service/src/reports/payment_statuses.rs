@@ -6,6 +6,7 @@ use crate::access::caller::{Caller, Scope};
 use crate::failure::Failure;
 use crate::history::terms::{refused_id_term, refused_term, reversed_term};
 use crate::reports::bookings::Search;
+use crate::search_index::LaterKind;
 use crate::statuses::stored_files;
 use crate::statuses::tracking::{Place, Tracked, Tracker};
 use std::collections::btree_map::Entry;
@@ -152,6 +153,7 @@ fn listed(
     }
     let mut places = Vec::new();
     if !heights.is_empty() {
+        service.indexed_with(LaterKind::of_query(&search.query), &heights)?;
         tracker.note_lacking(heights.clone())?;
         places = tracker.index.find(term, heights, search.is_newest_first, READ_MAX)?;
     }

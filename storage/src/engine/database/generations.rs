@@ -97,7 +97,8 @@ impl Database {
         let name = format!("{}{mark}{last_day}", kind.name);
         self.unless_failed(|db| db.create_cf(&name, &self.instance.family_options(kind, &self.caches)))?;
         self.generations.write().unwrap_or_else(PoisonError::into_inner).push((last_day, name.clone()));
-        self.generation(last_day, &name)
+        let generation = self.generation(last_day, &name)?;
+        self.start_compaction(&generation.family).map(|()| generation)
     }
 
     /// Sets the memory for the filters and indexes of the generations, in bytes.
@@ -112,7 +113,7 @@ impl Database {
     }
 
     /// Adjusts the caches for the memory of the open files.
-    fn fit_caches(&self) {
+    pub(crate) fn fit_caches(&self) {
         let (mut keys, mut tables) = (self.caches.keys.clone(), self.caches.tables.clone());
         keys.set_capacity(self.key_memory.load(Ordering::Relaxed).saturating_sub(self.resident_key_bytes()));
         // Each open file of another table pins a few kB, so thousands would leave no room for blocks.

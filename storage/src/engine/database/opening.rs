@@ -5,13 +5,14 @@
 //!   and duplicated write-ahead logs;
 //! - writes that are lost with a damaged write-ahead log are reported, with the place of the damage.
 
-use super::lean::{self, Floor};
+use super::floor::Floor;
+use super::lean;
 use super::{DEFAULT_FAMILY, Database, Db, Durability, Family, UNBOUND, Writes, generations, library_error};
 use crate::engine::directory::{check_room, create_directory, is_new};
 use crate::engine::error::{CURE_RESYNC, StorageError, one_line};
 use crate::engine::lost_table::with_lost_table;
 use crate::engine::metadata::{self, Metadata};
-use crate::engine::options::{Caches, Instance, KEY_CACHE_BYTES, Reads, enlarge_thread_pools};
+use crate::engine::options::{Caches, Instance, KEY_CACHE_BYTES, Reads, SNAPSHOT_FILES_MAX, enlarge_thread_pools};
 use crate::engine::table::Table;
 use crate::engine::wal_check::{LogsEnd, check_logs};
 use rocksdb::ColumnFamilyDescriptor;
@@ -19,11 +20,12 @@ use std::path::Path;
 use std::sync::{Mutex, OnceLock, RwLock};
 use syndic_types::genesis::ChainId;
 
-/// What the column families that not every chain has say about it.
+/// What the column families that not every chain has say about it, and the floor that its families share.
 #[derive(Default)]
 struct Optional {
     generations: Vec<(u64, String)>,
-    floor: Option<Floor>,
+    is_lean: bool,
+    floor: Floor,
 }
 
 impl Database {
@@ -59,18 +61,23 @@ impl Database {
             tracing::warn!("{}: {cause}: {}", file.display(), lost_with_log(instance));
         }
         let database = Self::with(db, path, instance, caches, families, optional, logs);
-        match database.stored_chain()? {
-            None => Ok((database, true)),
-            Some(found) if found == chain => Ok((database, false)),
+        let is_new = match database.stored_chain()? {
+            None => true,
+            Some(found) if found == chain => false,
             // A vote journal is made before its chain is founded; the first chain it meets is its chain for ever.
             Some(UNBOUND) => {
                 let mut writes = Writes::default();
                 writes.put::<Metadata>(&database, &metadata::CHAIN, &metadata::encode_chain(chain))?;
                 database.write(writes, Durability::Disk)?;
-                Ok((database, false))
+                false
             }
-            Some(found) => Err(StorageError::WrongChain { path: path.to_owned(), found, expected: chain }),
-        }
+            Some(found) => return Err(StorageError::WrongChain { path: path.to_owned(), found, expected: chain }),
+        };
+        let indexes = database.families.iter().filter(|family| family.keeps_old_files());
+        let indexes = indexes.filter_map(|family| database.db.cf_handle(family.name));
+        let generations = database.generations()?.into_iter().map(|generation| generation.family);
+        indexes.chain(generations).try_for_each(|family| database.start_compaction(&family))?;
+        Ok((database, is_new))
     }
 
     /// Opens an instance that no process writes to, without changing any of its files. Gives `None` where
@@ -106,18 +113,27 @@ impl Database {
         }
     }
 
-    /// Opens only the generations of a copy of the chain, read-only and for scans: without filters, and with the small cache
-    /// and the few open files of the search index.
+    /// Opens only the generations of a copy of the chain, read-only and for scans: without filters, and with a small cache
+    /// and few open files.
     pub(crate) fn open_generations(path: &Path) -> Result<Self, StorageError> {
         let instance = Instance::Search;
-        let (options, caches) = (instance.database_options(false), instance.caches(path)?);
+        let (mut options, caches) = (instance.database_options(false), instance.caches(path)?);
+        options.set_max_open_files(SNAPSHOT_FILES_MAX as i32);
         let generations = generations::among(&Db::list_cf(&options, path).map_err(|error| open_error(path, &error))?);
         let kind = Family::plain(DEFAULT_FAMILY, Reads::Ranges);
         let names = generations.iter().map(|(_, name)| name.as_str()).chain([DEFAULT_FAMILY]);
         let families = names.map(|name| ColumnFamilyDescriptor::new(name, instance.family_options(kind, &caches)));
         let db = Db::open_cf_descriptors_read_only(&options, path, families, false)
             .map_err(|error| open_error(path, &error))?;
-        Ok(Self::with(db, path, instance, caches, Vec::new(), Optional { generations, floor: None }, LogsEnd::Whole))
+        Ok(Self::with(
+            db,
+            path,
+            instance,
+            caches,
+            Vec::new(),
+            Optional { generations, ..Optional::default() },
+            LogsEnd::Whole,
+        ))
     }
 
     fn with(
@@ -126,7 +142,7 @@ impl Database {
         instance: Instance,
         caches: Caches,
         families: Vec<Family>,
-        Optional { generations, floor }: Optional,
+        Optional { generations, is_lean, floor }: Optional,
         logs: LogsEnd,
     ) -> Self {
         let (failed, adding, generations) = (OnceLock::new(), Mutex::new(()), RwLock::new(generations));
@@ -139,6 +155,7 @@ impl Database {
             frozen: Mutex::new(()),
             families,
             generations,
+            is_lean,
             floor,
             failed,
             damage: OnceLock::new(),
@@ -149,7 +166,7 @@ impl Database {
 
     /// Whether an instance exists and is lean, without opening it.
     pub(crate) fn is_lean_at(path: &Path, instance: Instance, tables: &[Family]) -> Result<bool, StorageError> {
-        Ok(!is_new(path)? && check_families(path, instance, tables)?.floor.is_some())
+        Ok(!is_new(path)? && check_families(path, instance, tables)?.is_lean)
     }
 
     /// The chain that the instance belongs to; `None` if its creation is unfinished. Another data format is an error.
@@ -178,22 +195,20 @@ fn with_metadata(tables: &[Family]) -> Vec<Family> {
 fn descriptors(
     instance: Instance,
     families: &[Family],
-    Optional { generations, floor }: &Optional,
+    Optional { generations, is_lean, floor }: &Optional,
     caches: &Caches,
 ) -> Vec<ColumnFamilyDescriptor> {
     let default = Family::plain(DEFAULT_FAMILY, Reads::Ranges);
     let missing = families.iter().all(|family| family.name != DEFAULT_FAMILY).then_some(&default);
     let all = families.iter().chain(missing).map(|family| (family.name, *family));
     let all = all.chain(generations.iter().map(|(_, name)| (name.as_str(), generations::kind_of(generations))));
-    let all = all.chain(floor.iter().map(|_| (lean::MARKER.name, lean::MARKER)));
+    let all = all.chain(is_lean.then_some((lean::MARKER.name, lean::MARKER)));
     let descriptor = |(name, kind): (&str, Family)| {
         let mut options = instance.family_options(kind, caches);
         if generations.iter().rev().skip(1).any(|(_, closed)| closed == name) {
             options.set_level_zero_file_num_compaction_trigger(generations::CLOSED_RUNS_MAX);
         }
-        if let Some(floor) = floor {
-            floor.apply(kind, &mut options);
-        }
+        floor.apply(kind, *is_lean, &mut options);
         ColumnFamilyDescriptor::new(name, options)
     };
     all.map(descriptor).collect()
@@ -255,7 +270,7 @@ fn check_families(path: &Path, instance: Instance, tables: &[Family]) -> Result<
             || generations.iter().any(|(_, own)| own == name)
     };
     match found.iter().find(|name| !is_known(name)) {
-        None => Ok(Optional { generations, floor: found.iter().any(is_marker).then(Floor::default) }),
+        None => Ok(Optional { generations, is_lean: found.iter().any(is_marker), floor: Floor::default() }),
         Some(foreign) => Err(StorageError::Damaged {
             path: path.to_owned(),
             cause: format!("it contains the table {foreign}, which belongs to a different store"),
