@@ -147,7 +147,8 @@ impl Reconcile {
         let is_within =
             |record: &Record| record.date >= period.from && period.to.is_none_or(|to| record.date <= Some(to));
         let (amount, days) = (self.amount_tolerance.abs(), self.date_tolerance);
-        let rules = Rules { amount, days, has_end_to_end_ids: books.has_end_to_end_ids };
+        let rules =
+            Rules { amount, days, has_end_to_end_ids: books.has_end_to_end_ids, period: (period.from, period.to) };
         let style = |decimals: Option<u8>| Style {
             parties: &books.parties,
             decimals: decimals.unwrap_or(2),

@@ -66,6 +66,8 @@ pub struct Rules {
     pub days: i32,
     /// Whether the books' first reference is known to be the end-to-end id.
     pub has_end_to_end_ids: bool,
+    /// The books' first and last day. The ledger's records also have the days around them.
+    pub period: (Option<Date>, Option<Date>),
 }
 
 /// The groups, and for each side, books first, each record's group. A group may have no records.

@@ -526,7 +526,7 @@ mod tests {
         };
         let books = [record("A", "10.04"), record("B", "5")];
         let ledger = [record("A", "10"), record("B", "5")];
-        let rules = Rules { amount: "0.05".parse().unwrap(), days: 0, has_end_to_end_ids: false };
+        let rules = Rules { amount: "0.05".parse().unwrap(), days: 0, has_end_to_end_ids: false, period: (None, None) };
         let parties = Parties::default();
         let mut report = Report::default();
         let style = Style { parties: &parties, decimals: 2, lists_matches: false };

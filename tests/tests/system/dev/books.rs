@@ -3,6 +3,9 @@
 
 use super::office::{Office, STAFF};
 use serde_json::json;
+use syndic_types::calendar::DAY;
+use syndic_types::numbers::Timestamp;
+use syndic_types::time_text::utc;
 
 #[test]
 fn an_unused_column_stops_a_match_only_if_it_contradicts_the_booking() {
@@ -55,6 +58,13 @@ fn a_tills_sale_is_found_and_reconciled_by_the_number_that_the_cashier_typed() {
     office.write("register.csv", "End-to-end id,Amount\n18,12.00\n17,12.00\n17~2,3.00\n");
     let report = office.json(&format!("syndic reconcile register.csv --account {} --strict --json", STAFF[0]));
     assert_eq!([&report["matched"], &report["guessed"]], [3, 0]);
+    // The next day's list has the same numbers, but no sale was paid.
+    let paid = office.ask(&format!("/v1/bookings?account={}", STAFF[0]), None)["bookings"][0]["time"].clone();
+    let next = Timestamp::new(paid.as_str().unwrap().parse::<u64>().unwrap() + DAY);
+    let period = format!("--from {0:.10} --to {0:.10}", utc(next));
+    office.write("register.csv", "End-to-end id,Amount\n18,12.00\n17,12.00\n");
+    let said = office.run(&format!("syndic reconcile register.csv --account {} {period} --strict", STAFF[0]));
+    assert_eq!(said.status, 1, "{said:?}");
 }
 
 #[test]

@@ -2,7 +2,7 @@
 //! the records that are left under one reference become sums, duplicates or differences.
 
 use super::pairing::Keyed;
-use super::{BOOKS, By, Kind, LEDGER, Matcher, Member, total};
+use super::{BOOKS, By, Kind, LEDGER, Matcher, Member, Rules, total};
 use crate::reconcile::references::{Key, key, on_day};
 use crate::reconcile::{Origin, Record};
 use std::collections::{HashMap, HashSet};
@@ -76,11 +76,12 @@ impl Field {
     }
 }
 
-/// A record's keys in a pass. Cashiers type a number again on other days, so it counts only on its day, if the books state one.
-fn keys_in(fields: (Field, Field), side: usize, record: &Record) -> Vec<Key> {
+/// A record's keys in a pass. Cashiers type a number again on other days, so it counts only on its day, or else in the books' period.
+fn keys_in(rules: Rules, fields: (Field, Field), side: usize, record: &Record) -> Vec<Key> {
     let keys = if side == BOOKS { fields.0 } else { fields.1 }.keys(record);
     let Some(day) = record.date.filter(|_| fields.1 == Field::Typed) else { return keys };
-    let undated = keys.iter().copied().filter(|_| side == LEDGER);
+    let is_within = Some(day) >= rules.period.0 && rules.period.1.is_none_or(|last| day <= last);
+    let undated = keys.iter().copied().filter(|_| side == LEDGER && is_within);
     undated.chain(keys.iter().filter_map(|key| on_day(*key, day))).collect()
 }
 
@@ -110,8 +111,9 @@ fn keep_common(keyed: &mut Keyed<'_>, others: &Keyed<'_>) {
 
 impl<'a> Matcher<'a> {
     fn keyed(&self, side: usize, fields: (Field, Field)) -> Keyed<'a> {
-        let keys =
-            |member: Member<'a>| keys_in(fields, side, member.record).into_iter().map(move |key| (Some(key), member));
+        let keys = |member: Member<'a>| {
+            keys_in(self.rules, fields, side, member.record).into_iter().map(move |key| (Some(key), member))
+        };
         self.open(side).flat_map(keys).collect()
     }
 
@@ -227,7 +229,7 @@ impl<'a> Matcher<'a> {
             let shows_duplicates = by == By::Reference && !matches!(fields.1, Field::Transaction | Field::Run);
             let repeatable = paired.iter().filter(|_| shows_duplicates && !open.is_empty());
             let settled: HashSet<(Option<Key>, Decimal)> =
-                repeatable.map(|record| (keys_in(fields, BOOKS, record).pop(), record.amount)).collect();
+                repeatable.map(|record| (keys_in(self.rules, fields, BOOKS, record).pop(), record.amount)).collect();
             for same in open.chunk_by(|one, next| one.0 == next.0) {
                 let key = same.first().and_then(|(key, _)| *key);
                 let members = same.iter().map(|(_, member)| *member).filter(|member| self.is_open(*member));
@@ -236,9 +238,22 @@ impl<'a> Matcher<'a> {
                 // Several payments can make up one sale, but sales with the same typed number are never added up.
                 let sale = |member: &Member<'_>| member.record.references.sale;
                 if fields.1 == Field::Typed && theirs.iter().any(|each| Some(sale(each)) != theirs.first().map(sale)) {
+                    self.sum_sales(&own, theirs, by);
                     continue;
                 }
                 self.decide(&own, &theirs, by, |amount| settled.contains(&(key, amount)));
+            }
+        }
+    }
+
+    /// Matches each sale that was paid in parts with a record of the books that has its total.
+    fn sum_sales(&mut self, own: &[Member<'a>], mut theirs: Vec<Member<'a>>, by: By) {
+        theirs.sort_by_key(|member| member.record.references.sale);
+        for parts in theirs.chunk_by(|one, next| one.record.references.sale == next.record.references.sale) {
+            let fits = |one: &&Member<'a>| self.is_open(**one) && self.is_near(one.record.amount, total(parts));
+            if let Some(&one) = own.iter().find(fits) {
+                let kind = self.difference(&[one], parts).unwrap_or(Kind::Matched);
+                self.group(kind, by, &[&[one], parts].concat());
             }
         }
     }

@@ -29,7 +29,7 @@ fn records(text: &str, parties: &mut Parties) -> Vec<Record> {
 /// One letter for each record of the books, and then of the ledger. Guesses are `A` and `S`.
 fn letters(books: &str, ledger: &str) -> String {
     let mut parties = Parties::default();
-    let rules = Rules { amount: "0.01".parse().unwrap(), days: 2, has_end_to_end_ids: false };
+    let rules = Rules { amount: "0.01".parse().unwrap(), days: 2, has_end_to_end_ids: false, period: (None, None) };
     let found = reconcile(&records(books, &mut parties), &records(ledger, &mut parties), rules);
     let letter = |group: &Option<u32>| match found.groups[group.unwrap() as usize] {
         (Kind::Matched, By::Reference) => 'R',
@@ -83,6 +83,7 @@ fn a_typed_number_matches_one_sale_of_its_day() {
     check("17 12, 17 30", &format!("{first} 30, {second} 12"), "RR RR");
     check("17 42", &format!("{first} 30, {first} 12"), "R RR");
     check("17 42 day=2", &format!("{first} 12, {second} 30 day=2"), "≠ ?≠");
+    check("17 42, 17 5", &format!("{first} 30, {second} 2, {first} 12, {second} 3"), "RR RRRR");
     for ledger in [format!("{first} 30, {second} 12"), format!("{first} 42 day=2")] {
         assert!(!letters("17 42", &ledger).contains('R'), "{ledger}");
     }
@@ -149,7 +150,11 @@ fn a_bank_reference_does_not_hide_another_declared_end_to_end_id() {
             all[0].references = References { is_declared, ..References::of(texts) };
             all
         });
-        let found = reconcile(&books, &ledger, Rules { amount: Decimal::ZERO, days: 0, has_end_to_end_ids: false });
+        let found = reconcile(
+            &books,
+            &ledger,
+            Rules { amount: Decimal::ZERO, days: 0, has_end_to_end_ids: false, period: (None, None) },
+        );
         found.groups[found.of_records[0][0].unwrap() as usize].0
     };
     assert_eq!(kind("INV-1003", "INV-1002"), Kind::DifferentReference);
