@@ -453,7 +453,7 @@ impl<'a> Matcher<'a> {
                 && !pair.references_differ();
             // Daily wages look like this, and so does yesterday's export under today's run.
             let is_alike = versions.has_same_id_and_own_text(pair)
-                || (pair.row.due.is_none() && pair.has_same_id() && !pair.texts_differ());
+                || (pair.row.due.is_none() && pair.other.key.is_some() && !pair.texts_differ());
             let is_repeated = pair.request.file && is_alike && pair.payment.was_paid();
             is_returned
                 || (is_repeated && !pair.references_differ() && pair.is_current())

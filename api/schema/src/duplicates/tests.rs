@@ -226,6 +226,7 @@ fn rows_without_a_reference_are_told_apart_by_dates_runs_and_texts() {
         ("w-2026-12-31:E1,1,30", "w-2027-01-01:E1,1,30", "warning"),
         ("w-2026-12-31:E1,1,30,,Wages@-1", "w-2027-01-01:E1,1,30,,Wages | w-2027-01-01:E2,2,9,,Wages", "warning new"),
         ("w-2026-12-31:E1,1,30,,Wages@-1", "w-2027-01-01:E1,1,30,,Wages@0 | w-2027-01-01:E2,2,9,,Wages@0", "new new"),
+        ("w-2026-12-31:1,1,30,,Ann@-1", "w-2027-01-01:1,2,9,,Ben | w-2027-01-01:2,1,30,,Ann", "new warning"),
         ("w-2026-12-25:E1,1,30@-7", "w-2027-01-01:E1,1,30", "new"),
         ("w-2027-01-01:E1,1,30", "w-2027-01-01-b:E1,1,30", "?details"),
         ("Nov:1,1,10,,November", "1,1,10,,December", "new"),
