@@ -199,7 +199,10 @@ pub(crate) async fn erase_customer(
             }
             session.erase(&account.to_string(), clock::now().get())
         })?;
-        store.purge()?;
+        store.purge().map_err(|error| {
+            Failure::new(ProblemKind::NotReady, format!("the erasure is not finished: {error}"))
+                .with_hint("the node finishes it by itself; repeat the request later to have it confirmed")
+        })?;
         details(api, account)
     };
     api.with_bank_store(erase).await.map(marked)

@@ -20,6 +20,7 @@ const VERSION: &str = "1";
 const CONNECT_PATIENCE: Duration = Duration::from_secs(3);
 /// For so long after a failure to connect, calls fail without trying.
 const RETRY_PAUSE: Duration = Duration::from_millis(500);
+const PURGE_PAUSE: Duration = Duration::from_millis(20);
 /// Deleted rows are overwritten, because they have personal data.
 const EMBEDDED_SETTINGS: &str = "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON";
 /// The timeouts release the lock of a machine that hangs. A setting that also waits for a standby is kept.
@@ -158,7 +159,7 @@ impl Store {
     /// Shows with a committed write that the store works, and finishes a [`Self::purge`] that has failed or was interrupted.
     pub fn probe(&self) -> Result<(), Error> {
         self.write(|session| session.set("health", &now().to_string()))?;
-        self.empty_log(Duration::ZERO).map(drop)
+        self.empty_log().map(drop)
     }
 
     /// Closes the idle connections. After a failover, they may lead to a server that is silent or takes no writes.
@@ -336,18 +337,22 @@ impl Store {
     /// Empties an embedded store's write-ahead log, which still has the rows that were deleted. It fails while a long read, such
     /// as a backup, needs them; [`Self::probe`] then finishes the work.
     pub fn purge(&self) -> Result<(), Error> {
-        if self.empty_log(PATIENCE)? {
-            return Ok(());
+        let begun = Instant::now();
+        while !self.empty_log()? {
+            if begun.elapsed() >= PATIENCE {
+                return Err(Error("a backup or another reader keeps erased rows on the disk until it ends".to_owned()));
+            }
+            std::thread::sleep(PURGE_PAUSE);
         }
-        Err(Error("a backup or another reader keeps erased rows on the disk until it ends".to_owned()))
+        Ok(())
     }
 
-    /// Returns false if a reader is still in the way after `patience`. Writers wait meanwhile.
-    fn empty_log(&self, patience: Duration) -> Result<bool, Error> {
+    /// Returns false if another connection is in the way. Waiting for it would hold up all writers.
+    fn empty_log(&self) -> Result<bool, Error> {
         self.read(|session| {
             let Connection::Embedded(connection) = &session.0 else { return Ok(true) };
-            connection.busy_timeout(patience)?;
-            // SQLite reports a reader in the first column, and not as an error.
+            connection.busy_timeout(Duration::ZERO)?;
+            // SQLite reports that in the first column, and not as an error.
             let is_busy: bool = connection.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |row| row.get(0))?;
             connection.busy_timeout(PATIENCE)?;
             Ok(!is_busy)
