@@ -11,6 +11,8 @@ pub mod configure;
 #[doc(hidden)]
 pub mod dev;
 pub mod doctor;
+#[doc(hidden)]
+pub mod incremental;
 pub mod init;
 #[doc(hidden)]
 pub mod move_journal;

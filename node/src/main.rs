@@ -4,9 +4,9 @@ use clap::{CommandFactory, Parser, Subcommand};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use syndic_node::commands::{
-    accept_store, backup, certificate, check_backup, check_config, check_user, configure, dev, doctor, init,
-    move_journal, move_records, new_node_key, new_vote_key, promote, recover, restore, run, take_over, token, verify,
-    wrap_keys,
+    accept_store, backup, certificate, check_backup, check_config, check_user, configure, dev, doctor, incremental,
+    init, move_journal, move_records, new_node_key, new_vote_key, promote, recover, restore, run, take_over, token,
+    verify, wrap_keys,
 };
 use syndic_node::config::Config;
 use syndic_node::run::RunError;
@@ -120,17 +120,22 @@ enum Command {
         /// Leave out the bank's own records, for a backup that goes to another member. It does not count in the metrics.
         #[arg(long)]
         chain_only: bool,
+        /// Add the backup to a repository, and check and store only the files that are new. DIR is then the same each
+        /// time, and can be rclone:REMOTE:PATH.
+        #[arg(long, conflicts_with = "no_record")]
+        incremental: bool,
     },
     /// Count the last `backup --no-record` as successful in the node's metrics.
     RecordBackup(Place),
     /// Check that a backup is intact and print the history that it holds. Needs no node or configuration.
     CheckBackup {
-        /// The backup's directory, its encrypted archive, or `-` for standard input.
+        /// The backup's directory, its encrypted archive, or `-` for standard input. For an incremental backup, its file
+        /// in the repository's backups/, or the repository for the newest.
         backup: PathBuf,
         /// The age identity file that decrypts an encrypted backup.
         #[arg(long, value_name = "FILE")]
         identity: Option<PathBuf>,
-        /// A directory for temporary files, with room for a decrypted backup. Defaults to TMPDIR or /tmp.
+        /// A directory for temporary files, with room for an encrypted or incremental backup. Defaults to TMPDIR or /tmp.
         #[arg(long, value_name = "DIR")]
         scratch: Option<PathBuf>,
     },
@@ -138,7 +143,8 @@ enum Command {
     Restore {
         #[command(flatten)]
         place: Place,
-        /// The directory that `syndic-node backup` created, its encrypted archive, or `-` for standard input.
+        /// The directory that `syndic-node backup` created, its encrypted archive, or `-` for standard input. For an
+        /// incremental backup, its file in the repository's backups/, or the repository for the newest.
         #[arg(value_name = "DIR")]
         directory: PathBuf,
         /// The age identity file that decrypts an encrypted backup.
@@ -290,7 +296,9 @@ fn main() -> ExitCode {
             .and_then(|()| load(&place))
             .and_then(run::execute),
         Command::Verify(place) => load_with_logs(&place).and_then(|config| verify::execute(&config)),
-        Command::Backup { place, directory, encrypt_to, no_record, chain_only } => {
+        Command::Backup { place, directory, encrypt_to, chain_only, incremental: true, .. } => load_with_logs(&place)
+            .and_then(|config| incremental::execute(&config, &directory, &encrypt_to, !chain_only)),
+        Command::Backup { place, directory, encrypt_to, no_record, chain_only, .. } => {
             let execute = if chain_only {
                 backup::execute_for_chain
             } else if no_record {

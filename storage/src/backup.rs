@@ -36,7 +36,7 @@ impl ChainStore {
         self.lock_writer().keeps_runs = false;
         copied?;
         batches.copy_to(&directory.join(Instance::Batches.directory_name()))?;
-        verification::head_of(&chain, self.location.chain)
+        verification::head_of(&chain)
     }
 
     /// Whether a process has the chain of a data directory open.

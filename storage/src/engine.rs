@@ -9,5 +9,6 @@ pub(crate) mod options;
 pub(crate) mod scale;
 pub(crate) mod sorted_run;
 pub(crate) mod table;
+pub(crate) mod table_check;
 mod table_file;
 pub(crate) mod wal_check;

@@ -6,7 +6,7 @@
 
 use crate::batches::store::BatchStore;
 use crate::chain::store::ChainStore;
-use crate::engine::database::{Durability, KeyRange, Writes};
+use crate::engine::database::{Database, Durability, KeyRange, Writes};
 use crate::engine::error::StorageError;
 use crate::engine::metadata::{self, Metadata};
 use crate::engine::table::Table;
@@ -47,9 +47,7 @@ impl ChainStore {
 
     /// The height and time of the newest block above the origin that may lack a batch.
     pub fn lost_batches(&self) -> Result<Option<(Height, Timestamp)>, StorageError> {
-        let Some(bytes) = self.database.get::<Metadata>(&metadata::LOST_BATCHES)? else { return Ok(None) };
-        let lost = tables::decode::<(Height, Timestamp)>(&bytes)
-            .map_err(|cause| self.database.damaged(format!("the record of missing batches: {cause}")))?;
+        let Some(lost) = recorded_loss(&self.database)? else { return Ok(None) };
         Ok((lost.0 > self.origin_height()?).then_some(lost))
     }
 
@@ -236,6 +234,12 @@ impl ChainStore {
         }
         self.database.write(writes, Durability::Disk)
     }
+}
+
+/// The newest block that a check found without a batch. It may have been pruned since.
+pub(crate) fn recorded_loss(database: &Database) -> Result<Option<(Height, Timestamp)>, StorageError> {
+    let decoded = database.get::<Metadata>(&metadata::LOST_BATCHES)?.map(|bytes| tables::decode(&bytes));
+    decoded.transpose().map_err(|cause| database.damaged(format!("the record of missing batches: {cause}")))
 }
 
 fn too_long<E>(_: E) -> StorageError {

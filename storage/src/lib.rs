@@ -30,7 +30,7 @@ pub use backup::DATA_FORMAT;
 #[doc(hidden)]
 pub use backup::record::{last_backup, record_backup, set_unrecorded_backup, unrecorded_backup};
 #[doc(hidden)]
-pub use backup::verification::{BackupContent, verify_backup};
+pub use backup::verification::{BackupContent, inspect_backup, verify_backup};
 pub use batches::store::{BatchInfo, BatchStore, StoredBatch};
 pub use chain::commit::{Commit, Committed};
 #[doc(hidden)]
@@ -49,6 +49,8 @@ pub use engine::options::{LOGS_BYTES_MAX, OPEN_FILES_MAX};
 #[doc(hidden)]
 pub use engine::scale::divide_size_limits;
 pub use engine::table::{DiskUsage, TableUsage};
+#[doc(hidden)]
+pub use engine::table_check::check_table_file;
 pub use inspection::InspectedBlock;
 pub use pruning::Pruned;
 pub use search::{SearchIndex, Term};

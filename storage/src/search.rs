@@ -263,7 +263,7 @@ impl SearchIndex {
         self.database.write(writes, Durability::Process)
     }
 
-    /// Those of some terms, in ascending order, that any transaction has. Terms that are close together share a seek. Internal to
+    /// Those of some terms, in ascending order, that a transaction of the indexed blocks has. Terms that are close together share a seek. Internal to
     /// Syndic's crates.
     ///
     /// # Errors
@@ -271,13 +271,16 @@ impl SearchIndex {
     #[doc(hidden)]
     pub fn present(&self, terms: impl Iterator<Item = Term>) -> Result<Vec<Term>, StorageError> {
         let (mut terms, mut found) = (terms.peekable(), Vec::new());
+        // Pruned entries stay until compaction reaches them.
+        let indexed_from = self.first()?.unwrap_or(Height::ZERO);
         'seeks: while let Some(first) = terms.peek() {
-            let (range, mut skipped) = (KeyRange { from: Some(first.to_vec()), to: None, is_read_once: false }, 0);
+            let from = Some(Terms::encode_key(&(*first, indexed_from)));
+            let (range, mut skipped) = (KeyRange { from, to: None, is_read_once: false }, 0);
             for entry in self.database.scan_raw::<Terms>(&range, Direction::Forward)? {
-                let (stored, _) = self.database.decode_key::<Terms>(&entry?.0)?;
+                let stored = self.database.decode_key::<Terms>(&entry?.0)?;
                 skipped += 1;
-                while let Some(term) = terms.next_if(|term| *term <= stored) {
-                    found.extend((term == stored).then_some(term));
+                while let Some(term) = terms.next_if(|term| (*term, indexed_from) <= stored) {
+                    found.extend((term == stored.0).then_some(term));
                     skipped = 0;
                 }
                 if skipped >= SKIPS_MAX || terms.peek().is_none() {
@@ -371,7 +374,9 @@ mod tests {
             index.find([1; 12], height(0)..height(9), false, 9).unwrap().into_iter().map(|(at, _)| at.get()).collect()
         };
         assert_eq!(compacted(), [1, 2, 3, 4]);
+        index.add(height(2), Digest::ZERO, vec![([0; 12], 0), ([2; 12], 0)]).unwrap();
         index.prune(height(3)).unwrap();
+        assert_eq!(index.present([0, 1, 2].map(|byte| [byte; 12]).into_iter()).unwrap(), [[1; 12]]);
         assert_eq!((index.first().unwrap(), compacted()), (Some(height(3)), vec![3, 4]));
         index.begin_at(height(2), vec![([1; 12], 0)]).unwrap();
         assert_eq!(compacted(), [2, 3, 4]);

@@ -43,8 +43,8 @@ use tokio::time::Instant;
 
 /// For how long one request indexes before it asks to be repeated.
 const INDEXING_MAX: Duration = Duration::from_secs(3);
-/// For how long the task fills a gap at a time. Every duplicate check may have to wait for that.
-const GAP_STEP_MAX: Duration = Duration::from_millis(100);
+/// For how long a gap is filled at a time. Every duplicate check may have to wait for that.
+const GAP_STEP_MAX: Duration = Duration::from_millis(200);
 /// The terms of several blocks are written together, once there are so many.
 const STEP_TERMS: usize = 150_000;
 /// How often new blocks are indexed.
@@ -65,9 +65,9 @@ pub(crate) enum LaterKind {
 impl LaterKind {
     const ALL: [Self; 1] = [Self::TypedNumbers];
 
-    /// The kind that a search needs beside the original ones.
+    /// The kind that a search needs beside the original ones. Gateways search for UETRs, and must not wait.
     pub(crate) fn of_query(query: &BookingsQuery) -> Option<Self> {
-        query.end_to_end_id.as_ref().map(|_| Self::TypedNumbers)
+        query.end_to_end_id.as_ref().filter(|id| id.parse::<Uetr>().is_err()).map(|_| Self::TypedNumbers)
     }
 }
 
@@ -227,7 +227,7 @@ impl Service {
         self.indexed_store()?;
         let (index, left) = self.with_index(|index| {
             let left = match (self.extend_index(index, heights)?, kind) {
-                (0, Some(kind)) => self.fill_gap(index, kind, heights.start, INDEXING_MAX)?,
+                (0, Some(kind)) => self.fill_gap(index, kind, heights.start)?,
                 (left, _) => left,
             };
             Ok((Arc::clone(index), left))
@@ -257,7 +257,7 @@ impl Service {
             }
             for kind in LaterKind::ALL {
                 if left == 0 {
-                    left = self.fill_gap(index, kind, kept.start, GAP_STEP_MAX)?;
+                    left = self.fill_gap(index, kind, kept.start)?;
                 }
             }
             Ok(left)
@@ -311,7 +311,7 @@ impl Service {
 
     /// Adds a later kind of terms to the indexed blocks from a height on, newest first and for a limited time. Returns how many
     /// are left.
-    fn fill_gap(&self, index: &SearchIndex, kind: LaterKind, from: Height, limit: Duration) -> Result<u64, Failure> {
+    fn fill_gap(&self, index: &SearchIndex, kind: LaterKind, from: Height) -> Result<u64, Failure> {
         let kept = self.heights_kept()?;
         let from = from.max(kept.start).max(index.first()?.unwrap_or(kept.end));
         let mut end = index.gap_end(kind as u8)?.min(kept.end);
@@ -320,7 +320,7 @@ impl Service {
         }
         let (started, gateway, mut reader) = (Instant::now(), other_banks(self)?, BookingReader::new(self));
         let mut terms = Vec::new();
-        while end > from && terms.len() < STEP_TERMS && started.elapsed() < limit {
+        while end > from && terms.len() < STEP_TERMS && started.elapsed() < GAP_STEP_MAX {
             end = end.saturating_sub(1);
             let new = self.later_terms(&mut reader, end, kind)?;
             if !new.is_empty() {

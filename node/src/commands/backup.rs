@@ -33,12 +33,14 @@ pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
 /// # Errors
 /// As for [`execute`].
 pub fn execute_for(config: &Config, directory: &Path, recipients: &[Recipient]) -> Result<(), RunError> {
-    let time = make(config, directory, recipients, true)?;
-    // The backup is good all the same, and monitoring will report it as overdue.
+    make(config, directory, recipients, true).map(|time| record_time(config, time))
+}
+
+/// The backup is good even if this fails, and monitoring will report it as overdue.
+pub(super) fn record_time(config: &Config, time: Timestamp) {
     if let Err(error) = record_backup(&config.data, time).and_then(|()| set_unrecorded_backup(&config.data, None)) {
         eprintln!("warning: the time of this backup could not be recorded: {error}");
     }
-    Ok(())
 }
 
 /// Counts the backup of [`execute_unrecorded`] in the node's metrics. Without one, the operator has made a backup by other
@@ -71,9 +73,7 @@ pub fn execute_for_chain(config: &Config, directory: &Path, recipients: &[Recipi
 /// Returns the time of the backup's last block.
 fn make(config: &Config, directory: &Path, recipients: &[Recipient], has_records: bool) -> Result<Timestamp, RunError> {
     let (data, is_stream) = (&config.data, encrypted_backup::is_stream(directory));
-    if !ChainStore::is_there(data)? {
-        return Err(said(format!("{} has no chain yet, so there is nothing to back up", data.display())));
-    }
+    check_chain(data)?;
     if is_stream {
         check_stream(recipients)?;
     } else if copying::is_free(directory)? {
@@ -81,19 +81,10 @@ fn make(config: &Config, directory: &Path, recipients: &[Recipient], has_records
     } else {
         return Err(said(format!("{} is not empty: use a new directory for each backup", directory.display())));
     }
-    if ChainStore::is_in_use(data)
-        && let Some(problem) = super::doctor::running::ask_locally(config).and_then(|(status, _)| status.problem)
-    {
-        eprintln!("warning: this backup may lack the newest blocks: {problem}");
-    }
-    let request = Request::place(data)?;
-    if ChainStore::is_in_use(data) {
-        request.wait()?
-    } else {
-        copy_stopped(config)?
-    }
+    let request = request_copy(config)?;
     let copy = backup::copy(data);
-    let verified = verify_copy(data, &copy);
+    let verified = Manifest::read(&copy)
+        .and_then(|manifest| backup_source::verify(&copy, &manifest, data, |cause| data_is_damaged(data, cause)));
     // A node that turns read-only deletes the copy, which then looks damaged.
     request.check_standing()?;
     let mut manifest = verified?;
@@ -143,6 +134,31 @@ fn make(config: &Config, directory: &Path, recipients: &[Recipient], has_records
     Ok(manifest.time())
 }
 
+fn check_chain(data: &Path) -> Result<(), RunError> {
+    if !ChainStore::is_there(data)? {
+        return Err(said(format!("{} has no chain yet, so there is nothing to back up", data.display())));
+    }
+    Ok(())
+}
+
+/// Has the node copy its stores, or does so itself if none runs. The copy lasts as long as the request.
+pub(super) fn request_copy(config: &Config) -> Result<Request, RunError> {
+    let data = &config.data;
+    check_chain(data)?;
+    if ChainStore::is_in_use(data)
+        && let Some(problem) = super::doctor::running::ask_locally(config).and_then(|(status, _)| status.problem)
+    {
+        eprintln!("warning: this backup may lack the newest blocks: {problem}");
+    }
+    let request = Request::place(data)?;
+    if ChainStore::is_in_use(data) {
+        request.wait()?
+    } else {
+        copy_stopped(config)?
+    }
+    Ok(request)
+}
+
 fn check_stream(recipients: &[Recipient]) -> Result<(), RunError> {
     if recipients.is_empty() {
         return Err(said(
@@ -156,14 +172,12 @@ fn check_stream(recipients: &[Recipient]) -> Result<(), RunError> {
 }
 
 /// The copy shares its table files with the node, so damage to it is damage to the node's data.
-fn verify_copy(data: &Path, copy: &Path) -> Result<Manifest, RunError> {
-    backup_source::verify(copy, &Manifest::read(copy)?, data, |cause| {
-        said(format!(
-            "no backup was made, because the data in {} is damaged: {cause}; check the disk, then stop the node, move \
-             chain and batches aside, and either restore an earlier backup or let the node fetch the chain from its peers",
-            data.display()
-        ))
-    })
+pub(super) fn data_is_damaged(data: &Path, cause: &str) -> RunError {
+    said(format!(
+        "no backup was made, because the data in {} is damaged: {cause}; check the disk, then stop the node, move chain \
+         and batches aside, and either restore an earlier backup or let the node fetch the chain from its peers",
+        data.display()
+    ))
 }
 
 fn report(data: &Path, directory: &Path, manifest: &Manifest, is_on_same_disk: bool, restore_options: &str) {

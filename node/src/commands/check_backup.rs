@@ -3,7 +3,6 @@
 
 use super::backup_source::{self, Source};
 use super::copying::at;
-use super::encrypted_backup;
 use crate::output::say;
 use crate::tasks::backup;
 use crate::tasks::backup::manifest::Manifest;
@@ -13,7 +12,7 @@ use std::path::Path;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::run_error::RunError;
 
-/// Checks a directory, an archive, or `-` for standard input. An encrypted backup is unpacked into a temporary directory in
+/// Checks a directory, an archive, or `-` for standard input. An encrypted or incremental backup is unpacked into a temporary directory in
 /// `scratch`, which defaults to the system's.
 ///
 /// # Errors
@@ -26,13 +25,13 @@ pub fn execute(path: &Path, identity: Option<&Path>, scratch: Option<&Path>) -> 
         manifest.check(source.name, manifest.chain(source.name)?)?;
         backup_source::verify(stores, &manifest, &scratch, |cause| source.unusable(cause, "make a new backup"))
     };
-    let manifest = match &source.encrypted {
+    let manifest = match &source.packed {
         None => check(path)?,
-        Some((archive, identity)) => {
+        Some(packed) => {
             let unpacked = scratch.join(format!("syndic-backup-{}-{}", std::process::id(), clock::now().get()));
             // This fails on a directory that another user has prepared.
             DirBuilder::new().mode(0o700).create(&unpacked).map_err(at(&unpacked))?;
-            let checked = encrypted_backup::read(archive, identity, &unpacked).and_then(|()| check(&unpacked));
+            let checked = packed.unpack(&unpacked).and_then(|()| check(&unpacked));
             backup::remove(&unpacked).map_err(at(&unpacked))?;
             checked?
         }

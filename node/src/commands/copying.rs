@@ -13,41 +13,51 @@ pub(super) const STORES: [&str; 2] = ["batches", "chain"];
 /// How often it is said how far it is.
 const SAY_EVERY: Duration = Duration::from_secs(1);
 
-fn say_progress(text: &str) {
-    eprint!("{text}{}", if std::io::stderr().is_terminal() { "\r" } else { "\n" });
-}
-
-/// A reader or writer that reports on standard error how many bytes have passed.
-pub(super) struct Metered<T> {
-    inner: T,
+/// Reports on standard error how many bytes are done.
+pub(super) struct Progress {
     verb: &'static str,
     bytes: u64,
+    all: Option<u64>,
     told: Instant,
+}
+
+impl Progress {
+    pub(super) fn new(verb: &'static str, all: Option<u64>) -> Self {
+        Self { verb, bytes: 0, all, told: Instant::now() }
+    }
+
+    pub(super) fn add(&mut self, bytes: u64) {
+        self.bytes = self.bytes.saturating_add(bytes);
+        if self.told.elapsed() >= SAY_EVERY {
+            self.told = Instant::now();
+            let all = self.all.map(|all| format!(" of {}", all / 1_000_000)).unwrap_or_default();
+            let end = if std::io::stderr().is_terminal() { "\r" } else { "\n" };
+            eprint!("{} {}{all} MB{end}", self.verb, self.bytes / 1_000_000);
+        }
+    }
+}
+
+/// A reader or writer that reports its [`Progress`].
+pub(super) struct Metered<T> {
+    inner: T,
+    progress: Progress,
 }
 
 impl<T> Metered<T> {
     pub(super) fn new(inner: T, verb: &'static str) -> Self {
-        Self { inner, verb, bytes: 0, told: Instant::now() }
-    }
-
-    fn count(&mut self, bytes: usize) {
-        self.bytes = self.bytes.saturating_add(bytes as u64);
-        if self.told.elapsed() >= SAY_EVERY {
-            self.told = Instant::now();
-            say_progress(&format!("{} {} MB", self.verb, self.bytes / 1_000_000));
-        }
+        Self { inner, progress: Progress::new(verb, None) }
     }
 }
 
 impl<T: Read> Read for Metered<T> {
     fn read(&mut self, buffer: &mut [u8]) -> std::io::Result<usize> {
-        self.inner.read(buffer).inspect(|bytes| self.count(*bytes))
+        self.inner.read(buffer).inspect(|bytes| self.progress.add(*bytes as u64))
     }
 }
 
 impl<T: Write> Write for Metered<T> {
     fn write(&mut self, buffer: &[u8]) -> std::io::Result<usize> {
-        self.inner.write(buffer).inspect(|bytes| self.count(*bytes))
+        self.inner.write(buffer).inspect(|bytes| self.progress.add(*bytes as u64))
     }
 
     fn flush(&mut self) -> std::io::Result<()> {
@@ -95,15 +105,10 @@ pub(super) fn copy(from: &Path, to: &Path, directories: &[&str]) -> Result<(), R
         }
         create(&to.join(name))?;
     }
-    let all: u64 = files.iter().map(|(_, bytes)| bytes).sum();
-    let (mut done, mut told) = (0, Instant::now());
+    let mut progress = Progress::new("copied", Some(files.iter().map(|(_, bytes)| bytes).sum()));
     for (file, bytes) in files {
         copy_file(&from.join(&file), &to.join(&file))?;
-        done += bytes;
-        if told.elapsed() >= SAY_EVERY {
-            told = Instant::now();
-            say_progress(&format!("copied {} of {} MB", done / 1_000_000, all / 1_000_000));
-        }
+        progress.add(bytes);
     }
     directories.iter().try_for_each(|name| sync(&to.join(name)))?;
     sync(to)

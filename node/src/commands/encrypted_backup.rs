@@ -95,10 +95,18 @@ pub(crate) fn read_entries<R: Read>(
     Ok(unpacked)
 }
 
+/// A private key of age.
+pub(super) type Key = Box<dyn age::Identity + Send + Sync>;
+
+/// The keys in an identity file.
+pub(super) fn identities(path: &Path) -> Result<Vec<Key>, RunError> {
+    let file = File::open(path).and_then(|file| age::IdentityFile::from_buffer(BufReader::new(file)));
+    file.map_err(at(path))?.into_identities().map_err(said)
+}
+
 /// Unpacks an archive, or standard input, into a directory, durably.
 pub(super) fn read(archive: &Path, identity: &Path, into: &Path) -> Result<(), RunError> {
-    let identities = File::open(identity).and_then(|file| age::IdentityFile::from_buffer(BufReader::new(file)));
-    let identities = identities.map_err(at(identity))?.into_identities().map_err(said)?;
+    let identities = identities(identity)?;
     let (input, archive) = if is_stream(archive) {
         (io::stdin().as_fd().try_clone_to_owned().map(File::from), Path::new(STANDARD_INPUT))
     } else {

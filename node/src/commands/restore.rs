@@ -4,7 +4,6 @@
 use super::backup_records;
 use super::backup_source::{self, Source};
 use super::copying::{self, STORES, at};
-use super::encrypted_backup;
 use crate::output::say;
 use crate::tasks::backup;
 use crate::tasks::backup::manifest::Manifest;
@@ -33,7 +32,7 @@ pub fn execute_with(config: &Config, directory: &Path, identity: Option<&Path>) 
     let chain = syndic_node_core::keys::identity::read_chain(config)?;
     let manifest_in =
         |place: &Path| Manifest::read(place).and_then(|found| found.check(source.name, chain).map(|()| found));
-    if source.encrypted.is_none() {
+    if source.packed.is_none() {
         manifest_in(directory)?;
     }
     for store in STORES {
@@ -55,10 +54,8 @@ pub fn execute_with(config: &Config, directory: &Path, identity: Option<&Path>) 
         has_recoveries.then_some(RECOVERIES).into_iter().chain(STORES).collect()
     };
     let prepare = || {
-        let manifest = match &source.encrypted {
-            Some((archive, identity)) => {
-                encrypted_backup::read(archive, identity, &unfinished).and_then(|()| manifest_in(&unfinished))
-            }
+        let manifest = match &source.packed {
+            Some(packed) => packed.unpack(&unfinished).and_then(|()| manifest_in(&unfinished)),
             None => copying::copy(
                 directory,
                 &unfinished,

@@ -5,12 +5,15 @@ use std::sync::Arc;
 use std::time::Duration;
 use syndic_node_core::config::Config;
 use syndic_node_core::context::NodeContext;
+use syndic_node_core::process::free_space::free_bytes;
 use syndic_node_core::process::supervisor::Supervisor;
 use syndic_types::genesis::Parameters;
-use tokio::time::MissedTickBehavior;
+use tokio::time::{Instant, MissedTickBehavior};
 
 /// How often: a chain begins at the end of an epoch, an hour as a rule.
 const LOOK_EVERY: Duration = Duration::from_secs(10 * 60);
+/// Merging frees nothing while a backup or a snapshot has links to the old files, so it leaves this much of the disk.
+const MERGING_FREE_BYTES_MIN: u64 = 4 << 30;
 
 /// Why `keep` does not do what is meant by it, if so.
 pub(crate) fn warning(config: &Config, parameters: &Parameters) -> Option<&'static str> {
@@ -41,8 +44,12 @@ pub(crate) async fn prune(shared: Arc<NodeContext>, stopper: Supervisor, keep: u
         let pruned = tokio::task::spawn_blocking(move || {
             let goes_on = || !*stops.borrow() && !pruning.board.is_resting();
             let keep = keep.saturating_mul(1000);
-            pruning.store.merge_small_files(&pruning.batches, goes_on)?;
-            if keep > 0 && goes_on() { pruning.store.prune(&pruning.batches, keep, goes_on) } else { Ok(None) }
+            let pruned =
+                if keep > 0 && goes_on() { pruning.store.prune(&pruning.batches, keep, goes_on)? } else { None };
+            let has_room = || free_bytes(&pruning.data).is_ok_and(|free| free >= MERGING_FREE_BYTES_MIN);
+            let begun = Instant::now();
+            let merges = || goes_on() && has_room() && begun.elapsed() < LOOK_EVERY;
+            pruning.store.merge_small_files(&pruning.batches, merges).map(|()| pruned)
         });
         match pruned.await {
             Ok(Ok(Some(pruned))) => tracing::info!(

@@ -6,7 +6,7 @@ use crate::node::{IDLE_ACCOUNTS, Node, Spent};
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::Instant;
-use syndic_storage::verify_backup;
+use syndic_storage::{check_table_file, inspect_backup};
 
 /// The idle accounts have their history by then.
 pub(crate) const AGE_MIN: u64 = 10;
@@ -57,7 +57,7 @@ pub(crate) fn at_age(node: Node, age: u64) -> (Node, Figures) {
     let mut figures = Figures::default();
     payments(&node, age, &mut figures);
     let files = STORES.map(|store| meters::table_files(&node.directory.join(store)));
-    figures.stored_bytes = files.iter().flat_map(BTreeMap::values).sum::<u64>() as f64;
+    figures.stored_bytes = files.iter().flat_map(BTreeMap::values).map(|(_, bytes)| bytes).sum::<u64>() as f64;
     figures.files = files.map(|files| files.len() as f64);
     lookups(&node, &mut figures);
     upkeep(&node, &mut figures);
@@ -123,18 +123,18 @@ fn upkeep(node: &Node, figures: &mut Figures) {
             .flat_map(|store| meters::table_files(&backup.join(store)))
             .collect::<BTreeMap<_, _>>()
     };
-    node.chain.back_up(&node.batches, &first).unwrap();
+    let checked = node.chain.back_up(&node.batches, &first).unwrap();
     node.run_until(node.age() + 1);
     meters::settle();
     node.chain.back_up(&node.batches, &second).unwrap();
     let known = files(&first);
-    figures.backup_bytes = files(&second)
-        .iter()
-        .filter(|(inode, _)| !known.contains_key(inode))
-        .map(|(_, bytes)| *bytes as f64)
-        .sum::<f64>()
-        / daily;
-    let (_, traffic) = Traffic::of(|| verify_backup(&second, node.id, scratch.path(), |_, _| {}).unwrap());
+    let new: Vec<_> =
+        files(&second).into_iter().filter(|(inode, _)| !known.contains_key(inode)).map(|(_, file)| file).collect();
+    figures.backup_bytes = new.iter().map(|(_, bytes)| *bytes as f64).sum::<f64>() / daily;
+    let (_, traffic) = Traffic::of(|| {
+        new.iter().for_each(|(path, _)| check_table_file(path, scratch.path()).unwrap());
+        inspect_backup(&second, node.id, checked.height).unwrap()
+    });
     figures.check_bytes = traffic.read_bytes / daily;
     beside_blocks(node, &mut spent, || node.chain.back_up(&node.batches, &third).unwrap());
     beside_blocks(node, &mut spent, || node.chain.export(&snapshot, || {}, || true).unwrap());

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::os::unix::fs::MetadataExt;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 /// Reads and writes, whether or not the page cache served them.
@@ -55,9 +55,9 @@ pub(crate) fn settle() {
     }
 }
 
-/// The sizes of a store's table files, by their inodes.
-pub(crate) fn table_files(store: &Path) -> BTreeMap<u64, u64> {
+/// The paths and sizes of a store's table files, by their inodes.
+pub(crate) fn table_files(store: &Path) -> BTreeMap<u64, (PathBuf, u64)> {
     let paths = std::fs::read_dir(store).unwrap().map(|entry| entry.unwrap().path());
     let tables = paths.filter(|path| path.extension().is_some_and(|end| end == "sst"));
-    tables.filter_map(|path| path.metadata().ok()).map(|found| (found.ino(), found.len())).collect()
+    tables.filter_map(|path| path.metadata().ok().map(|found| (found.ino(), (path, found.len())))).collect()
 }

@@ -8,6 +8,7 @@ use crate::engine::database::{Database, Family, KeyRange};
 use crate::engine::error::{CURE_RESYNC, StorageError};
 use crate::engine::metadata::{self, Metadata};
 use crate::engine::options::Instance;
+use crate::history::recorded_loss;
 use crate::snapshot::export::EncodedOrigin;
 use crate::tables;
 use crate::tables::batch_bodies::BatchBodies;
@@ -49,37 +50,59 @@ pub fn verify_backup(
     scratch: &Path,
     mut tell: impl FnMut(&'static str, u64),
 ) -> Result<BackupContent, StorageError> {
-    let mut read = |instance: Instance, families: &[Family], missing: &str| -> Result<Database, StorageError> {
+    let (batches, database) = open(directory, chain)?;
+    batches.read_all(|entries| tell(Instance::Batches.directory_name(), entries))?;
+    database.read_all(|entries| tell(Instance::Chain.directory_name(), entries))?;
+    check_state(&database, &last_block(&database)?, scratch)?;
+    content(&database, &batches, Height::ZERO)
+}
+
+/// Internal: what a backup holds, without reading its tables. For the batches up to `checked`, it relies on the node's own record.
+///
+/// # Errors
+/// A store is missing, damaged or of another chain, or the disk fails.
+#[doc(hidden)]
+pub fn inspect_backup(directory: &Path, chain: ChainId, checked: Height) -> Result<BackupContent, StorageError> {
+    let (batches, database) = open(directory, chain)?;
+    let mut content = content(&database, &batches, checked)?;
+    let origin = content.begins_after.map_or(Height::ZERO, |(height, _)| height);
+    let recorded = recorded_loss(&database)?.filter(|(height, _)| origin < *height && *height <= checked);
+    content.lost_batches = content.lost_batches.or(recorded);
+    Ok(content)
+}
+
+/// The batches and the chain.
+fn open(directory: &Path, chain: ChainId) -> Result<(Database, Database), StorageError> {
+    let open = |instance: Instance, families: &[Family], missing: &str| {
         let path = directory.join(instance.directory_name());
-        let Some(database) = Database::open_read_only(&path, instance, families, chain)? else {
-            return Err(StorageError::Damaged { path, cause: missing.to_owned(), cure: CURE_RESYNC });
-        };
-        database.read_all(|entries| tell(instance.directory_name(), entries))?;
-        Ok(database)
+        let database = Database::open_read_only(&path, instance, families, chain)?;
+        database.ok_or_else(|| StorageError::Damaged { path, cause: missing.to_owned(), cure: CURE_RESYNC })
     };
-    let batches = read(Instance::Batches, &BATCH_TABLES, "its batches are missing")?;
-    let database = read(Instance::Chain, &TABLES, "its chain is missing")?;
-    let head = last_block(&database)?;
-    check_state(&database, &head, scratch)?;
+    let batches = open(Instance::Batches, &BATCH_TABLES, "its batches are missing")?;
+    Ok((batches, open(Instance::Chain, &TABLES, "its chain is missing")?))
+}
+
+/// Looks only for the batches of the blocks above `checked`.
+fn content(database: &Database, batches: &Database, checked: Height) -> Result<BackupContent, StorageError> {
     let origin = database.get::<Metadata>(&metadata::ORIGIN)?.map(|bytes| tables::decode::<EncodedOrigin>(&bytes));
     let origin = origin
         .transpose()
         .map_err(|cause| database.damaged(format!("the record of the first stored block: {cause}")))?;
     Ok(BackupContent {
-        head,
-        lost_batches: lost_batches(&database, &batches, origin.as_ref().map_or(Height::ZERO, |origin| origin.0))?,
+        head: last_block(database)?,
+        lost_batches: lost_batches(database, batches, origin.as_ref().map_or(checked, |origin| origin.0.max(checked)))?,
         begins_after: origin.map(|(height, time, _)| (height, time)),
         has_indexes: !database.is_lean(),
     })
 }
 
-/// Looks up every batch that the blocks above the origin list, and returns the newest block that lacks one.
+/// Looks up every batch that the blocks above a height list, and returns the newest block that lacks one.
 fn lost_batches(
     chain: &Database,
     batches: &Database,
-    origin: Height,
+    above: Height,
 ) -> Result<Option<(Height, Timestamp)>, StorageError> {
-    let range = KeyRange { from: Some(tables::encode_height(&origin.saturating_add(1))), to: None, is_read_once: true };
+    let range = KeyRange { from: Some(tables::encode_height(&above.saturating_add(1))), to: None, is_read_once: true };
     for entry in chain.scan::<Blocks>(&range, Direction::Reverse)? {
         let (height, block) = entry?;
         for digest in &block.batches {
@@ -93,9 +116,8 @@ fn lost_batches(
 }
 
 /// The last block of a copy of the chain.
-pub(super) fn head_of(path: &Path, chain: ChainId) -> Result<Head, StorageError> {
-    let database = Database::open_read_only(path, Instance::Chain, &TABLES, chain)?;
-    last_block(&database.ok_or_else(|| StorageError::defect("the copy of the chain is empty"))?)
+pub(super) fn head_of(path: &Path) -> Result<Head, StorageError> {
+    last_block(&Database::open_tables(path, &[Family::of::<Blocks>(), Family::of::<Roots>()])?)
 }
 
 /// The block that the head record names.

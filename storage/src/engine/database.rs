@@ -57,7 +57,7 @@ impl Family {
         Self { name, reads, is_index: false, expiry: Expiry::Never }
     }
 
-    /// See [`WITHOUT_AGEING`]. The other families are small, or their old files never have newer ones above them.
+    /// See [`WITHOUT_AGEING`]. The other families are far smaller, or their keys ascend, so that RocksDB only moves old files.
     pub(crate) const fn keeps_old_files(self) -> bool {
         self.is_index || matches!(self.reads, Reads::Misses | Reads::ManyMisses)
     }
@@ -473,7 +473,7 @@ pub(crate) fn disk_error(path: &Path, error: &std::io::Error) -> StorageError {
     StorageError::Disk { path: path.to_owned(), cause: error.to_string() }
 }
 
-fn library_error(path: &Path, error: &rocksdb::Error) -> StorageError {
+pub(crate) fn library_error(path: &Path, error: &rocksdb::Error) -> StorageError {
     let cause = one_line(error.as_ref());
     match error.kind() {
         ErrorKind::Corruption => StorageError::Damaged { path: path.to_owned(), cause, cure: CURE_RESYNC },

@@ -149,7 +149,7 @@ const INDEX_BASE_LEVEL_BYTES: u64 = 16 * 1024 * 1024;
 /// Each level of an index is so many times the one above it, so that RocksDB's seven levels hold 16 TiB. Beyond that only the last
 /// one grows, and write amplification with it. Earlier releases could not open a store with more levels.
 const INDEX_LEVEL_FACTOR: u64 = 16;
-/// The size of an index's files in its base level. It doubles with each level, so that 16 TiB are 16,000 files.
+/// The size of an index's files in its first two levels. It then doubles with each level, so that 16 TiB are 32,000 files.
 const INDEX_FILE_BYTES: u64 = 32 * 1024 * 1024;
 /// Room for a file of the last level but one, and for the files below it.
 const INDEX_COMPACTION_BYTES_MAX: u64 = 32 * INDEX_FILE_BYTES * INDEX_LEVEL_FACTOR;
@@ -317,8 +317,6 @@ impl Instance {
             options.set_target_file_size_base(scale::buffer(INDEX_FILE_BYTES));
             options.set_target_file_size_multiplier(2);
             options.set_max_compaction_bytes(scale::buffer(INDEX_COMPACTION_BYTES_MAX));
-            // The last level gets no filters: most lookups end there, and opening a file reads its whole filter.
-            options.set_optimize_filters_for_hits(true);
         }
         if has_keys {
             // Used keys are mostly digests, which do not compress. Each write touches the whole key range, so leveled compaction

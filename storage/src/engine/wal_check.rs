@@ -240,6 +240,12 @@ const fn mask(sum: u32) -> u32 {
     sum.rotate_right(15).wrapping_add(0xa282_ead8)
 }
 
+/// A write that fits into one record, as the start of a log or of a manifest.
+pub(crate) fn whole_record(payload: &[u8]) -> Vec<u8> {
+    const FULL: u8 = 1;
+    [&checksum(FULL, payload).to_le_bytes()[..], &(payload.len() as u16).to_le_bytes(), &[FULL], payload].concat()
+}
+
 /// The checksum of a record, as RocksDB stores it.
 fn checksum(kind: u8, payload: &[u8]) -> u32 {
     mask(crc32c::crc32c_append(crc32c::crc32c(&[kind]), payload))

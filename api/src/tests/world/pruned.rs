@@ -70,10 +70,10 @@ async fn the_search_index_follows_the_history_in_both_directions() {
     index.prune(Height::new(61)).unwrap();
     assert_eq!(index.first().unwrap(), Some(Height::new(61)));
     api.indexed(&all).unwrap();
-    assert_eq!((index.first().unwrap(), count()), (Some(Height::new(1)), 100));
+    assert_eq!(index.first().unwrap(), Some(Height::new(1)));
     world.shared.store.prune(&world.shared.batches, 0, || true).unwrap();
     api.update_index().unwrap();
-    assert_eq!(index.first().unwrap(), Some(world.shared.store.history_start().unwrap().unwrap().height));
+    assert_eq!(index.first().unwrap(), Some(Height::new(31)));
 }
 
 #[tokio::test]

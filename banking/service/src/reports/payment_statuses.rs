@@ -64,7 +64,7 @@ pub async fn list_refused_payments(
     let read = move |service: &Service| {
         let id = search.query.end_to_end_id.as_deref().or(search.query.order.as_deref());
         let term = id.map_or_else(|| refused_term(search.party()), refused_id_term);
-        listed(service, &search, term, |tracker, place| tracker.refused_at(place))
+        listed(service, &search, (term, LaterKind::of_query(&search.query)), |tracker, place| tracker.refused_at(place))
     };
     service.scan(read).await
 }
@@ -115,7 +115,7 @@ fn returned(service: &Service, search: &Search) -> Result<TrackedPaymentPage, Fa
     let kept = service.heights_kept()?;
     let end = search.query.until.map(|until| service.first_height_from(Timestamp::new(until.0), &kept)).transpose()?;
     let mut known: BTreeMap<TransactionId, Vec<Tracked>> = BTreeMap::new();
-    listed(service, search, reversed_term(search.party()), |tracker, place| {
+    listed(service, search, (reversed_term(search.party()), None), |tracker, place| {
         let mut originals: BTreeSet<TransactionId> =
             tracker.reversals_at(place)?.iter().map(|reversal| reversal.original.transaction).collect();
         originals.extend(tracker.concluded_at(place)?);
@@ -138,7 +138,7 @@ fn returned(service: &Service, search: &Search) -> Result<TrackedPaymentPage, Fa
 fn listed(
     service: &Service,
     search: &Search,
-    term: Term,
+    (term, kind): (Term, Option<LaterKind>),
     mut read: impl FnMut(&mut Tracker<'_>, Place) -> Result<Vec<TrackedPayment>, Failure>,
 ) -> Result<TrackedPaymentPage, Failure> {
     let from = Timestamp::new(search.query.from.unwrap_or_default().0);
@@ -153,7 +153,7 @@ fn listed(
     }
     let mut places = Vec::new();
     if !heights.is_empty() {
-        service.indexed_with(LaterKind::of_query(&search.query), &heights)?;
+        service.indexed_with(kind, &heights)?;
         tracker.note_lacking(heights.clone())?;
         places = tracker.index.find(term, heights, search.is_newest_first, READ_MAX)?;
     }

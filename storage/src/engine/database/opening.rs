@@ -136,6 +136,16 @@ impl Database {
         ))
     }
 
+    /// Opens only some tables of a copy of the chain, read-only and with few open files.
+    pub(crate) fn open_tables(path: &Path, tables: &[Family]) -> Result<Self, StorageError> {
+        let (instance, families, optional) = (Instance::Journal, with_metadata(tables), Optional::default());
+        let (options, caches) = (instance.database_options(false), instance.caches(path)?);
+        let descriptors = descriptors(instance, &families, &optional, &caches);
+        let db = Db::open_cf_descriptors_read_only(&options, path, descriptors, false)
+            .map_err(|error| open_error(path, &error))?;
+        Ok(Self::with(db, path, instance, caches, families, optional, LogsEnd::Whole))
+    }
+
     fn with(
         db: Db,
         path: &Path,
