@@ -74,6 +74,9 @@ pub fn execute_for_chain(config: &Config, directory: &Path, recipients: &[Recipi
 fn make(config: &Config, directory: &Path, recipients: &[Recipient], has_records: bool) -> Result<Timestamp, RunError> {
     let (data, is_stream) = (&config.data, encrypted_backup::is_stream(directory));
     check_chain(data)?;
+    if directory.to_string_lossy().starts_with(super::incremental::RCLONE) {
+        eprintln!("warning: {} is taken for a local directory: only --incremental uses rclone", directory.display());
+    }
     if is_stream {
         check_stream(recipients)?;
     } else if copying::is_free(directory)? {

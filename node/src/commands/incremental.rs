@@ -12,6 +12,7 @@ mod reading;
 mod tests;
 
 pub use making::execute;
+pub(super) use place::RCLONE;
 pub(super) use reading::Saved;
 
 use place::Place;
@@ -32,6 +33,8 @@ const FORMAT: u32 = 1;
 struct List {
     format: u32,
     files: Vec<Listed>,
+    /// The hash of `files` as compact JSON. Without it, damage to a list would look like damage to a part.
+    checksum: String,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -43,16 +46,25 @@ struct Listed {
     hash: String,
     /// Its name in [`PARTS`].
     part: String,
+    /// The size of that part.
+    part_bytes: u64,
 }
 
 impl List {
+    fn of(files: Vec<Listed>) -> Self {
+        let checksum = blake3::hash(&serde_json::to_vec(&files).unwrap_or_default()).to_string();
+        Self { format: FORMAT, files, checksum }
+    }
+
     fn read(place: &Place, name: &str) -> Result<Self, RunError> {
-        let path = format!("{LISTS}/{name}");
-        let list: Self = place.read(&path, |input| Ok(serde_json::from_reader(io::BufReader::new(input))?))?;
-        if list.format != FORMAT {
-            return Err(said(format!("{place}/{path} has format {}: use the release that wrote it", list.format)));
+        let (path, mut text) = (format!("{LISTS}/{name}"), Vec::new());
+        place.read(&path, |input| input.read_to_end(&mut text))?;
+        let damaged = || said(format!("{place}/{path} is damaged: delete it, and use another backup"));
+        let Self { format, files, checksum } = serde_json::from_slice(&text).map_err(|_| damaged())?;
+        if format != FORMAT {
+            return Err(said(format!("{place}/{path} has format {format}: use the release that wrote it")));
         }
-        Ok(list)
+        Some(Self::of(files)).filter(|list| list.checksum == checksum).ok_or_else(damaged)
     }
 
     /// The names of all lists, oldest first.

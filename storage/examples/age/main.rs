@@ -4,7 +4,7 @@
 //! factor. A flush costs several fsyncs however small it is, so write buffers and files have a smaller divisor.
 #![allow(clippy::unwrap_used, reason = "a store that fails ends the measurement")]
 
-#[allow(dead_code, reason = "the tests of the stores use the rest")]
+#[allow(dead_code, clippy::indexing_slicing, reason = "it is written for the tests of the stores")]
 #[path = "../../tests/durable/fixture.rs"]
 mod fixture;
 mod measure;

@@ -1,7 +1,7 @@
 //! `syndic-node backup --incremental`: checks and stores the files that a repository lacks.
 
 use super::checked::{Checked, Fingerprint};
-use super::{ENCRYPTED_ENDING, FORMAT, LIST_ENDING, LISTS, LOCKS, List, Listed, PARTS, Place, copy_hashing};
+use super::{ENCRYPTED_ENDING, LIST_ENDING, LISTS, LOCKS, List, Listed, PARTS, Place, copy_hashing};
 use crate::commands::copying::{Progress, STORES, at};
 use crate::commands::{backup, backup_records, backup_source, encrypted_backup};
 use crate::output::say;
@@ -62,18 +62,24 @@ pub fn execute(
     Ok(())
 }
 
-/// Unused files in a repository's folders are deleted, so no other directory may become one.
+/// Refuses the likely mistakes in a repository's name.
 fn check_place(repository: &Path, place: &Place) -> Result<(), RunError> {
     if encrypted_backup::is_stream(repository) {
         return Err(said(
             "an incremental backup cannot go to standard output: name a directory, or rclone:REMOTE:PATH",
         ));
     }
-    let Place::Directory(directory) = place else { return Ok(()) };
-    if !directory.exists() && directory.iter().next().is_some_and(|first| first.to_string_lossy().contains(':')) {
-        return Err(said(format!("{place} looks like a remote: write rclone:{place}, or ./{place} for a directory")));
+    if let Place::Directory(directory) = place {
+        if !directory.exists() && directory.iter().next().is_some_and(|first| first.to_string_lossy().contains(':')) {
+            return Err(said(format!(
+                "{place} looks like a remote: write rclone:{place}, or ./{place} for a directory"
+            )));
+        }
+        if directory.parent().is_some_and(|parent| [PARTS, LOCKS].iter().all(|folder| parent.join(folder).is_dir())) {
+            return Err(said(format!("{place} is inside a repository: name the repository itself")));
+        }
     }
-    if directory.join(manifest::NAME).exists() || directory.join(encrypted_backup::ARCHIVE).exists() {
+    if place.list("")?.keys().any(|name| name == manifest::NAME || name == encrypted_backup::ARCHIVE) {
         return Err(said(format!("{place} is a self-contained backup: use another directory for incremental ones")));
     }
     Ok(())
@@ -99,7 +105,7 @@ fn gather(
 ) -> Result<(Manifest, Files), RunError> {
     let (data, copy) = (&config.data, copies::copy(&config.data));
     let damaged = |error| backup_source::explain(error, &copy, |cause| backup::data_is_damaged(data, cause));
-    let (mut files, mut has_known) = (Files::new(), false);
+    let (mut files, mut known_stores) = (Files::new(), BTreeSet::new());
     let mut progress = Progress::new("checked", None);
     for (name, path) in STORES.into_iter().map(|store| files_in(&copy, store)).collect::<Result<Vec<_>, _>>()?.concat()
     {
@@ -109,11 +115,11 @@ fn gather(
             check_table_file(&path, &copy).map_err(damaged)?;
             progress.add(fingerprint.bytes);
         }
-        has_known |= !is_new;
+        known_stores.extend(STORES.into_iter().filter(|store| !is_new && name.starts_with(store)));
         files.insert(name, (path, fingerprint));
     }
-    // A chain without a known file was restored or replaced.
-    let since = Height::new(if has_known { checked.height } else { 0 });
+    // A store without a known file was restored or replaced.
+    let since = Height::new(if known_stores.len() == STORES.len() { checked.height } else { 0 });
     let mut stored = Manifest::read(&copy)?;
     let content = inspect_backup(&copy, stored.chain(&copy)?, since).map_err(damaged)?;
     let manifest = stored.confirmed_by(&content).map_err(|cause| backup::data_is_damaged(data, &cause))?;
@@ -166,15 +172,18 @@ fn store(
     files: &Files,
     recipients: &[Recipient],
 ) -> Result<String, RunError> {
-    let (present, mut missing, mut list) =
-        (place.list(PARTS)?, BTreeMap::new(), List { format: FORMAT, files: vec![] });
-    for (path, (source, file)) in files {
+    let (present, mut sizes) = (place.list(PARTS)?, BTreeMap::new());
+    // The size of an encrypted part is known only from a list. Tidying reports those that are damaged.
+    for list in List::names(place)?.iter().filter_map(|name| List::read(place, name).ok()) {
+        sizes.extend(list.files.into_iter().map(|file| (file.part, file.part_bytes)));
+    }
+    let mut missing = BTreeMap::new();
+    for (source, file) in files.values() {
         let part = part_name(&file.hash, recipients);
-        // Encryption makes a part longer.
-        if present.get(&part).is_none_or(|bytes| *bytes < file.bytes) {
-            missing.insert(part.clone(), (source, file));
+        let expected = if recipients.is_empty() { Some(&file.bytes) } else { sizes.get(&part) };
+        if !present.get(&part).is_some_and(|bytes| expected.map_or(*bytes > file.bytes, |expected| bytes == expected)) {
+            missing.insert(part, (source, file));
         }
-        list.files.push(Listed { path: path.clone(), bytes: file.bytes, hash: file.hash.clone(), part });
     }
     let new_bytes: u64 = missing.values().map(|(_, file)| file.bytes).sum();
     let mut progress = Progress::new("stored", Some(new_bytes));
@@ -182,6 +191,14 @@ fn store(
         place.write(&format!("{PARTS}/{part}"), |output| fill(output, source, file, recipients))?;
         progress.add(file.bytes);
     }
+    let present = place.list(PARTS)?;
+    let listed = |(path, (_, file)): (&String, &(PathBuf, Fingerprint))| {
+        let part = part_name(&file.hash, recipients);
+        let gone = || said(format!("{place}/{PARTS}/{part} was deleted during the backup: run this command again"));
+        let part_bytes = *present.get(&part).ok_or_else(gone)?;
+        Ok(Listed { path: path.clone(), bytes: file.bytes, hash: file.hash.clone(), part, part_bytes })
+    };
+    let list = List::of(files.iter().map(listed).collect::<Result<_, RunError>>()?);
     request.check_standing()?;
     let dated: String = manifest.made.chars().take(19).filter(|each| !"-:".contains(*each)).collect();
     let name = format!("{dated}Z-{}{LIST_ENDING}", clock::now().get());

@@ -9,7 +9,7 @@ use std::process::{Child, Command, Stdio};
 use syndic_node_core::process::run_error::{RunError, said};
 
 /// Precedes a remote on the command line.
-const RCLONE: &str = "rclone:";
+pub(in crate::commands) const RCLONE: &str = "rclone:";
 /// The ending of a file while it is written.
 const PARTIAL: &str = ".partial";
 /// The exit status of rclone for a directory that does not exist.
@@ -56,7 +56,7 @@ fn join(remote: &str, path: &str) -> String {
 
 impl Place {
     pub(super) fn of(path: &Path) -> Self {
-        match path.to_str().and_then(|text| text.strip_prefix(RCLONE)).filter(|_| !path.exists()) {
+        match path.to_str().and_then(|text| text.strip_prefix(RCLONE)) {
             Some(remote) => Self::Remote(remote.trim_end_matches('/').to_owned()),
             None => Self::Directory(path.components().collect()),
         }
@@ -131,22 +131,17 @@ impl Place {
         written.map_err(self.failed(path))
     }
 
-    /// `take` must read the file to its end.
+    /// Reads a file.
     pub(super) fn read<T>(&self, path: &str, take: impl FnOnce(&mut dyn Read) -> io::Result<T>) -> Result<T, RunError> {
         let read = match self {
             Self::Directory(root) => File::open(root.join(path)).and_then(|mut file| take(&mut file)),
             Self::Remote(remote) => {
                 start(rclone(&["cat"], &[&join(remote, path)]).stdout(Stdio::piped())).and_then(|mut child| {
-                    let taken = child
-                        .stdout
-                        .take()
-                        .ok_or(ErrorKind::BrokenPipe.into())
-                        .and_then(|mut output| take(&mut output));
-                    // A download that failed looks like damage to `take`. If `take` stopped first, a signal ends rclone.
-                    match child.wait()?.code() {
-                        Some(code @ 1..) => Err(io::Error::other(format!("rclone failed (exit status: {code})"))),
-                        _ => taken,
-                    }
+                    let mut output = child.stdout.take().ok_or(ErrorKind::BrokenPipe)?;
+                    let taken =
+                        take(&mut output).and_then(|taken| io::copy(&mut output, &mut io::sink()).map(|_| taken));
+                    // A download that failed looks like damage to `take`.
+                    if taken.is_ok() { finish(child).and(taken) } else { child.kill().and(child.wait()).and(taken) }
                 })
             }
         };

@@ -134,12 +134,19 @@ fn a_damaged_or_missing_part_is_named_and_the_next_backup_replaces_it() {
         assert!(damaged.contains(&table.part) && damaged.contains("is damaged"), "{damaged}");
         std::fs::remove_file(bank.part(&table)).unwrap();
         let missing = check().unwrap_err();
-        assert!(missing.contains(&table.part) && missing.contains("for 1 of"), "{missing}");
+        assert!(missing.contains(&table.part) && missing.contains("is missing"), "{missing}");
         bank.back_up(&recipients).unwrap();
         check().unwrap();
-        let text = std::fs::read_to_string(&list).unwrap();
-        std::fs::write(&list, text.replace("\"backup.json\"", "\"../backup.json\"")).unwrap();
+        let bytes = std::fs::read(bank.part(&table)).unwrap();
+        std::fs::write(bank.part(&table), &bytes[..bytes.len() - 1]).unwrap();
+        bank.back_up(&recipients).unwrap();
+        check().unwrap();
+        let (text, mut outside) = (std::fs::read_to_string(&list).unwrap(), bank.listed(&list));
+        outside[0].path.insert_str(0, "../");
+        std::fs::write(&list, serde_json::to_vec(&List::of(outside)).unwrap()).unwrap();
         assert!(check().unwrap_err().contains("is no file of a backup"));
+        std::fs::write(&list, text.replace(&table.hash, &"0".repeat(64))).unwrap();
+        assert!(check().unwrap_err().contains(".json is damaged"));
         // An unreadable list may need any part.
         std::fs::write(&list, &text[..text.len() / 2]).unwrap();
         bank.back_up(&recipients).unwrap();
