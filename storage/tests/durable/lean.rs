@@ -72,16 +72,17 @@ fn compaction_discards_old_ids_and_keeps_those_that_prevent_a_replay() {
     let recent = pay(&store, &genesis, 5);
     wait(&store, &genesis, HOUR / 2);
     // Twelve new files start a compaction.
-    for _ in (0..200).take_while(|_| table_bytes(&store, "transactions") >= 2000 * 30) {
+    let mut sizes = (0..200).map(|_| {
         flush(&store, &genesis);
-    }
+        table_bytes(&store, "transactions")
+    });
+    assert!(sizes.any(|bytes| bytes < 10_000), "{}", table_bytes(&store, "transactions"));
     let copy = directory.path().join("copy");
     store.back_up(&batches, &copy).unwrap();
     verify_backup(&copy, genesis.chain(), &copy, |_, _| {}).unwrap();
     drop(store);
 
     let store = open(directory.path(), &genesis).0;
-    assert!(table_bytes(&store, "transactions") < 2000 * 10, "{}", table_bytes(&store, "transactions"));
     for store in [store, open(&copy, &genesis).0] {
         assert!(!store.has_indexes());
         assert_eq!(next_block(&store, &genesis, &[&recent]).effects.receipts, []);
