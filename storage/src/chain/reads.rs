@@ -2,7 +2,7 @@
 //!
 //! - what a block left is readable once the block is committed, and not before;
 //! - a finalization is that of the block at its height; ranges of blocks end with one, or with the attested last block of an
-//!   epoch, so that whoever receives them can check them;
+//!   epoch, so that the receiver can verify them;
 //! - histories leave out the entries of pruned blocks, which compaction has not discarded yet. After a backfill, the block at the
 //!   origin is one of those.
 
