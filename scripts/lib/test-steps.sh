@@ -56,7 +56,7 @@ start_step() {
   local queue=$1 name=$2 log
   shift 2
   log=$(log_of "$name")
-  mkdir -p "$logs" && : > "$log"
+  mkdir -p "$logs" && : > "$log" && rm -f "$log.status"
   (
     # A background job would ignore Ctrl-C.
     trap 'exit 130' INT
@@ -65,19 +65,23 @@ start_step() {
     status=0
     timed "$log" "$@" || status=$?
     flock --unlock 6
-    exit "$status"
+    echo "$status" > "$log.status"
   ) 6> "$logs/.$queue" < /dev/null &
   started_names+=("$name") started_pids+=($!)
 }
 
 # Waits for the background steps, shows their output and counts them.
 finish_steps() {
-  local place name status
+  local place name log status
   for place in "${!started_pids[@]}"; do
-    name=${started_names[place]} status=0
+    name=${started_names[place]}
+    log=$(log_of "$name")
     printf '==> %s\n' "$name"
-    wait "${started_pids[place]}" || status=$?
-    cat "$(log_of "$name")"
+    # Not the status of `wait`: bash forgets an ended child when another one gets its process id, as happens in a long run.
+    [ -e "$log.status" ] || wait "${started_pids[place]}" || true
+    status=$(cat "$log.status" 2>> "$log") || status=1
+    rm -f "$log.status"
+    cat "$log"
     if conclude "$name" "$status"; then passed=$((passed + 1)); else count_failure "$name"; fi
   done
   started_names=() started_pids=()
@@ -251,6 +255,10 @@ closing_report() {
   for log in "${shown[@]}"; do
     printf '\n---- %s\n' "$log"
     excerpt "$log" $((${#shown[@]} > 3 ? 600 / ${#shown[@]} : 200))
+  done
+  # For a CI system that keeps only a few lines.
+  for log in "${shown[@]:0:5}"; do
+    awk '/^stack backtrace/ { left = 0 } /panicked at/ { print "\n" FILENAME ":"; left = 4 } left-- > 0 { print substr($0, 1, 400); if (!left) exit }' "$log"
   done
   printf '\nfinished in %s min %s s\n' $((earlier_seconds / 60)) $((earlier_seconds % 60))
   notes+=("$@")

@@ -144,6 +144,12 @@ test_queues_run_side_by_side_and_their_steps_one_at_a_time() {
   has closing 'the cause'
 }
 
+test_a_step_keeps_its_status_after_the_shell_has_forgotten_its_process() {
+  run_steps 'start_step one a true; start_step one b false; wait; finish_steps'
+  is last '1 passed, 1 failed, 0 skipped'
+  has closing 'FAILED: b'
+}
+
 test_a_step_reports_cpu_time_apart_from_elapsed_time() {
   run_steps 'start_step one waits sleep 2; step works bash -c "ulimit -t 2; while :; do :; done" || true; finish_steps'
   awk '$6 == "waits" && $1 >= 2 && $3 == 0 || $6 == "works" && $3 >= 1 { rows++ } END { exit rows != 2 }' \

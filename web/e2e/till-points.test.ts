@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { fromHex, type Instruction, revokeRestrictedKey } from '@syndic/sdk';
 import type { Page } from 'playwright-core';
+import { cardKeyOf } from '../app/cashier/till-keys.ts';
 import { api, balanceOf, browserTest, eventually, network, newAccount, newMerchant, send } from './harness/index.ts';
 import { button, enterCode, fill, press, review, shows, SUBMISSIONS } from './shop-steps.ts';
 import { addTill, findSale, paymentCodes, recordsOf, saleNumber } from './till-steps.ts';
@@ -98,8 +99,8 @@ browserTest('another till makes the awards of a lost till, and of one without th
   await sellTo(tablet.page, customer.account.toLowerCase(), '7');
   await shows(tablet.page, 'Paid €7.00', 'Points pending');
   await eventually(async () => assert.equal((await recordsOf(shop)).length, 2));
-  // The key goes first, because a request can slip past the route while its page closes.
-  await send([revokeRestrictedKey({ owner: shop.account, key: lost.key.publicKey })], [shop.signer]);
+  // The key that signs awards goes first, because a request can slip past the route while its page closes.
+  await send([revokeRestrictedKey({ owner: shop.account, key: cardKeyOf(lost.key.seed) })], [shop.signer]);
   await tablet.page.close();
 
   const { page: kiosk } = await open(plain.link);
