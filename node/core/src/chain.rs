@@ -1,6 +1,8 @@
 //! What the node derives from its chain: epochs, members, snapshots and the index of expiring reservations.
 
 pub mod certificate_cache;
+#[doc(hidden)]
+pub mod demand;
 pub mod disaster_recovery;
 pub mod epoch_proofs;
 pub mod epochs;

@@ -46,6 +46,8 @@ pub fn execute_with(config: &Config, directory: &Path, identity: Option<&Path>) 
             )));
         }
     }
+    // Otherwise the next start would resume a state sync, and replace the restored chain.
+    crate::sync::state_sync::abandon(config)?;
     // Beside them, so that they come to their places whole; what an interrupted attempt left has no value.
     let unfinished = backup::restoring(data);
     backup::remove(&unfinished).map_err(at(&unfinished))?;

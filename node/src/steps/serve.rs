@@ -13,6 +13,7 @@ use syndic_types::hash::Digest;
 use syndic_types::history::PROBE;
 use syndic_types::message::{ANSWER_BLOCKS_MAX, ANSWER_BYTES_MAX, ASKED_PARTS_MAX, Request, Response};
 use syndic_types::proof::Statement;
+use syndic_types::signature::PublicKey;
 use syndic_types::snapshot::PART_BYTES_MAX;
 use tokio::sync::{Semaphore, mpsc};
 
@@ -60,12 +61,12 @@ pub async fn requests(shared: Arc<NodeContext>, open: OpenBlocks, mut incoming: 
 
 /// Waits for a permit, and answers in the background.
 async fn spawn_answer(shared: &Arc<NodeContext>, open: &OpenBlocks, permits: &Arc<Semaphore>, inbound: InboundRequest) {
-    let InboundRequest { token, request, .. } = inbound;
+    let InboundRequest { token, from, request } = inbound;
     let Ok(permit) = Arc::clone(permits).acquire_owned().await else { return };
     let (shared, open) = (Arc::clone(shared), Arc::clone(open));
     tokio::task::spawn_blocking(move || {
         let _permit = permit;
-        match answer(&shared, &open, request) {
+        match answer(&shared, &open, from, request) {
             // If the response is lost, the requester tries another peer.
             Ok(response) => drop(shared.network.respond(token, &response)),
             Err(error) => tracing::warn!("failed to answer a peer's request: {error}"),
@@ -95,7 +96,7 @@ fn fitting_parts(
     Ok(parts)
 }
 
-fn answer(shared: &NodeContext, open: &OpenBlocks, request: Request) -> Result<Response, StorageError> {
+fn answer(shared: &NodeContext, open: &OpenBlocks, from: PublicKey, request: Request) -> Result<Response, StorageError> {
     if request == PROBE {
         return Ok(Response::History(None));
     }
@@ -103,6 +104,9 @@ fn answer(shared: &NodeContext, open: &OpenBlocks, request: Request) -> Result<R
         Request::History(query) => history::answer(&shared.store, query.as_deref().unwrap_or_default()),
         Request::FinalBlocks { after } => {
             let (blocks, finality) = shared.store.final_blocks_after(after, ANSWER_BLOCKS_MAX)?;
+            if !blocks.is_empty() {
+                shared.snapshots.note_replay(from, after);
+            }
             Ok(Response::FinalBlocks { blocks: List::try_from(blocks).unwrap_or_default(), finality })
         }
         Request::Block(digest) => {
@@ -131,6 +135,9 @@ fn answer(shared: &NodeContext, open: &OpenBlocks, request: Request) -> Result<R
         Request::SnapshotParts { height, first, count } => {
             let numbers = first..first.saturating_add(count);
             let parts = fitting_parts(numbers.map_while(|number| shared.snapshots.part(height, number).transpose()))?;
+            if !parts.is_empty() {
+                shared.snapshots.note_download(from, height);
+            }
             Ok(Response::SnapshotParts(List::try_from(parts).unwrap_or_default()))
         }
         Request::Attested { from } => Ok(Response::Attested(shared.store.attested_from(from)?)),

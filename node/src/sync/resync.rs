@@ -3,9 +3,9 @@
 //! - one that does not have to keep everything does so where that is less to take in;
 //! - one that keeps everything does so only where nobody has the next block any more (`standstill.rs`);
 //! - nothing is believed that is not proven from the genesis on;
-//! - the snapshot takes the chain's place when the node starts again, in the same process: `join.rs`.
+//! - the snapshot takes the chain's place when the node starts again, in the same process: `state_sync.rs`.
 
-mod stalled;
+pub(super) mod stalled;
 
 use crate::sync::state_sync::{BLOCKS_MIN, checked, sources};
 use stalled::Standstill;
@@ -50,16 +50,17 @@ fn write_note(data: &Path, text: &str) -> std::io::Result<()> {
     file.sync_all()
 }
 
-/// The least height of a snapshot that is to take the chain's place, if the last process ended for that. It is tried once.
+/// The least height of a snapshot that is to take the chain's place, if a process ended for that and the attempt is not over.
+pub(crate) fn pending(data: &Path) -> Option<Height> {
+    std::fs::read_to_string(note(data)).ok()?.parse().ok().map(Height::new)
+}
+
+/// Ends a pending attempt. Call it before the chain goes on or is replaced.
 ///
 /// # Errors
 /// The disk fails.
-pub(crate) fn begin(data: &Path) -> std::io::Result<Option<Height>> {
-    let least: Option<u64> = std::fs::read_to_string(note(data)).ok().and_then(|text| text.parse().ok());
-    if least.is_some() {
-        write_note(data, TRIED)?;
-    }
-    Ok(least.map(Height::new))
+pub(crate) fn end(data: &Path) -> std::io::Result<()> {
+    pending(data).map_or(Ok(()), |_| write_note(data, TRIED))
 }
 
 /// Watches how far behind the node is, until it ends. `first` are the terms of the genesis.
@@ -214,14 +215,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_chain_is_replaced_once_whatever_a_power_cut_leaves_of_the_note() {
+    fn an_attempt_is_pending_until_it_is_ended_whatever_a_power_cut_leaves_of_the_note() {
         let directory = tempfile::tempdir().unwrap();
         let data = directory.path();
-        assert_eq!(begin(data).unwrap(), None);
+        end(data).unwrap();
+        assert!(!note(data).exists(), "it would delay the first attempt");
         write_note(data, &Height::new(1300).to_string()).unwrap();
-        assert_eq!([(); 2].map(|()| begin(data).unwrap()), [Some(Height::new(1300)), None]);
+        assert_eq!(pending(data), Some(Height::new(1300)));
+        end(data).unwrap();
+        assert_eq!(pending(data), None);
         write_note(data, "").unwrap();
-        assert_eq!(begin(data).unwrap(), None);
+        assert_eq!(pending(data), None);
     }
 
     #[test]

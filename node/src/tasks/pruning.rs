@@ -1,5 +1,5 @@
-//! What a node does not have to keep goes, now and then: blocks, receipts and batches older than `keep`. Small table files are
-//! merged at the same times.
+//! What a node does not have to keep goes, now and then: blocks, receipts and batches older than `keep`, unless a peer that
+//! is catching up still needs them. Small table files are merged at the same times.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,8 +12,9 @@ use tokio::time::{Instant, MissedTickBehavior};
 
 /// How often: a chain begins at the end of an epoch, an hour as a rule.
 const LOOK_EVERY: Duration = Duration::from_secs(10 * 60);
-/// Merging frees nothing while a backup or a snapshot has links to the old files, so it leaves this much of the disk.
-const MERGING_FREE_BYTES_MIN: u64 = 4 << 30;
+/// With less free disk, nothing is kept for peers, and nothing is merged: that frees nothing while a backup or a snapshot has
+/// links to the old files.
+const FREE_BYTES_MIN: u64 = 4 << 30;
 
 /// Why `keep` does not do what is meant by it, if so.
 pub(crate) fn warning(config: &Config, parameters: &Parameters) -> Option<&'static str> {
@@ -43,10 +44,13 @@ pub(crate) async fn prune(shared: Arc<NodeContext>, stopper: Supervisor, keep: u
         let (pruning, stops) = (shared.clone(), stopping.clone());
         let pruned = tokio::task::spawn_blocking(move || {
             let goes_on = || !*stops.borrow() && !pruning.board.is_resting();
-            let keep = keep.saturating_mul(1000);
-            let pruned =
-                if keep > 0 && goes_on() { pruning.store.prune(&pruning.batches, keep, goes_on)? } else { None };
-            let has_room = || free_bytes(&pruning.data).is_ok_and(|free| free >= MERGING_FREE_BYTES_MIN);
+            let has_room = || free_bytes(&pruning.data).is_ok_and(|free| free >= FREE_BYTES_MIN);
+            let pruned = if keep > 0 && goes_on() {
+                let needed = if has_room() { pruning.snapshots.history_needed(&pruning.store)? } else { 0 };
+                pruning.store.prune(&pruning.batches, keep.saturating_mul(1000).max(needed), goes_on)?
+            } else {
+                None
+            };
             let begun = Instant::now();
             let merges = || goes_on() && has_room() && begun.elapsed() < LOOK_EVERY;
             pruning.store.merge_small_files(&pruning.batches, merges).map(|()| pruned)
@@ -61,5 +65,32 @@ pub(crate) async fn prune(shared: Arc<NodeContext>, stopper: Supervisor, keep: u
             Ok(Ok(None)) | Err(_) => {}
             Ok(Err(error)) => stopper.meet(&error),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::sync::test_chain::{World, key};
+    use syndic_node_core::chain::demand::LEASE;
+    use syndic_node_core::chain::snapshots::Snapshots;
+    use syndic_types::numbers::Height;
+
+    #[tokio::test(start_paused = true)]
+    async fn the_blocks_that_a_peer_is_replaying_stay_until_it_moves_on_or_stops_asking() {
+        let mut world = World::new();
+        world.blocks(18);
+        let snapshots = Snapshots::open(world.directory.path(), Duration::ZERO, &world.store);
+        let begins_after = || {
+            world.store.prune(&world.batches, snapshots.history_needed(&world.store).unwrap(), || true).unwrap();
+            world.store.origin().unwrap().unwrap().height.get()
+        };
+        snapshots.note_replay(key(1).public(), Height::new(6));
+        snapshots.note_replay(key(2).public(), Height::new(10));
+        assert_eq!(begins_after(), 4);
+        snapshots.note_replay(key(1).public(), Height::new(17));
+        assert_eq!(begins_after(), 8);
+        tokio::time::advance(LEASE).await;
+        assert_eq!(begins_after(), 16);
     }
 }

@@ -1,10 +1,12 @@
 //! Snapshots that this node has for those who join: the state after an epoch's last block, written now and then.
 //!
 //! - the executor waits only until the state is held fast; writing it goes on beside the next blocks;
-//! - the newest two are kept, so that a peer can finish its download; a restart keeps the newest one that can be
-//!   served, because no other is made while the chain waits for a validator that needs one;
+//! - two are kept; a new one replaces the older, unless a peer is downloading that (`demand.rs`);
+//! - a restart keeps the newest one that can be served, because no other is made while the chain waits for a validator that
+//!   needs one, and one that a peer has begun to download;
 //! - none is written, and nothing is left of one that was begun, where the disk has little room: votes come first.
 
+use crate::chain::demand::Demand;
 use crate::chain::epoch_proofs;
 use crate::process::fd_limit::SNAPSHOTS_MAX;
 use crate::process::free_space::free_bytes;
@@ -19,11 +21,14 @@ use syndic_types::certificate::AttestationCertificate;
 use syndic_types::codec::{List, Version};
 use syndic_types::message::ANSWER_BYTES_MAX;
 use syndic_types::numbers::{Epoch, Height};
+use syndic_types::signature::PublicKey;
 use syndic_types::snapshot::Snapshot;
 use tokio::time::Instant;
 
 /// Where they lie in a data directory.
 const SNAPSHOTS: &str = "snapshots";
+/// The file in a snapshot's directory that says that a peer has asked for its parts.
+const REQUESTED: &str = "requested";
 /// What stays free on the disk beside a snapshot, in bytes.
 const FREE_MIN: u64 = 1024 * 1024 * 1024;
 /// What the way from the genesis may have, in encoded bytes: a snapshot without its parts is one answer, of which most of the
@@ -42,6 +47,7 @@ pub struct Snapshots {
     /// Who writes one, or did.
     writing: Mutex<Option<JoinHandle<()>>>,
     is_ending: AtomicBool,
+    demand: Demand,
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
@@ -59,15 +65,21 @@ pub fn listed(data: &Path) -> Vec<(Option<Height>, PathBuf)> {
 
 impl Snapshots {
     /// Takes over the newest whole snapshot of an earlier process, and deletes the rest. If no quorum has attested that one, the
-    /// one before it stays too: the missing attestation may be that of the validator that needs a snapshot.
+    /// one before it stays too: the missing attestation may be that of the validator that needs a snapshot. So does one
+    /// that a peer may still be downloading.
     pub fn open(data: &Path, every: Duration, store: &ChainStore) -> Self {
         let mut taken = Vec::new();
-        let mut has_attested = false;
+        let (mut has_attested, demand) = (false, Demand::default());
         for (height, path) in listed(data).into_iter().rev() {
-            let wanted = height.filter(|_| !has_attested && taken.len() < SNAPSHOTS_MAX && !every.is_zero());
+            let is_requested = path.join(REQUESTED).exists();
+            let has_place = taken.len() < SNAPSHOTS_MAX && !every.is_zero();
+            let wanted = height.filter(|_| has_place && (is_requested || !has_attested));
             // One that can't be read serves nobody either.
             if let Some(files) = wanted.and_then(|height| store.exported(&path, height).ok()?) {
-                has_attested = matches!(store.attested(files.head.height), Ok(Some(_)));
+                has_attested |= matches!(store.attested(files.head.height), Ok(Some(_)));
+                if is_requested {
+                    demand.note(None, files.head.height);
+                }
                 taken.insert(0, Arc::new(files));
             } else if let Err(error) = std::fs::remove_dir_all(&path) {
                 tracing::warn!("{}: failed to delete an old snapshot: {error}", path.display());
@@ -81,6 +93,7 @@ impl Snapshots {
             proven: Mutex::default(),
             writing: Mutex::default(),
             is_ending: AtomicBool::new(false),
+            demand,
         }
     }
 
@@ -102,7 +115,8 @@ impl Snapshots {
         let write = move || match this.write(&store, || {
             let _ = held.send(());
         }) {
-            Ok(files) => tracing::debug!(height = files.head.height.get(), "wrote a snapshot for state sync"),
+            Ok(Some(height)) => tracing::debug!(height = height.get(), "wrote a snapshot for state sync"),
+            Ok(None) => tracing::debug!("skipped a snapshot: peers are downloading both earlier ones"),
             Err(_) if this.is_ending() => {}
             Err(error) => tracing::warn!("failed to write a snapshot: {error}"),
         };
@@ -146,19 +160,24 @@ impl Snapshots {
         }
     }
 
-    fn write(&self, store: &ChainStore, is_held: impl FnOnce()) -> Result<Arc<SnapshotFiles>, StorageError> {
-        let oldest = {
-            let mut taken = lock(&self.taken);
-            (taken.len() >= SNAPSHOTS_MAX).then(|| taken.remove(0))
+    /// Writes a snapshot and gives its height, unless peers are downloading all that it could replace.
+    fn write(&self, store: &ChainStore, is_held: impl FnOnce()) -> Result<Option<Height>, StorageError> {
+        let wanted = self.demand.held(store)?;
+        let mut taken = lock(&self.taken);
+        let replaced = match taken.iter().position(|files| !wanted.contains_key(&files.head.height)) {
+            _ if taken.len() < SNAPSHOTS_MAX => None,
+            Some(place) => Some(taken.remove(place)),
+            None => return Ok(None),
         };
-        oldest.map_or(Ok(()), |files| files.delete())?;
+        drop(taken);
+        replaced.map_or(Ok(()), |files| files.delete())?;
         let directory = self.directory.join(store.head().height.to_string());
         let goes_on = || !self.is_ending() && self.has_room().unwrap_or(false);
         match store.export(&directory, is_held, goes_on) {
             Ok(files) => {
-                let files = Arc::new(files);
-                lock(&self.taken).push(files.clone());
-                Ok(files)
+                let height = files.head.height;
+                lock(&self.taken).push(Arc::new(files));
+                Ok(Some(height))
             }
             Err(error) => {
                 let _ = std::fs::remove_dir_all(&directory);
@@ -174,6 +193,29 @@ impl Snapshots {
     pub fn part(&self, height: Height, number: u32) -> Result<Option<Vec<u8>>, StorageError> {
         let files = lock(&self.taken).iter().find(|files| files.head.height == height).cloned();
         files.map_or(Ok(None), |files| files.part(number))
+    }
+
+    /// Notes that a peer got parts of the snapshot of a height. Internal to Syndic's crates, as are the next two.
+    #[doc(hidden)]
+    pub fn note_download(&self, peer: PublicKey, height: Height) {
+        self.demand.note(Some(peer), height);
+        // Without the file, a restart only costs the peer its download.
+        let _ = std::fs::File::create_new(self.directory.join(height.to_string()).join(REQUESTED));
+    }
+
+    /// Notes that a peer got the blocks after a height.
+    #[doc(hidden)]
+    pub fn note_replay(&self, peer: PublicKey, after: Height) {
+        self.demand.note(Some(peer), after);
+    }
+
+    /// How many milliseconds of history peers that are catching up still need.
+    ///
+    /// # Errors
+    /// The disk fails.
+    #[doc(hidden)]
+    pub fn history_needed(&self, store: &ChainStore) -> Result<u64, StorageError> {
+        Ok(self.demand.held(store)?.into_values().max().unwrap_or(0))
     }
 
     /// The newest snapshot with what proves it.

@@ -6,6 +6,7 @@
 //! - a node that keeps everything waits an hour for somebody who has it, then begins anew with a snapshot beside its old chain; one
 //!   that is to have everything (`begin = "genesis"`) waits for its operator.
 
+use crate::sync::state_sync::FROM_BACKUP;
 use std::time::Duration;
 use syndic_network::NetworkHandle;
 use syndic_node_core::config::Config;
@@ -106,7 +107,8 @@ fn advice(config: &Config, waited: Duration, has_tried: bool) -> (bool, String) 
         );
     }
     if has_tried {
-        return (false, format!("{connect}; this node tried to resync from a snapshot and retries every 10 minutes"));
+        let tried = "this node tried to resync from a snapshot and retries every 10 minutes";
+        return (false, format!("{connect}, or {FROM_BACKUP}; {tried}"));
     }
     (true, "this node will resync from a snapshot as soon as a peer has one".to_owned())
 }
@@ -124,7 +126,7 @@ fn ahead(shared: &NodeContext, height: Height) -> Vec<PublicKey> {
 }
 
 /// Whether all of some peers answer, and none of them has the block after a height.
-async fn is_gone(network: &NetworkHandle, peers: &[PublicKey], after: Height) -> bool {
+pub(in crate::sync) async fn is_gone(network: &NetworkHandle, peers: &[PublicKey], after: Height) -> bool {
     for peer in peers {
         match network.request(peer, Request::FinalBlocks { after }).await {
             Ok(Response::FinalBlocks { blocks, .. }) if blocks.is_empty() => {}

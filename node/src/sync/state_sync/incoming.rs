@@ -5,7 +5,7 @@
 //! - the state counts the ids and the used keys; nothing counts the blocks, which have a bound that no honest hour reaches;
 //! - it is the same with entries of subtrees that are too large for a part, which share that bound.
 
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 use syndic_storage::is_subtree;
 use syndic_types::codec::{self, List};
@@ -36,12 +36,29 @@ pub(crate) struct Incoming {
     room: Mutex<u64>,
     /// How many used keys the checked parts count.
     used_keys: AtomicU64,
+    /// The size of the admitted parts, and how many of them were on the disk already.
+    bytes: AtomicU64,
+    kept_parts: AtomicU32,
 }
 
 impl Incoming {
     /// Nothing has come so far.
     pub(crate) fn new(uncounted_bytes_max: u64) -> Self {
-        Self { room: Mutex::new(uncounted_bytes_max), used_keys: AtomicU64::new(0) }
+        Self { room: Mutex::new(uncounted_bytes_max), used_keys: 0.into(), bytes: 0.into(), kept_parts: 0.into() }
+    }
+
+    /// The size of the admitted parts.
+    pub(crate) fn bytes(&self) -> u64 {
+        self.bytes.load(Ordering::Relaxed)
+    }
+
+    /// Counts a part that did not have to be fetched.
+    pub(crate) fn count_kept(&self) {
+        self.kept_parts.fetch_add(1, Ordering::Relaxed);
+    }
+
+    pub(crate) fn kept_parts(&self) -> u32 {
+        self.kept_parts.load(Ordering::Relaxed)
     }
 
     /// How many parts the used keys take, once all of the state has come.
@@ -72,7 +89,11 @@ impl Incoming {
             (SnapshotPart::Blocks(_), None) => place >= first_of_blocks,
             _ => false,
         };
-        is_right && self.has_room(&part, place < snapshot.subtrees.len(), bytes.len())
+        let is_admitted = is_right && self.has_room(&part, place < snapshot.subtrees.len(), bytes.len());
+        if is_admitted {
+            self.bytes.fetch_add(bytes.len() as u64, Ordering::Relaxed);
+        }
+        is_admitted
     }
 
     /// Parts that are checked by themselves make room for the ids that they count, the others take it.

@@ -2,13 +2,14 @@
 
 use std::time::Duration;
 
-/// What is left at the pace so far, to be said behind how much of something is done; nothing before there is a pace.
+/// How long the rest takes at the pace so far, once there is a pace.
+pub(super) fn rest(done: u32, total: u32, elapsed: Duration) -> Option<Duration> {
+    elapsed.saturating_mul(total.saturating_sub(done)).checked_div(done)
+}
+
+/// The same, to be said behind how much of something is done.
 pub(super) fn left(done: u32, total: u32, elapsed: Duration) -> String {
-    if done == 0 {
-        return String::new();
-    }
-    let rest = elapsed.as_millis() * u128::from(total.saturating_sub(done)) / u128::from(done);
-    format!(", about {} s left", rest.div_ceil(1000))
+    rest(done, total, elapsed).map_or_else(String::new, |rest| format!(", about {} s left", rest.as_millis().div_ceil(1000)))
 }
 
 #[cfg(test)]

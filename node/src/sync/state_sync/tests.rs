@@ -1,3 +1,4 @@
+use super::incoming::Incoming;
 use super::*;
 use syndic_network::{NetworkConfig, NetworkEvents, Peer};
 use syndic_node_core::testing as banks;
@@ -10,6 +11,7 @@ use syndic_types::hash::Digest;
 use syndic_types::numbers::{Epoch, Timestamp, Weight};
 use syndic_types::reveal::RevealAnchor;
 use syndic_types::signature::SecretKey;
+use syndic_types::snapshot::SUBTREES;
 use syndic_types::transaction::TransactionId;
 use syndic_types::validator_set::{Validator, ValidatorSetContent};
 use syndic_types::vote::{Attestation, AttestationVote};
@@ -154,6 +156,7 @@ async fn who_gives_false_ids_is_not_asked_again_and_the_next_peer_is_and_nothing
         tokio::time::timeout(Duration::from_secs(60), joining.run()).await.unwrap().unwrap();
         assert_eq!(*joining.shunned.lock().unwrap(), BTreeSet::from([4, 5].map(|seed| key(seed).public())));
         assert_eq!(joining.withheld.lock().unwrap().len(), given_up, "{id_parts}");
+        abandon(&config).unwrap();
         assert!(!config.data.join("joining").exists() && !ChainStore::is_there(&config.data).unwrap());
     }
 }
@@ -251,14 +254,14 @@ fn what_there_is_of_another_snapshot_makes_room() {
         std::fs::create_dir(directory).unwrap();
         std::fs::write(part_path(directory, 0), "").unwrap();
     }
-    Joining::begin_with(&key(4).public(), &new).unwrap();
+    Joining::begin_with(&key(4).public(), &snapshot(1, 0), &new).unwrap();
     assert!(!old.exists() && part_path(&new, 0).exists());
     // The state serves the next source too; ids and blocks only the same one.
     let last = SUBTREES as u32 + ID_PARTS_MAX + BLOCK_PARTS_MAX - 1;
     let parts = [SUBTREES as u32 - 1, SUBTREES as u32, last].map(|number| part_path(&new, number));
     parts.iter().for_each(|path| std::fs::write(path, "").unwrap());
     for (source, are_left) in [(4, [true, true, true]), (5, [true, false, false])] {
-        Joining::begin_with(&key(source).public(), &new).unwrap();
+        Joining::begin_with(&key(source).public(), &snapshot(1, 0), &new).unwrap();
         assert_eq!(parts.each_ref().map(|path| path.exists()), are_left);
     }
 }

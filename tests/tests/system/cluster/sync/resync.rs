@@ -12,7 +12,7 @@ use syndic_tests::faults::links::Links;
 use syndic_tests::network::cluster::Cluster;
 use syndic_tests::network::members::{epoch, replace_node_key};
 use syndic_tests::network::processes::{Network, Node, Said, number, programs};
-use syndic_tests::network::snapshots::{finished, newest};
+use syndic_tests::network::snapshots::{finished, newest, parts_in};
 use syndic_types::codec::encode;
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Height;
@@ -66,7 +66,26 @@ fn a_node_that_was_away_for_long_begins_anew_with_a_snapshot() {
     // Execution takes no virtual time, so over fast links it would catch up before it learns how far behind it is.
     links.set_of(3, |link| link.delay = Duration::from_millis(150));
     network.nodes[3].start();
+    // It is killed during the download. The others keep that snapshot while they write newer ones, and through a restart.
+    network.wait("GH has some parts", || (parts_in(&network.nodes[3], "data/joining").len() >= 96).then_some(()));
+    network.nodes[3].kill();
+    let log = network.nodes[3].log();
+    assert!(!log.contains("downloaded all parts"), "{log}");
+    let begun = log.lines().rfind(|line| line.contains("starting state sync")).unwrap();
+    let begun: u64 = begun.split(' ').find_map(|word| word.strip_prefix("height=")).unwrap().parse().unwrap();
+    for _ in 0..2 {
+        let after = network.nodes[0].height();
+        let has_newer = |node: &Node| finished(node).into_iter().any(|height| height > after);
+        network.wait("the others have a newer snapshot", || network.nodes[..3].iter().all(has_newer).then_some(()));
+    }
+    for node in &mut network.nodes[..3] {
+        assert!(node.stop().success(), "{}", node.log());
+        node.start();
+    }
+    network.nodes[3].start();
     network.wait_log(&network.nodes[3], "state sync complete");
+    let log = network.nodes[3].log();
+    assert!(log.contains(&format!("the chain starts from the snapshot height={begun}\n")), "{begun}: {log}");
     links.set_of(3, |link| link.delay = Duration::from_millis(20));
     network.wait_ready();
     assert!(network.nodes[3].is_running(), "whoever supervises it has seen nothing end");
