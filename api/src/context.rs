@@ -2,6 +2,7 @@
 
 use crate::access::Access;
 use crate::access::author::caller_of;
+use crate::routes::status::disk::MeasuredDisk;
 use crate::server::answers::Rejection;
 use axum::extract::{FromRef, FromRequestParts};
 use axum::http::request::Parts;
@@ -16,6 +17,8 @@ use syndic_service::failure::Failure;
 pub(crate) struct Api {
     pub(crate) service: Arc<Service>,
     pub(crate) access: Arc<Access>,
+    /// Shared by all listeners.
+    pub(crate) disk: Arc<MeasuredDisk>,
 }
 
 impl Deref for Api {
@@ -31,12 +34,12 @@ impl Api {
         let bank_store = access.bank_store.store(&shared.data, shared.institution, shared.chain);
         let mut service = Service::new(shared, Arc::new(bank_store), access.gateways.clone());
         service.unsealer.clone_from(&access.unsealer);
-        Self { service: Arc::new(service), access }
+        Self { service: Arc::new(service), access, disk: Arc::default() }
     }
 
     /// The same node for the public listener, with queues and caches of its own.
     pub(crate) fn for_visitors(&self) -> Self {
-        Self { service: Arc::new(self.service.with_own_queues()), access: self.access.clone() }
+        Self { service: Arc::new(self.service.with_own_queues()), access: self.access.clone(), disk: self.disk.clone() }
     }
 
     /// [`Service::scan`] for work that also needs this crate's methods.

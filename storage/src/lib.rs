@@ -12,6 +12,7 @@ mod inspection;
 mod pruning;
 
 mod batches;
+mod scratch;
 mod search;
 mod snapshot;
 mod vote_journal;
@@ -53,6 +54,8 @@ pub use engine::table::{DiskUsage, TableUsage};
 pub use engine::table_check::check_table_file;
 pub use inspection::InspectedBlock;
 pub use pruning::Pruned;
+#[doc(hidden)]
+pub use scratch::ScratchMap;
 pub use search::{SearchIndex, Term};
 pub use snapshot::export::{BLOCK_PARTS_MAX, Origin, SnapshotFiles, part_path};
 pub use snapshot::import::{IdDigests, is_subtree};

@@ -5,6 +5,7 @@ use crate::context::Api;
 use crate::server::extract::{Arguments, JsonBody, Segment};
 use axum::Json;
 use axum::extract::State;
+use std::ops::Bound;
 use std::sync::Arc;
 use syndic_api_schema::account::{
     Account, AccountPage, AccountsAnswer, AccountsQuery, AccountsRequest, Balance, Balances, FreezeGrade, HistoryEntry,
@@ -23,7 +24,6 @@ use syndic_service::objects::accounts;
 use syndic_service::objects::accounts::Before;
 use syndic_service::objects::accounts::read_place;
 use syndic_service::objects::payouts;
-use syndic_service::state::account_index::page_of;
 use syndic_service::state::pagination;
 use syndic_service::state::pagination::page_limit;
 use syndic_storage::StatePrefix;
@@ -62,24 +62,23 @@ pub(crate) async fn list_accounts(
     let (wanted, label) = (page_limit(query.limit), query.label.map(|label| label.to_lowercase()));
     let limit = if label.is_some() { SEARCHED_MAX } else { wanted };
     api.long_read(move |api| {
-        let index = api.accounts.accounts(&api.shared.store)?;
-        let named: Vec<AccountId>;
-        let (page, has_more) = match (&caller.scope, institution) {
-            (Scope::All, _) => page_of(&index, institution, after, limit),
-            (Scope::Institution(own), _) => {
-                caller.scope.check(Actor::Institution(institution.unwrap_or(*own)))?;
-                page_of(&index, Some(*own), after, limit)
-            }
-            (Scope::Accounts(accounts), _) => {
-                named = accounts.iter().copied().filter(|account| index.binary_search(account).is_ok()).collect();
-                page_of(&named, institution, after, limit)
-            }
-        };
+        if let (Scope::Institution(_), Some(institution)) = (&caller.scope, institution) {
+            caller.scope.check(Actor::Institution(institution))?;
+        }
+        let (snapshot, start) = (api.shared.store.snapshot()?, after.map_or(Bound::Unbounded, Bound::Excluded));
+        let skip = |from| caller.scope.skip(institution, from);
+        let mut page = api.shared.reservations.accounts().accounts(&snapshot, start, limit + 1, skip)?;
+        let has_more = page.len() > limit;
+        page.truncate(limit);
         let (mut accounts, mut rest, mut last) = (Vec::new(), page.iter(), None);
         while accounts.len() < wanted
             && let Some(account) = rest.next()
         {
             last = Some(account);
+            // The index has an account before its block is committed.
+            if snapshot.get(&StateKey::Account(*account))?.is_none() {
+                continue;
+            }
             if let Some(part) = &label
                 && !api.label_of(*account)?.is_some_and(|label| label.to_lowercase().contains(part))
             {

@@ -1,20 +1,19 @@
 //! The state of the node, from the board, the stores and the network.
 
+pub(crate) mod disk;
+
 use super::openapi::Problems;
 use crate::context::Api;
 use axum::Json;
 use axum::extract::State;
-use std::collections::{BTreeMap, BTreeSet};
-use std::os::unix::fs::MetadataExt;
-use std::path::Path;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
-use std::time::Duration;
 use syndic_api_schema::node::{Membership, NodeRole};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::routes;
 use syndic_api_schema::status::{
-    CallerCredential, DiskPart, Peer, Queue, Status, ViewOutcome, ViewReport, Voting, VotingState as ShownVoting,
+    CallerCredential, Peer, Queue, Status, ViewOutcome, ViewReport, Voting, VotingState as ShownVoting,
 };
 use syndic_consensus::agreement::{ViewEnd, VotingState};
 use syndic_network::PeerState;
@@ -33,15 +32,11 @@ use syndic_node_core::process::status::Health;
 use syndic_node_core::process::status::offset_of;
 use syndic_service::access::caller::Caller;
 use syndic_service::state::parameters::parameters;
-use syndic_storage::{DiskUsage, Head};
+use syndic_storage::Head;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::View;
 use syndic_types::signature::PublicKey;
 use syndic_types::validator_set::ValidatorIndex;
-use tokio::time::Instant;
-
-/// How long a measurement of the disk serves.
-const DISK_MEASURED_FOR: Duration = Duration::from_secs(10);
 
 /// Returns the status of the node.
 #[cfg_attr(feature = "openapi", utoipa::path(
@@ -284,83 +279,7 @@ fn queues(shared: &NodeContext) -> Vec<Queue> {
     ]
 }
 
-impl Api {
-    /// What the data directory takes; nothing while it can't be measured, which is no reason to say nothing else.
-    pub(crate) async fn disk(self: &Arc<Self>) -> Vec<DiskPart> {
-        let cached = self.disk.0.lock().ok().and_then(|cached| cached.clone());
-        if let Some((at, parts)) = cached
-            && at.elapsed() < DISK_MEASURED_FOR
-        {
-            return parts;
-        }
-        let measure = |api: &Self| {
-            let mut parts = disk_parts("chain", &api.shared.store.disk_usage()?);
-            parts.extend(disk_parts("batches", &api.shared.batches.disk_usage()?));
-            let directory = api.shared.board.journal_directory().unwrap_or_else(|| api.shared.data.clone());
-            // An observer has none.
-            if let Ok(journal) = DiskUsage::of_journal(&directory) {
-                parts.extend(disk_parts("journal", &journal));
-            }
-            // Snapshots have hard links to the chain's files, which are counted above.
-            let mut counted = BTreeSet::new();
-            directory_bytes(&api.shared.data.join("chain"), &mut counted);
-            for name in ["search", "snapshots", "backfill"] {
-                let bytes = Whole(directory_bytes(&api.shared.data.join(name), &mut counted));
-                parts.push(DiskPart { part: name.to_owned(), bytes });
-            }
-            if let Ok(mut cached) = api.disk.0.lock() {
-                *cached = Some((Instant::now(), parts.clone()));
-            }
-            Ok(parts)
-        };
-        self.long_read(measure).await.unwrap_or_default()
-    }
-}
-
-/// The size of all files below a directory. Files that vanish meanwhile do not count, and symbolic links are not followed.
-/// `counted` has the device and inode of each file with several hard links, so that it counts once.
-fn directory_bytes(directory: &Path, counted: &mut BTreeSet<(u64, u64)>) -> u64 {
-    let size = |entry: std::fs::DirEntry| match entry.metadata() {
-        Ok(found) if found.is_dir() => directory_bytes(&entry.path(), counted),
-        Ok(found) if found.nlink() > 1 && !counted.insert((found.dev(), found.ino())) => 0,
-        Ok(found) => found.len(),
-        Err(_) => 0,
-    };
-    std::fs::read_dir(directory).into_iter().flatten().flatten().map(size).fold(0, u64::saturating_add)
-}
-
-/// The parts of one store; together they are all of its files.
-fn disk_parts(store: &str, usage: &DiskUsage) -> Vec<DiskPart> {
-    let part = |name: &str, bytes: u64| DiskPart { part: format!("{store}/{name}"), bytes: Whole(bytes) };
-    let tables: u64 = usage.tables.iter().map(|table| table.bytes).sum();
-    let rest = usage.total_bytes.saturating_sub(tables).saturating_sub(usage.log_bytes);
-    let named = usage.tables.iter().map(|table| part(table.name, table.bytes));
-    named.chain([part("log", usage.log_bytes), part("other", rest)]).collect()
-}
-
 /// Bytes that a process without privileges may still write beside the data; none if the system does not say.
 fn disk_free(shared: &NodeContext) -> Option<Whole> {
     free_space::free_bytes(&shared.data).ok().map(Whole)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_file_with_several_hard_links_counts_once() {
-        let (chain, snapshots) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
-        let table = chain.path().join("table");
-        std::fs::write(&table, "12345").unwrap();
-        for name in ["older", "newer"] {
-            std::fs::hard_link(&table, snapshots.path().join(name)).unwrap();
-        }
-        let sizes = || {
-            let mut counted = BTreeSet::new();
-            [chain.path(), snapshots.path()].map(|path| directory_bytes(path, &mut counted))
-        };
-        assert_eq!(sizes(), [5, 0]);
-        std::fs::remove_file(table).unwrap();
-        assert_eq!(sizes(), [0, 5]);
-    }
 }

@@ -34,13 +34,11 @@ use crate::limits::eviction;
 use crate::limits::read_queue::{self, ReadQueue};
 use crate::limits::readiness;
 use crate::limits::{AUDITS_MAX, EVENT_STREAMS_MAX, LONG_READS_MAX, SINGLES_MAX, processors_shared};
-use crate::state::{account_index, leaders};
-use std::sync::{Arc, Mutex};
-use syndic_api_schema::status::DiskPart;
+use crate::state::leaders;
+use std::sync::Arc;
 use syndic_node_core::chain::epoch_proofs::LastWay;
 use syndic_node_core::context::NodeContext;
 use tokio::sync::Semaphore;
-use tokio::time::Instant;
 
 /// Requests of one listener that use the bank store at a time. If it hangs, they leave threads for the other requests.
 const BANK_TURNS_MAX: usize = 2;
@@ -75,7 +73,6 @@ pub struct Service {
     pub(crate) ended_epochs: history::epochs::EndedEpochs,
     pub(crate) ended_terms: references::EndedTerms,
     pub leaders: leaders::Leaders,
-    pub accounts: account_index::AccountIndex,
     /// Shared by all listeners.
     pub(crate) catalogue: Arc<market::index::Cache>,
     /// Shared by all listeners, because the index can be opened only once.
@@ -84,13 +81,8 @@ pub struct Service {
     pub bank_store: Arc<syndic_bank_store::Store>,
     pub(crate) bank_turns: Arc<Semaphore>,
     pub last_way: LastWay,
-    pub disk: DiskCache,
     pub readiness: readiness::Readiness,
 }
-
-/// What the data directory takes, measured now and then.
-#[derive(Default)]
-pub struct DiskCache(pub Mutex<Option<(Instant, Vec<DiskPart>)>>);
 
 impl Service {
     pub fn new(
@@ -117,13 +109,11 @@ impl Service {
             ended_epochs: history::epochs::EndedEpochs::default(),
             ended_terms: references::EndedTerms::default(),
             leaders: leaders::Leaders::default(),
-            accounts: account_index::AccountIndex::default(),
             catalogue: Arc::default(),
             search: Arc::default(),
             bank_store,
             bank_turns: Arc::new(Semaphore::new(BANK_TURNS_MAX)),
             last_way: LastWay::default(),
-            disk: DiskCache::default(),
             readiness: readiness::Readiness::new(shared.ready),
             unsealer: None,
             shared,

@@ -1,6 +1,5 @@
 //! Reading the state: snapshots, pages and cursors.
 
-pub mod account_index;
 pub mod cursor;
 pub(crate) mod due_work;
 pub mod leaders;

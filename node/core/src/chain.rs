@@ -4,11 +4,11 @@ pub mod certificate_cache;
 #[doc(hidden)]
 pub mod demand;
 pub mod disaster_recovery;
+#[doc(hidden)]
+pub mod entry_index;
 pub mod epoch_proofs;
 pub mod epochs;
 pub mod expiry_index;
 pub mod members;
-#[doc(hidden)]
-pub mod outstanding_index;
 pub mod snapshots;
 pub mod voter;

@@ -144,6 +144,7 @@ pub(super) fn wire(
     let (host, first) = Host::start(&shared, wiring, (voter, journal), recovered);
     let overdue = shared.reservations.clone();
     tokio::spawn(expiry::refill(shared.clone()));
+    tokio::spawn(expiry::update_entry_indexes(shared.clone()));
     if !config.is_replica() {
         tokio::spawn(expiry::run(shared.clone(), overdue.clone(), identity.node_key));
     }

@@ -217,7 +217,7 @@ impl Executor {
     fn commit(&mut self, commit: &Commit<'_>) -> Result<(), ExecuteError> {
         let Commit { block, effects, .. } = *commit;
         let begun = Instant::now();
-        self.overdue.outstanding().executed(&effects.changes);
+        self.overdue.entry_indexes().iter().for_each(|index| index.executed(&effects.changes));
         let state_root = self.store.commit(commit)?.state_root;
         add(&self.board.tallies.commit_microseconds, begun.elapsed().as_micros() as u64);
         self.board.latencies.commit.observe(begun.elapsed().as_secs_f64());

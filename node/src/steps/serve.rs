@@ -96,7 +96,12 @@ fn fitting_parts(
     Ok(parts)
 }
 
-fn answer(shared: &NodeContext, open: &OpenBlocks, from: PublicKey, request: Request) -> Result<Response, StorageError> {
+fn answer(
+    shared: &NodeContext,
+    open: &OpenBlocks,
+    from: PublicKey,
+    request: Request,
+) -> Result<Response, StorageError> {
     if request == PROBE {
         return Ok(Response::History(None));
     }

@@ -210,9 +210,13 @@ impl Joining<'_> {
         match Height::new(self.highest_offer.load(Ordering::Relaxed)) {
             height if height == Height::ZERO => tracing::info!("no peer has a snapshot: {replay}"),
             height if is_worth_it(height, self.replaced_from) => {
-                tracing::warn!("no peer delivered a complete snapshot: {replay}; if that takes too long, {FROM_BACKUP}");
+                tracing::warn!(
+                    "no peer delivered a complete snapshot: {replay}; if that takes too long, {FROM_BACKUP}"
+                );
             }
-            height => tracing::info!("the peers' newest snapshot, of block {height}, is too early to save time: {replay}"),
+            height => {
+                tracing::info!("the peers' newest snapshot, of block {height}, is too early to save time: {replay}")
+            }
         }
         Ok(())
     }

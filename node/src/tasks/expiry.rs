@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_ledger::SkipReason;
+use syndic_node_core::chain::entry_index::EntryIndex;
 use syndic_node_core::chain::expiry_index::ExpiryIndex;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::mempool::submit::SubmitError;
@@ -45,6 +46,17 @@ pub(crate) async fn refill(shared: Arc<NodeContext>) {
         tokio::select! {
             () = tokio::time::sleep(SCAN_PAUSE.max(begun.elapsed() * SCAN_PAUSE_FACTOR)) => {}
             _ = stopping.changed() => return,
+        }
+    }
+}
+
+/// Applies the executed blocks to the indexes of accounts and outstanding payments, once a query has built them.
+pub(crate) async fn update_entry_indexes(shared: Arc<NodeContext>) {
+    let mut stopping = shared.stopping.clone();
+    while tokio::time::timeout(SCAN_PAUSE, stopping.changed()).await.is_err() {
+        let own = shared.reservations.clone();
+        if own.entry_indexes().into_iter().any(EntryIndex::is_behind) {
+            let _ = tokio::task::spawn_blocking(move || own.entry_indexes().map(EntryIndex::catch_up)).await;
         }
     }
 }

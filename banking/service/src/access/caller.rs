@@ -5,6 +5,7 @@ use http::StatusCode;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::fmt;
+use std::ops::Bound;
 use std::str::FromStr;
 use std::sync::Arc;
 use syndic_api_schema::problem::ProblemKind;
@@ -77,6 +78,27 @@ impl Scope {
 
     pub fn has(&self, account: AccountId) -> bool {
         self.covers(Actor::Account(account))
+    }
+
+    /// Moves a lower bound past the accounts that are outside the scope, or not of `institution`. `None` if no account is left.
+    pub fn skip(&self, institution: Option<InstitutionCode>, from: Bound<AccountId>) -> Option<Bound<AccountId>> {
+        let code = match (self, institution) {
+            (Self::Accounts(accounts), _) => {
+                let mut rest = accounts.range((from, Bound::Unbounded)).copied();
+                return rest.find(|each| institution.is_none_or(|code| code == each.institution)).map(Bound::Included);
+            }
+            (Self::All, None) => return Some(from),
+            (Self::All, Some(code)) => code,
+            (Self::Institution(own), asked) => Some(*own).filter(|own| asked.is_none_or(|code| code == *own))?,
+        };
+        match from {
+            Bound::Included(account) | Bound::Excluded(account) if account.institution >= code => {
+                (account.institution == code).then_some(from)
+            }
+            Bound::Included(_) | Bound::Excluded(_) | Bound::Unbounded => {
+                Some(Bound::Included(AccountId { institution: code, number: 0.into() }))
+            }
+        }
     }
 
     pub fn covers(&self, actor: Actor) -> bool {

@@ -9,6 +9,7 @@ use crate::state::pagination::{key_cursor, read_key_cursor};
 use crate::statuses::outstanding::Filter;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
+use std::ops::Bound;
 use std::sync::Arc;
 use syndic_api_schema::families::approvals::Obstacle;
 use syndic_api_schema::number::Whole;
@@ -103,10 +104,11 @@ impl Reader<'_, '_> {
         let runs = Vec::from_iter(query.run.as_deref().filter(|_| ended));
         let filter = Filter { incoming: query.incoming == Some(true), ended: ended && runs.is_empty(), runs: &runs };
         let index = service.shared.reservations.outstanding();
-        let first = start.map(|start| start.0);
+        let first = start.map_or(Bound::Unbounded, |start| Bound::Included(start.0));
         let accounts = match self.account {
             Some(account) => vec![account],
-            None => index.accounts(snapshot, first, ACCOUNTS_MAX + 1, |account| self.is_asked(account))?,
+            None => index
+                .accounts(snapshot, first, ACCOUNTS_MAX + 1, |from| self.caller.scope.skip(self.institution, from))?,
         };
         for &account in accounts.iter().take(ACCOUNTS_MAX) {
             let keys = service.outstanding_entries(snapshot, account, filter)?;

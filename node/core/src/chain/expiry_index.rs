@@ -12,7 +12,7 @@
 
 mod window;
 
-use super::outstanding_index::OutstandingIndex;
+use super::entry_index::EntryIndex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -204,10 +204,20 @@ impl Open {
 }
 
 /// The open reservations, indexed by expiry time and by account.
-#[derive(Default)]
 pub struct ExpiryIndex {
     open: Mutex<Open>,
-    outstanding: OutstandingIndex,
+    outstanding: EntryIndex,
+    accounts: EntryIndex,
+}
+
+impl Default for ExpiryIndex {
+    fn default() -> Self {
+        Self {
+            open: Mutex::default(),
+            outstanding: EntryIndex::of_outstanding_payments(),
+            accounts: EntryIndex::of_accounts(),
+        }
+    }
 }
 
 /// The name up to release 0.2.0.
@@ -290,8 +300,20 @@ impl ExpiryIndex {
 
     /// The index of outstanding payments. Internal to Syndic's crates.
     #[doc(hidden)]
-    pub const fn outstanding(&self) -> &OutstandingIndex {
+    pub const fn outstanding(&self) -> &EntryIndex {
         &self.outstanding
+    }
+
+    /// The index of accounts. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub const fn accounts(&self) -> &EntryIndex {
+        &self.accounts
+    }
+
+    /// Both of them. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub const fn entry_indexes(&self) -> [&EntryIndex; 2] {
+        [&self.outstanding, &self.accounts]
     }
 
     fn lock(&self) -> MutexGuard<'_, Open> {

@@ -60,6 +60,7 @@ pub(super) async fn run(
     board.simulate_validators();
     let (maker, executor, block_queue) = assemble(directory, genesis, node_key, network.clone(), board, stopping)?;
     let shared = maker.shared.clone();
+    tokio::spawn(crate::tasks::expiry::update_entry_indexes(shared.clone()));
     tokio::spawn(crate::tasks::pruning::prune(shared.clone(), stopper.clone(), 0));
     // Block times never go back, so a chain whose clock was advanced stays ahead.
     clock::advance(shared.store.head().timestamp.since(clock::now()));

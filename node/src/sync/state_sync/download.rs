@@ -51,13 +51,21 @@ fn write(path: &Path, bytes: &[u8]) -> Result<(), RunError> {
     let new = path.with_extension("new");
     let written = std::fs::write(&new, bytes).and_then(|()| std::fs::rename(&new, path));
     written.map_err(|error| {
-        said(format!("{}: {error}; state sync needs room for the snapshot twice: make room, or {FROM_BACKUP}", path.display()))
+        said(format!(
+            "{}: {error}; state sync needs room for the snapshot twice: make room, or {FROM_BACKUP}",
+            path.display()
+        ))
     })
 }
 
 impl Joining<'_> {
     /// Fetches all parts that are not there; `false` if the peers no longer have them.
-    pub(super) async fn fetch(&self, source: &PublicKey, snapshot: &Snapshot, directory: &Path) -> Result<bool, RunError> {
+    pub(super) async fn fetch(
+        &self,
+        source: &PublicKey,
+        snapshot: &Snapshot,
+        directory: &Path,
+    ) -> Result<bool, RunError> {
         let (begun, done) = (Instant::now(), AtomicU32::new(0));
         Self::begin_with(source, snapshot, directory)?;
         let (incoming, total) = (Incoming::new(self.uncounted_bytes_max), snapshot.parts());
@@ -69,7 +77,9 @@ impl Joining<'_> {
             let (fetched, wanted, elapsed) = (done - kept, total.saturating_sub(kept), begun.elapsed());
             let mut left = progress::left(fetched, wanted, elapsed);
             if elapsed > LEASE && progress::rest(fetched, wanted, elapsed) > Some(HOLD_MAX) {
-                left += &format!("; at this rate it cannot finish, because peers keep a snapshot for 7 days: {FROM_BACKUP}");
+                left += &format!(
+                    "; at this rate it cannot finish, because peers keep a snapshot for 7 days: {FROM_BACKUP}"
+                );
             }
             let text = format!("fetched {done} of {total} parts of the snapshot of block {height} from {names}{left}");
             self.progress.say(PROGRESS_EVERY, text);
@@ -173,7 +183,8 @@ impl Joining<'_> {
     async fn waits_for(&self, source: &PublicKey, height: Height, incoming: &Incoming, moved: Instant) -> bool {
         let patience = PATIENCE_PER_BYTE.mul_f64(incoming.bytes() as f64).min(LEASE);
         let Some(left) = patience.checked_sub(moved.elapsed()) else { return false };
-        let text = format!("the download of the snapshot of block {height} has stalled; waiting {} s more", left.as_secs());
+        let text =
+            format!("the download of the snapshot of block {height} has stalled; waiting {} s more", left.as_secs());
         self.progress.say(SAY_EVERY, text);
         self.has_snapshot(source, height).await != Some(false)
     }

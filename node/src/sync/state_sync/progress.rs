@@ -9,7 +9,8 @@ pub(super) fn rest(done: u32, total: u32, elapsed: Duration) -> Option<Duration>
 
 /// The same, to be said behind how much of something is done.
 pub(super) fn left(done: u32, total: u32, elapsed: Duration) -> String {
-    rest(done, total, elapsed).map_or_else(String::new, |rest| format!(", about {} s left", rest.as_millis().div_ceil(1000)))
+    rest(done, total, elapsed)
+        .map_or_else(String::new, |rest| format!(", about {} s left", rest.as_millis().div_ceil(1000)))
 }
 
 #[cfg(test)]
