@@ -7,13 +7,13 @@
 #![allow(clippy::unwrap_used, reason = "what this can't do ends the test that asked for it")]
 
 use crate::network::processes::{Node, PATIENCE, Said, until};
-use std::io::Write;
+use std::io::{Read, Write};
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Child, Command, Stdio};
 
-/// `EXT4_IOC_SHUTDOWN` with `EXT4_GOING_FLAGS_NOLOGFLUSH`.
-const CUT: &str = "import fcntl,os,struct,sys; \
-                   [fcntl.ioctl(os.open(path, os.O_RDONLY), 0x8004587d, struct.pack('I', 2)) for path in sys.argv[1:]]";
+/// `EXT4_IOC_SHUTDOWN` with `EXT4_GOING_FLAGS_NOLOGFLUSH`, for each path that it is sent.
+const CUT: &str = "import fcntl,os,struct,sys; print(flush=True); \
+                   [fcntl.ioctl(os.open(path[:-1], os.O_RDONLY), 0x8004587d, struct.pack('I', 2)) for path in sys.stdin]";
 
 fn run(program: &str, arguments: &[&str]) -> Said {
     let mut command = Command::new(program);
@@ -145,18 +145,37 @@ fn done(said: Said) -> Result<(), String> {
     if said.status == 0 { Ok(()) } else { Err(format!("{}{}", said.out, said.err)) }
 }
 
-/// Cuts the power of some disks, one right after the other: from now on nothing can be read or written, and what was not
-/// synced is lost.
-///
-/// # Panics
-/// A file system does not take the call.
-pub fn cut_power(disks: &[Disk]) {
-    let mounted: Vec<String> = disks.iter().map(|disk| text(&disk.mounted)).collect();
-    if has("xfs_io") {
-        mounted.iter().for_each(|mounted| done(run("xfs_io", &["-x", "-c", "shutdown", mounted])).unwrap());
-    } else {
-        let arguments: Vec<&str> = ["-c", CUT].into_iter().chain(mounted.iter().map(String::as_str)).collect();
-        done(run("python3", &arguments)).unwrap();
+/// A running program that cuts the power of some disks when it is told to. Starting one only then would take as long as a
+/// payment.
+#[derive(Debug)]
+pub struct PowerSwitch {
+    program: Child,
+    paths: String,
+}
+
+impl PowerSwitch {
+    /// Returns when it is ready.
+    ///
+    /// # Panics
+    /// The program does not start.
+    pub fn of(disks: &[Disk]) -> Self {
+        let shell = "echo; while read -r path; do xfs_io -x -c shutdown \"$path\"; done";
+        let (name, arguments) = if has("python3") { ("python3", ["-c", CUT]) } else { ("sh", ["-ec", shell]) };
+        let mut command = Command::new(name);
+        command.args(arguments).env("PATH", path_of_programs()).stdin(Stdio::piped()).stdout(Stdio::piped());
+        let mut program = command.spawn().unwrap();
+        program.stdout.as_mut().unwrap().read_exact(&mut [0]).unwrap();
+        Self { program, paths: disks.iter().map(|disk| text(&disk.mounted) + "\n").collect() }
+    }
+
+    /// Cuts the power of the disks, one right after the other: from now on nothing can be read or written, and what was not
+    /// synced is lost.
+    ///
+    /// # Panics
+    /// A file system does not take the call.
+    pub fn cut(mut self) {
+        self.program.stdin.take().unwrap().write_all(self.paths.as_bytes()).unwrap();
+        assert!(self.program.wait().unwrap().success());
     }
 }
 

@@ -211,13 +211,18 @@ impl Payer {
         self.shared.payer
     }
 
-    /// How many orders a node took that are not answered.
+    /// Waits until at least so many orders are unanswered, and calls `crash` before the client takes in another answer. Gives
+    /// their number.
     ///
     /// # Panics
-    /// The client was told what no client should be.
-    pub fn unanswered(&self) -> usize {
-        let book = self.shared.book.lock().unwrap();
-        assert!(book.trouble.is_none(), "{:?}", book.trouble);
+    /// There are never that many.
+    pub fn crash_with_unanswered(&self, least: usize, crash: impl FnOnce()) -> usize {
+        let book = until(PATIENCE, || {
+            self.answered();
+            Some(self.shared.book.lock().unwrap()).filter(|book| book.unanswered.len() >= least)
+        });
+        let book = book.unwrap_or_else(|| panic!("{least} orders were never unanswered at once"));
+        crash();
         book.unanswered.len()
     }
 

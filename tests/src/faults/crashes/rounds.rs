@@ -5,7 +5,7 @@
 //! their stakes and are elected by them.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "what this can't do ends the test that asked for it")]
 
-use super::disks::{self, Disk};
+use super::disks::{self, Disk, PowerSwitch};
 use super::journals::Journals;
 use super::payer::{Load, Payer};
 use crate::network::members::decide;
@@ -31,6 +31,8 @@ const VOTES_MIN: u64 = 10;
 const READ_EVERY: u64 = 5;
 /// The longest random wait under load before a crash, in milliseconds.
 const LOAD_MAX: u64 = 300;
+/// The longest that a node outlives its disk, in milliseconds.
+const NOTICE_MAX: u64 = 100;
 /// Each request of the payers rests so long.
 const PAUSE: Duration = Duration::from_millis(50);
 /// The same where nothing must be unanswered at a crash: of every order the ledger remembers the key, and each start reads
@@ -84,8 +86,6 @@ struct Crashing {
     journals: Journals,
     random: Random,
     begun: Instant,
-    /// Also those that are no rounds.
-    crashes: u64,
     summary: Summary,
 }
 
@@ -119,31 +119,22 @@ impl Crashing {
             seconds: 0,
         };
         let (journals, random) = (Journals::new(&network), Random::new(seed));
-        (Self { network, disks, journals, random, begun: Instant::now(), crashes: 0, summary }, payer)
+        (Self { network, disks, journals, random, begun: Instant::now(), summary }, payer)
     }
 
-    /// Waits until payments go on, a random while more, and then until enough are unanswered.
-    fn load(&mut self, payer: &Payer) {
+    /// Waits until payments go on, and a random while more. Then lets `crash` hit while enough orders are unanswered.
+    fn crash(&mut self, payer: &Payer, crash: impl FnOnce(&mut Network)) {
         let before = payer.answered();
         self.network.wait("payments go on", || (payer.answered() >= before + PAID_MIN).then_some(()));
         std::thread::sleep(Duration::from_millis(self.random.between(0, LOAD_MAX)));
-        self.network.wait("enough orders are unanswered", || (payer.unanswered() >= UNANSWERED_MIN).then_some(()));
+        let unanswered = payer.crash_with_unanswered(UNANSWERED_MIN, || crash(&mut self.network));
+        self.summary.unanswered_min = self.summary.unanswered_min.min(unanswered);
+        self.summary.rounds += 1;
     }
 
-    /// Lets `crash` end all nodes. It counts as a round if enough orders were unanswered.
-    fn crash(&mut self, payer: &Payer, crash: impl FnOnce(&mut Self)) {
-        self.crashes += 1;
-        crash(self);
-        let unanswered = payer.unanswered();
-        if unanswered >= UNANSWERED_MIN {
-            self.summary.unanswered_min = self.summary.unanswered_min.min(unanswered);
-            self.summary.rounds += 1;
-        }
-        assert!(self.crashes <= 2 * self.summary.rounds + 1, "in vain: {} orders are unanswered", unanswered);
-        self.summary.votes += self.journals.read(&self.network.nodes);
-    }
-
+    /// Reads the journals of the dead nodes, and starts them.
     fn start(&mut self, payer: &Payer) {
+        self.summary.votes += self.journals.read(&self.network.nodes);
         let started = Instant::now();
         self.network.start_all();
         self.summary.ready_max = self.summary.ready_max.max(started.elapsed().as_millis());
@@ -226,8 +217,7 @@ impl Crashing {
 pub fn all_killed(rounds: u64, seed: u64) -> Summary {
     let (mut crashing, payer) = Crashing::begin(seed, PAUSE, false);
     while crashing.summary.rounds < rounds {
-        crashing.load(&payer);
-        crashing.crash(&payer, |crashing| Node::kill_all(&mut crashing.network.nodes));
+        crashing.crash(&payer, |network| Node::kill_all(&mut network.nodes));
         crashing.start(&payer);
     }
     crashing.finish(payer)
@@ -240,16 +230,14 @@ pub fn all_killed(rounds: u64, seed: u64) -> Summary {
 pub fn power_cuts(rounds: u64, seed: u64) -> Summary {
     let (mut crashing, payer) = Crashing::begin(seed, PAUSE, true);
     while crashing.summary.rounds < rounds {
-        crashing.load(&payer);
-        crashing.crash(&payer, |crashing| {
-            // In another order each time; now and then a node lives long enough to notice.
-            let first = crashing.random.below(CODES.len());
-            crashing.disks.rotate_left(first);
-            disks::cut_power(&crashing.disks);
-            std::thread::sleep(Duration::from_millis(crashing.random.between(0, 30)));
-            crashing.network.nodes.iter_mut().for_each(Node::end);
-            crashing.disks.iter().for_each(Disk::start_again);
-        });
+        // In another order each time; now and then a node lives long enough to notice.
+        let first = crashing.random.below(CODES.len());
+        crashing.disks.rotate_left(first);
+        let switch = PowerSwitch::of(&crashing.disks);
+        crashing.crash(&payer, |_| switch.cut());
+        std::thread::sleep(Duration::from_millis(crashing.random.between(0, NOTICE_MAX)));
+        crashing.network.nodes.iter_mut().for_each(Node::end);
+        crashing.disks.iter().for_each(Disk::start_again);
         crashing.start(&payer);
     }
     crashing.finish(payer)
