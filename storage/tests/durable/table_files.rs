@@ -4,8 +4,9 @@ use crate::backups::pay;
 use crate::fixture::*;
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::time::{Duration, Instant};
 use syndic_consensus::agreement::Promise;
-use syndic_storage::{BatchStore, JournalRecord, SearchIndex, VoteJournal};
+use syndic_storage::{BatchStore, ChainStore, JournalRecord, SearchIndex, VoteJournal};
 use syndic_types::numbers::Height;
 use syndic_types::vote::Subject;
 
@@ -53,6 +54,63 @@ fn no_table_keeps_a_file_for_each_flush() {
     }
     drop((store, batches));
     assert_eq!(scattered_tables(data), [""; 0]);
+}
+
+/// Rewrites tables of a closed store as one file for each entry. Release 0.5.0 takes days of full load to leave as many.
+fn scatter(store: &Path, tables: &[&str]) {
+    let (mut options, mut blocks) = (rocksdb::Options::default(), rocksdb::BlockBasedOptions::default());
+    blocks.set_block_size(1);
+    options.set_block_based_table_factory(&blocks);
+    options.set_target_file_size_base(1);
+    options.set_max_open_files(256);
+    options.set_level_compaction_dynamic_level_bytes(true);
+    options.set_disable_auto_compactions(true);
+    let families = rocksdb::DB::list_cf(&options, store).unwrap().into_iter().map(|name| (name, options.clone()));
+    let database = rocksdb::DB::open_cf_with_opts(&options, store, families).unwrap();
+    let mut forced = rocksdb::CompactOptions::default();
+    forced.set_bottommost_level_compaction(rocksdb::BottommostLevelCompaction::Force);
+    for table in tables {
+        database.compact_range_cf_opt(&database.cf_handle(table).unwrap(), None::<&[u8]>, None::<&[u8]>, &forced);
+    }
+}
+
+#[test]
+#[ignore = "soak"]
+fn a_chain_of_200_000_small_files_is_merged_beside_commits() {
+    const BLOCKS: u64 = 67_000;
+    let (directory, genesis) = (tempfile::tempdir().unwrap(), genesis(10));
+    let data = directory.path();
+    let stores = || (open(data, &genesis).0, BatchStore::open(data, genesis.chain()).unwrap());
+    let history = |store: &ChainStore| -> Vec<_> {
+        let heights = (1..=BLOCKS).map(Height::new);
+        heights
+            .map(|height| (store.block(height).unwrap().unwrap(), store.receipts(height).unwrap().unwrap()))
+            .collect()
+    };
+    let files = || std::fs::read_dir(data.join("chain")).unwrap().count();
+    let (store, batches) = stores();
+    (1..=BLOCKS).for_each(|number| pay(&store, &batches, &genesis, number));
+    let before = history(&store);
+    store.close().and_then(|()| batches.close()).unwrap();
+    drop((store, batches));
+    scatter(&data.join("chain"), &["blocks", "roots", "receipts"]);
+    assert!(files() > 200_000, "{} files", files());
+
+    let begun = Instant::now();
+    let (store, batches) = stores();
+    let (opened, mut longest_commit) = (begun.elapsed(), Duration::ZERO);
+    std::thread::scope(|scope| {
+        let merging = scope.spawn(|| store.merge_small_files(&batches, || true).unwrap());
+        for number in (BLOCKS + 1..).take_while(|_| !merging.is_finished()) {
+            let begun = Instant::now();
+            pay(&store, &batches, &genesis, number);
+            longest_commit = longest_commit.max(begun.elapsed());
+            std::thread::sleep(Duration::from_millis(20));
+        }
+    });
+    println!("opened in {opened:?}, {} files after {:?}, longest commit {longest_commit:?}", files(), begun.elapsed());
+    assert!(files() < 200, "{} files", files());
+    assert!(history(&store) == before, "the history has changed");
 }
 
 /// The numbers in a store's newest file of options, by section and name.

@@ -36,6 +36,9 @@ enum Command {
         /// How often
         #[arg(long, default_value_t = 100)]
         rounds: u64,
+        /// Meanwhile one node makes incremental backups on its disk
+        #[arg(long)]
+        backups: bool,
     },
     /// Makes one node's syncs and writes fail, fills its disk, makes it read-only
     DiskFaults {
@@ -70,7 +73,7 @@ fn main() {
     match arguments.command {
         Command::AllKilled { rounds } => println!("{}", rounds::all_killed(rounds, seed)),
         Command::KilledStarting { rounds } => println!("{}", rounds::killed_starting(rounds, seed)),
-        Command::PowerCuts { rounds } => println!("{}", rounds::power_cuts(rounds, seed)),
+        Command::PowerCuts { rounds, backups } => println!("{}", rounds::power_cuts_with(rounds, seed, backups)),
         Command::DiskFaults { runs } => {
             for fault in Fault::ALL {
                 (0..runs).for_each(|run| faults::one_node_fails(fault, seed.wrapping_add(run)));

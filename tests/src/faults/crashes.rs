@@ -4,6 +4,7 @@
 //! - whatever is signed agrees with all that was signed before, also with what the signer has meanwhile lost;
 //! - every order is paid exactly once, however often its client has to repeat it.
 
+mod backups;
 pub mod disks;
 pub mod faults;
 pub mod journals;

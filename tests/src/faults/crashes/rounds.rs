@@ -5,6 +5,7 @@
 //! their stakes and are elected by them.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "what this can't do ends the test that asked for it")]
 
+use super::backups::{self, Backup};
 use super::disks::{self, Disk, PowerSwitch};
 use super::journals::Journals;
 use super::payer::{Load, Payer};
@@ -228,17 +229,37 @@ pub fn all_killed(rounds: u64, seed: u64) -> Summary {
 /// # Panics
 /// Something does not hold.
 pub fn power_cuts(rounds: u64, seed: u64) -> Summary {
+    power_cuts_with(rounds, seed, false)
+}
+
+/// The same, if asked while one node makes an incremental backup.
+///
+/// # Panics
+/// Something does not hold.
+pub fn power_cuts_with(rounds: u64, seed: u64, backs_up: bool) -> Summary {
     let (mut crashing, payer) = Crashing::begin(seed, PAUSE, true);
+    let mut backup_takes = Duration::ZERO;
     while crashing.summary.rounds < rounds {
         // In another order each time; now and then a node lives long enough to notice.
         let first = crashing.random.below(CODES.len());
         crashing.disks.rotate_left(first);
         let switch = PowerSwitch::of(&crashing.disks);
+        let backup = backs_up.then(|| Backup::begin(&crashing.network.nodes[0]));
+        if backs_up {
+            // So that the cut meets every step of a backup, and about half of them have ended.
+            std::thread::sleep(backup_takes * u32::try_from(crashing.random.below(200)).unwrap() / 100);
+        }
         crashing.crash(&payer, |_| switch.cut());
+        let has_succeeded = backup.map(Backup::end);
         std::thread::sleep(Duration::from_millis(crashing.random.between(0, NOTICE_MAX)));
         crashing.network.nodes.iter_mut().for_each(Node::end);
         crashing.disks.iter().for_each(Disk::start_again);
         crashing.start(&payer);
+        if let Some(has_succeeded) = has_succeeded {
+            println!("the backup {}", if has_succeeded { "had succeeded" } else { "was interrupted" });
+            let kept = usize::from(crashing.summary.rounds > 1);
+            backup_takes = backups::check(&crashing.network.nodes[0], kept + usize::from(has_succeeded));
+        }
     }
     crashing.finish(payer)
 }
