@@ -1,11 +1,13 @@
 //! What the handlers share: the banking service, and the credentials that protect it.
 
+mod disk;
+
 use crate::access::Access;
 use crate::access::author::caller_of;
-use crate::routes::status::disk::MeasuredDisk;
 use crate::server::answers::Rejection;
 use axum::extract::{FromRef, FromRequestParts};
 use axum::http::request::Parts;
+use disk::MeasuredDisk;
 use std::ops::Deref;
 use std::sync::Arc;
 use syndic_node_core::context::NodeContext;

@@ -42,7 +42,7 @@ use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::time::Duration;
 use syndic_api_schema::account::{Account, AccountPage, AccountsQuery, HistoryPage};
 use syndic_api_schema::asset::Asset;
-use syndic_api_schema::audit::Audit;
+use syndic_api_schema::audit::{Audit, AuditResult};
 use syndic_api_schema::block::{BlockDetail, BlockPage};
 use syndic_api_schema::genesis_file::GenesisFile;
 use syndic_api_schema::number::Whole;
@@ -430,8 +430,15 @@ impl Client {
     /// # Errors
     /// No answer.
     pub async fn audit(&self, with_history: bool) -> Result<Audit, ClientError> {
-        let history = with_history.then_some("true");
-        let url = with_query(routes::AUDIT, &[("history", history)]);
+        Ok(self.audit_since(with_history, None).await?.audit)
+    }
+
+    /// The same with a checkpoint for the next audit. With that of an earlier one, only the later blocks are audited.
+    ///
+    /// # Errors
+    /// No answer, or the node lacks the checkpoint's block.
+    pub async fn audit_since(&self, with_history: bool, since: Option<&str>) -> Result<AuditResult, ClientError> {
+        let url = with_query(routes::AUDIT, &[("history", with_history.then_some("true")), ("since", since)]);
         self.read(&url, Body::Nothing, Duration::from_secs(7 * 24 * 60 * 60)).await?.parse()
     }
 

@@ -14,10 +14,12 @@ const DAY_SECONDS: u64 = 24 * HOUR_SECONDS;
 /// The busiest day and the busiest hour, as multiples of the average.
 const PEAK_DAY: u64 = 2;
 const PEAK_HOUR: u64 = 4;
-/// What a used key takes on the disk and in a Bloom filter, and a payment in the history.
-const KEY_BYTES: u64 = 200;
+/// What a used key takes on the disk and in a Bloom filter, and a payment in the history and the search index. They are the figures
+/// of `scripts/soak-age`, rounded up. Its payments have no texts, so the history has 90 bytes more.
+const KEY_BYTES: u64 = 120;
 const FILTER_BYTES: u64 = 2;
 const HISTORY_BYTES: u64 = 300;
+const SEARCH_BYTES: u64 = 100;
 /// The default of the node's `key_cache`.
 const KEY_CACHE_MIB_MIN: u64 = 256;
 const GB: u64 = 1_000_000_000;
@@ -36,6 +38,9 @@ pub struct Sizes {
     key_disk_gb: u64,
     key_cache_mib: u64,
     history_gb_per_day: u64,
+    search_gb_per_day: u64,
+    /// Used keys, and the history and the search index of a year.
+    disk_gb_with_one_year: u64,
     #[serde(flatten)]
     consensus: Option<ConsensusSizes>,
 }
@@ -60,14 +65,17 @@ impl Sizes {
     pub fn of(rate: u64, retention: u64) -> Self {
         // A generation is dropped whole, so keys are stored for up to 1.5 times their retention.
         let keys = rate.saturating_mul(retention / 1000 * 3 / 2);
+        // As much again for compaction and snapshots.
+        let key_disk_gb = keys.saturating_mul(2 * KEY_BYTES).div_ceil(GB);
         Self {
             payments_per_second: rate,
             state_entries_max: rate * DAY_SECONDS * PEAK_DAY,
             ids_per_institution_max: rate * HOUR_SECONDS * PEAK_HOUR,
-            // As much again for compaction and snapshots.
-            key_disk_gb: keys.saturating_mul(2 * KEY_BYTES).div_ceil(GB),
+            key_disk_gb,
             key_cache_mib: keys.saturating_mul(FILTER_BYTES).div_ceil(1 << 20).max(KEY_CACHE_MIB_MIN),
             history_gb_per_day: (rate * DAY_SECONDS * HISTORY_BYTES).div_ceil(GB),
+            search_gb_per_day: (rate * DAY_SECONDS * SEARCH_BYTES).div_ceil(GB),
+            disk_gb_with_one_year: key_disk_gb.saturating_add(history_gb(rate, 365)),
             consensus: None,
         }
     }
@@ -81,6 +89,11 @@ impl Sizes {
     }
 }
 
+/// The history and the search index of some days.
+const fn history_gb(rate: u64, days: u64) -> u64 {
+    (rate * DAY_SECONDS * days * (HISTORY_BYTES + SEARCH_BYTES)).div_ceil(GB)
+}
+
 impl fmt::Display for Sizes {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let plural = if self.payments_per_second == 1 { "" } else { "s" };
@@ -91,6 +104,8 @@ impl fmt::Display for Sizes {
         writeln!(formatter, "  disk for used keys       {} GB", self.key_disk_gb)?;
         writeln!(formatter, "  memory for `key_cache`   {} MiB", self.key_cache_mib)?;
         writeln!(formatter, "  disk for history         {} GB a day", self.history_gb_per_day)?;
+        writeln!(formatter, "  disk for searches        {} GB a day", self.search_gb_per_day)?;
+        writeln!(formatter, "  disk in all              {} GB with one year of history", self.disk_gb_with_one_year)?;
         if self.payments_per_second > MEASURED_RATE_MAX {
             writeln!(formatter, "One ledger may not sustain this rate: see docs/operate/capacity.md.")?;
         }
@@ -115,6 +130,33 @@ mod tests {
         for part in <[&str; 2]>::from(text.split_at(length)) {
             assert!(!part.is_empty() && include_str!("../../docs/operate/capacity.md").contains(part), "{text}");
         }
+    }
+
+    #[test]
+    fn the_manuals_table_of_hardware_has_the_same_figures() {
+        let check = |name: &str, cell: &dyn Fn(&Sizes) -> String| {
+            let cells =
+                [100, 1000, 2000, 10_000].map(|rate| cell(&Sizes::of(rate, Parameters::DEFAULT.order_retention)));
+            let row = format!("{name} | {} |\n", cells.join(" | "));
+            assert!(include_str!("../../docs/operate/capacity.md").contains(&row), "{row}");
+        };
+        let terabytes = |gb: u64| format!("{:.1} TB", gb as f64 / 1000.0);
+        check("`key_cache`", &|sizes| format!("{} GiB", sizes.key_cache_mib.div_ceil(1024)));
+        check("Disk for used keys", &|sizes| terabytes(sizes.key_disk_gb));
+        for (name, days) in [("90 days", 90), ("one year", 365), ("three years", 3 * 365)] {
+            check(name, &|sizes| terabytes(sizes.key_disk_gb + history_gb(sizes.payments_per_second, days)));
+        }
+    }
+
+    #[test]
+    fn the_sizes_cover_those_of_the_benchmark() {
+        let first_figure = |row: &str| {
+            let (_, rest) = include_str!("../../docs/reference/performance.md").split_once(row).unwrap();
+            rest.split('|').nth(1).unwrap().trim().parse::<u64>().unwrap()
+        };
+        assert!(first_figure("bytes for each retained key") <= KEY_BYTES);
+        assert!(first_figure("bytes of history for each payment") <= HISTORY_BYTES);
+        assert!(first_figure("bytes of the search index for each payment") <= SEARCH_BYTES);
     }
 
     #[test]

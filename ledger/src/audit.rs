@@ -4,8 +4,10 @@
 //! - every asset's supply is the sum of its holdings, every account's count that of its holdings;
 //! - what is set aside, asked for and redeemed keeps to its terms.
 
+mod balance_sum;
 mod history;
 
+pub use balance_sum::BalanceSum;
 pub use history::{HistoryAudit, Redemptions};
 
 use crate::checks::Violation;

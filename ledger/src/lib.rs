@@ -47,7 +47,7 @@ mod testing;
 pub use admission::is_acceptable_chunk;
 pub use audit::{AssetAudit, AuditReport, HistoryAudit, VIOLATIONS_LISTED_MAX, audit};
 #[doc(hidden)]
-pub use audit::{Redemptions, StateAudit};
+pub use audit::{BalanceSum, Redemptions, StateAudit};
 #[doc(hidden)]
 pub use block::execute_counting;
 pub use block::{

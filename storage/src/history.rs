@@ -63,7 +63,9 @@ impl ChainStore {
         from: Height,
     ) -> Result<(Option<Height>, Vec<Digest>), StorageError> {
         let _no_pruning = self.lock_past();
-        let origin = self.origin_height()?;
+        // Where batches were lost, an earlier check counts for nothing.
+        let checked = if self.lost_batches()?.is_none() { self.batches_checked_through(batches)? } else { None };
+        let origin = self.origin_height()?.max(checked.unwrap_or(Height::ZERO));
         let end = from.saturating_sub(CHECKED_BLOCKS_MAX).max(origin);
         let read = |height: Height| {
             self.block(height)?.ok_or_else(|| self.database.damaged(format!("block {height} is missing")))
@@ -91,6 +93,31 @@ impl ChainStore {
             _ => return Ok((next, missing)),
         }
         self.database.write(writes, Durability::Disk).map(|()| (next, missing))
+    }
+
+    /// Notes that [`Self::check_batches`] has come from a height to its end, so that later checks stop there. Internal to Syndic's
+    /// crates.
+    ///
+    /// # Errors
+    /// The chain cannot be read.
+    #[doc(hidden)]
+    pub fn note_batches_checked(&self, batches: &BatchStore, through: Height) -> Result<(), StorageError> {
+        if let Some(block) = self.block(through)? {
+            // A note that is lost or torn only costs another check.
+            let note = codec::encode(&(self.origin_height()?, through, block.digest()));
+            let _ = std::fs::write(batches.checked_note(), note);
+        }
+        Ok(())
+    }
+
+    /// The height of that note, unless the chain is another one or has grown downwards.
+    fn batches_checked_through(&self, batches: &BatchStore) -> Result<Option<Height>, StorageError> {
+        let note = std::fs::read(batches.checked_note()).unwrap_or_default();
+        let Ok((origin, through, digest)) = crate::tables::decode::<(Height, Height, Digest)>(&note) else {
+            return Ok(None);
+        };
+        let is_same = self.block(through)?.is_some_and(|block| block.digest() == digest);
+        Ok((is_same && origin <= self.origin_height()?).then_some(through))
     }
 
     /// The block after which a copy of the history from a time on begins: the last attested end of an epoch before that time,

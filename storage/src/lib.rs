@@ -31,7 +31,7 @@ pub use backup::DATA_FORMAT;
 #[doc(hidden)]
 pub use backup::record::{last_backup, record_backup, set_unrecorded_backup, unrecorded_backup};
 #[doc(hidden)]
-pub use backup::verification::{BackupContent, inspect_backup, verify_backup};
+pub use backup::verification::{BackupContent, inspect_backup, stored_height, verify_backup};
 pub use batches::store::{BatchInfo, BatchStore, StoredBatch};
 pub use chain::commit::{Commit, Committed};
 #[doc(hidden)]

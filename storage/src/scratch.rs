@@ -13,6 +13,9 @@ use std::path::{Path, PathBuf};
 const SETUP: &str = "PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA locking_mode = EXCLUSIVE;
     PRAGMA cache_size = -16384; BEGIN; CREATE TABLE map (key BLOB PRIMARY KEY, value BLOB NOT NULL) WITHOUT ROWID;";
 
+/// What a large map leaves free on the disk.
+const FREE_BYTES_MIN: u64 = 2 << 30;
+
 /// The map. After an error its content is undefined.
 pub struct ScratchMap {
     connection: Connection,
@@ -39,6 +42,19 @@ impl ScratchMap {
         let opened = beside.and_then(|file| open(file.path()).ok()).map_or_else(|| open(Path::new("")), Ok);
         let connection = opened.map_err(|error| failed(directory, &error))?;
         Ok(Self { connection, directory: directory.to_owned() })
+    }
+
+    /// Call it before each large addition.
+    ///
+    /// # Errors
+    /// The disk has so little room that the chain needs it.
+    pub fn check_room(&self) -> Result<(), StorageError> {
+        let system = rustix::fs::statvfs(&self.directory).ok().filter(|system| system.f_blocks > 0);
+        if system.is_none_or(|system| system.f_bavail.saturating_mul(system.f_frsize) >= FREE_BYTES_MIN) {
+            return Ok(());
+        }
+        let cause = "a temporary index was not built, because less than 2 GiB are free".to_owned();
+        Err(StorageError::Disk { path: self.directory.clone(), cause })
     }
 
     /// The value of a key.

@@ -1,7 +1,7 @@
 //! The audit of the whole state: the ledger's own, the state root made anew, and sums by institution; and, when asked,
 //! of the whole history ([`super::audit_history`]).
 
-use super::audit_history::HistoryReading;
+use super::audit_history::{HistoryReading, Start};
 use super::openapi::Problems;
 use crate::context::Api;
 use crate::server::extract::Arguments;
@@ -9,15 +9,16 @@ use axum::Json;
 use axum::extract::State;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use syndic_api_schema::audit::{AssetAudit, Audit, AuditQuery, HistoryTotals, InstitutionTotal};
+use syndic_api_schema::audit::{
+    AssetAudit, Audit, AuditCheckpoint, AuditResult, AuditScope, HistoryTotals, InstitutionTotal,
+};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
-use syndic_ledger::{AuditReport, Partition, Redemptions, StateAudit};
+use syndic_ledger::{AuditReport, BalanceSum, Partition, Redemptions, StateAudit};
 use syndic_service::failure::Failure;
 use syndic_storage::{Recount, Recounted, StateSnapshot, StorageError};
 use syndic_types::asset::AssetCode;
-use syndic_types::genesis::Genesis;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::state::{StateKey, StateValue};
 use tokio_util::sync::CancellationToken;
@@ -31,13 +32,19 @@ use tokio_util::sync::CancellationToken;
     get,
     path = routes::AUDIT,
     tag = "node",
-    params(AuditQuery),
+    params(AuditScope),
     responses((status = 200, description = "The audit result.", body = Audit), Problems)
 ))]
 pub(crate) async fn get_audit(
     State(api): State<Arc<Api>>,
-    Arguments(query): Arguments<AuditQuery>,
-) -> Result<Json<Audit>, Failure> {
+    Arguments(query): Arguments<AuditScope>,
+) -> Result<Json<AuditResult>, Failure> {
+    let malformed = || Failure::malformed("since: expected the `checkpoint` of an audit").with_field("since");
+    let depth = match query.since.as_deref() {
+        Some(since) => Depth::Since(AuditCheckpoint::parse(since).ok_or_else(malformed)?),
+        None if query.history == Some(true) => Depth::History,
+        None => Depth::State,
+    };
     let permit = Arc::clone(&api.audits)
         .try_acquire_owned()
         .map_err(|_| Failure::new(ProblemKind::TryLater, "another audit is already running"))?;
@@ -45,9 +52,20 @@ pub(crate) async fn get_audit(
     let _waits = is_gone.clone().drop_guard();
     let task = tokio::task::spawn_blocking(move || {
         let _permit = permit;
-        api.audit(query.history.unwrap_or_default(), &is_gone)
+        api.audit(depth, &is_gone)
     });
     task.await.unwrap_or_else(|_| Err(Failure::failed("the audit failed unexpectedly"))).map(Json)
+}
+
+/// What an audit reads beside the state tree.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Depth {
+    /// The used keys.
+    State,
+    /// The used keys and all blocks.
+    History,
+    /// The blocks after an earlier audit, and their keys.
+    Since(AuditCheckpoint),
 }
 
 type Sums = BTreeMap<AssetCode, BTreeMap<InstitutionCode, u128>>;
@@ -72,6 +90,7 @@ pub(super) struct Pass<'a> {
 struct Passed {
     report: AuditReport,
     sums: Sums,
+    balances: BalanceSum,
     history: Option<(HistoryTotals, Vec<String>)>,
 }
 
@@ -86,14 +105,15 @@ impl Pass<'_> {
     fn run(
         &self,
         entries: &mut dyn Iterator<Item = Result<(StateKey, StateValue), StorageError>>,
-        genesis: Option<&Genesis>,
+        start: Option<Start<'_>>,
         redemptions: &mut Redemptions,
     ) -> Result<Option<Passed>, Failure> {
-        let mut history = match genesis.map(|genesis| HistoryReading::new(self, genesis)).transpose()? {
+        let mut history = match start.map(|start| HistoryReading::new(self, start)).transpose()? {
             Some(None) => return Ok(None),
             read => read.flatten(),
         };
         let (mut state, mut sums) = (StateAudit::of_partition(self.partition), Sums::new());
+        let mut balances = BalanceSum::default();
         for (number, entry) in entries.enumerate() {
             if number % CHECK_EVERY == 0 && !self.has_room(state.items())? {
                 return Ok(None);
@@ -103,10 +123,12 @@ impl Pass<'_> {
                 let sum = sums.entry(*asset).or_default().entry(account.institution).or_default();
                 *sum = sum.saturating_add(u128::from(holding.available.get()) + u128::from(holding.held.get()));
             }
+            balances.take_entry(&key, &value);
             history.iter_mut().for_each(|history| history.compare(&key, &value));
             state.take_in_order(key, &value);
         }
-        Ok(Some(Passed { report: state.finish(), sums, history: history.map(|history| history.finish(redemptions)) }))
+        let history = history.map(|history| history.finish(redemptions, balances));
+        Ok(Some(Passed { report: state.finish(), sums, balances, history }))
     }
 }
 
@@ -119,31 +141,34 @@ impl Api {
         Ok(())
     }
 
-    pub(crate) fn audit(&self, with_history: bool, is_gone: &CancellationToken) -> Result<Audit, Failure> {
-        self.audit_within((self.shared.store.state_cache() / ITEM_BYTES).max(ITEMS_MIN), with_history, is_gone)
+    pub(crate) fn audit(&self, depth: Depth, is_gone: &CancellationToken) -> Result<AuditResult, Failure> {
+        self.audit_within((self.shared.store.state_cache() / ITEM_BYTES).max(ITEMS_MIN), depth, is_gone)
     }
 
     /// A pass that would hold more than `items_max` items is abandoned for one over each half of its partition.
     pub(crate) fn audit_within(
         &self,
         items_max: usize,
-        with_history: bool,
+        depth: Depth,
         is_gone: &CancellationToken,
-    ) -> Result<Audit, Failure> {
-        let genesis = with_history.then(|| self.shared.whole_genesis()).transpose().map_err(Failure::failed)?;
+    ) -> Result<AuditResult, Failure> {
+        let genesis = (depth == Depth::History).then(|| self.shared.whole_genesis());
+        let genesis = genesis.transpose().map_err(Failure::failed)?;
+        let since = if let Depth::Since(checkpoint) = depth { Some(checkpoint) } else { None };
         let snapshot = self.shared.store.snapshot()?;
         let (height, state_root) = (snapshot.head().height, snapshot.head().state_root);
         let (mut partitions, mut redemptions) = (vec![Partition::default()], Redemptions::default());
         let (mut first, mut findings) = (None, Vec::new());
         while let Some(partition) = partitions.pop() {
             let pass = Pass { api: self, snapshot: &snapshot, partition, items_max, is_gone };
-            let mut recount = Recount::new(&snapshot, &self.shared.data)?;
+            let begin = if since.is_some() { Recount::without_used_keys } else { Recount::new };
+            let (mut recount, whole) = (begin(&snapshot, &self.shared.data)?, genesis.as_ref().map(Start::Genesis));
             let (passed, recount) = if partition.is_first() {
-                (pass.run(&mut recount, genesis.as_ref(), &mut redemptions)?, Some(recount))
+                (pass.run(&mut recount, whole.or(since.map(Start::After)), &mut redemptions)?, Some(recount))
             } else {
-                (pass.run(&mut recount.only_entries(), genesis.as_ref(), &mut redemptions)?, None)
+                (pass.run(&mut recount.only_entries(), whole, &mut redemptions)?, None)
             };
-            let Some(Passed { report, sums, history }) = passed else {
+            let Some(Passed { report, sums, balances, history }) = passed else {
                 if partition == Partition::default() {
                     tracing::info!("the audit takes several passes to stay within the size of `state_cache`");
                 }
@@ -157,23 +182,23 @@ impl Api {
             }
             findings.extend(of_history.unwrap_or_default());
             if let Some(recount) = recount {
-                first = Some((report, sums, totals, recount.finish()?));
+                first = Some((report, sums, balances, totals, recount.finish()?));
             }
         }
         findings.extend(redemptions.finish().iter().map(ToString::to_string));
         // Every pass finds what is wrong with a single entry.
         let mut seen = BTreeSet::new();
         findings.retain(|finding| seen.insert(finding.clone()));
-        let (report, sums, history, Recounted { root: recomputed, entries, keys_match }) =
+        let (report, sums, balances, history, Recounted { root: recomputed, entries, keys_match }) =
             first.ok_or_else(|| Failure::failed("the audit failed unexpectedly"))?;
         if recomputed != state_root {
             findings.push(format!("state root mismatch: recorded {state_root}, recomputed {recomputed}"));
         }
-        if !keys_match {
+        if !keys_match && since.is_none() {
             findings
                 .push("the stored order keys and idempotency keys do not match their digests in the state".to_owned());
         }
-        Ok(Audit {
+        let audit = Audit {
             history,
             height: Whole(height.get()),
             state_root: state_root.to_string(),
@@ -183,7 +208,9 @@ impl Api {
             entries: Whole(entries),
             assets: assets(&report, &sums),
             findings,
-        })
+        };
+        let checkpoint = AuditCheckpoint::new(height, snapshot.head().block, balances.0);
+        Ok(AuditResult::new(audit, since.map(|since| since.height), checkpoint))
     }
 }
 

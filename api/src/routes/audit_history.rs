@@ -6,14 +6,16 @@
 //! - each order that is still remembered was paid once, by the payment that the state names and with its details;
 //! - the postings give the holdings and supplies of the state, and the instructions the entries of all families (the
 //!   ledger's own audit of the history).
+//!
+//! An audit that begins at a checkpoint checks the same of the later blocks. It compares the balances only as one sum, and does
+//! not rebuild the families' entries.
 
 use super::audit::Pass;
 use crate::context::Api;
-use syndic_api_schema::audit::HistoryTotals;
+use syndic_api_schema::audit::{AuditCheckpoint, HistoryTotals};
 use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
-use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
-use syndic_ledger::{HistoryAudit, Redemptions, VIOLATIONS_LISTED_MAX};
+use syndic_ledger::{BalanceSum, HistoryAudit, Redemptions, VIOLATIONS_LISTED_MAX};
 use syndic_service::duplicates::order_keys::{UsedKey, details_of, paid_order};
 use syndic_service::failure::Failure;
 use syndic_service::history::content::BatchReader;
@@ -33,6 +35,22 @@ use syndic_types::receipt_tree::receipts_root;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
 
+const WITHOUT_INDEXES_HINT: &str = "audit only the state (`syndic audit --state-only`), or use a node that has indexes";
+
+/// Where an audit of the history begins.
+#[derive(Clone, Copy)]
+pub(super) enum Start<'a> {
+    /// With its accounts.
+    Genesis(&'a Genesis),
+    After(AuditCheckpoint),
+}
+
+/// What the receipts give so far.
+enum Replay<'a> {
+    Whole(Box<HistoryAudit<'a>>),
+    Sum(BalanceSum),
+}
+
 /// An audit of the history that is under way.
 pub(crate) struct HistoryReading<'a> {
     api: &'a Api,
@@ -40,31 +58,34 @@ pub(crate) struct HistoryReading<'a> {
     batches: BatchReader<'a>,
     /// The time of the audited height.
     now: Timestamp,
-    pub(crate) replay: HistoryAudit<'a>,
+    replay: Replay<'a>,
     checks_orders: bool,
     totals: HistoryTotals,
     findings: Vec<String>,
 }
 
 impl<'a> HistoryReading<'a> {
-    /// Reads everything up to the snapshot's height, from a genesis with its accounts, as long as somebody waits for it.
+    /// Reads everything up to the snapshot's height, as long as somebody waits for it.
     /// Returns `None` if the partition is too large.
-    pub(super) fn new(pass: &Pass<'a>, genesis: &'a Genesis) -> Result<Option<Self>, Failure> {
+    pub(super) fn new(pass: &Pass<'a>, start: Start<'a>) -> Result<Option<Self>, Failure> {
         let Pass { api, snapshot, partition, .. } = *pass;
         let mut reading = Self {
             api,
             snapshot,
             batches: BatchReader::new(api),
             now: snapshot.head().timestamp,
-            replay: HistoryAudit::of_partition(genesis, partition),
+            replay: match start {
+                Start::Genesis(genesis) => Replay::Whole(Box::new(HistoryAudit::of_partition(genesis, partition))),
+                Start::After(checkpoint) => Replay::Sum(BalanceSum(checkpoint.balances)),
+            },
             checks_orders: partition.is_first(),
             totals: HistoryTotals::default(),
             findings: Vec::new(),
         };
-        check_whole(api)?;
-        let mut parent: Option<Block> = None;
-        for height in 0..=snapshot.head().height.get() {
-            if !pass.has_room(reading.replay.items())? {
+        let mut parent = block_before(api, snapshot, start)?;
+        let first = parent.as_ref().map_or(0, |parent| parent.height.get().saturating_add(1));
+        for height in first..=snapshot.head().height.get() {
+            if !pass.has_room(reading.whole().map_or(0, |whole| whole.items()))? {
                 return Ok(None);
             }
             let height = Height::new(height);
@@ -80,8 +101,12 @@ impl<'a> HistoryReading<'a> {
             }
         }
         // What the node has begun to prune meanwhile is no finding.
-        check_whole(api)?;
+        block_before(api, snapshot, start)?;
         Ok(Some(reading))
+    }
+
+    fn whole(&mut self) -> Option<&mut HistoryAudit<'a>> {
+        if let Replay::Whole(whole) = &mut self.replay { Some(whole) } else { None }
     }
 
     fn find(&mut self, finding: String) {
@@ -97,7 +122,7 @@ impl<'a> HistoryReading<'a> {
                 "block {height} does not follow the previous block: wrong parent digest or earlier timestamp"
             ));
         }
-        self.replay.begin_block(block.timestamp);
+        self.whole().into_iter().for_each(|whole| whole.begin_block(block.timestamp));
         let receipts = match store.receipts(height)? {
             None if height == Height::ZERO => Vec::new(),
             None => {
@@ -115,7 +140,11 @@ impl<'a> HistoryReading<'a> {
             Some(_) => {}
         }
         for (position, receipt) in (0u32..).zip(&receipts) {
-            let violations = self.replay.take(height, position, receipt);
+            let violations = match &mut self.replay {
+                Replay::Whole(whole) => whole.take(height, position, receipt),
+                Replay::Sum(sum) => sum.take_receipt(height, position, receipt),
+            };
+            self.totals.postings.0 += postings_of(receipt).len() as u64;
             violations.into_iter().for_each(|violation| self.find(violation.to_string()));
             self.receipt(block, position, receipt)?;
         }
@@ -135,7 +164,9 @@ impl<'a> HistoryReading<'a> {
             return Ok(());
         }
         let signed = self.batches.transaction(&id, &location);
-        self.replay.take_instructions(receipt, signed.map(|signed| &*signed.content.instructions));
+        if let Replay::Whole(whole) = &mut self.replay {
+            whole.take_instructions(receipt, signed.map(|signed| &*signed.content.instructions));
+        }
         let Some(signed) = signed else {
             let batch = location.batch;
             let finding = format!(
@@ -197,23 +228,57 @@ impl<'a> HistoryReading<'a> {
 
     /// Compares an entry of the state with what the receipts give.
     pub(crate) fn compare(&mut self, key: &StateKey, value: &StateValue) {
-        let violation = self.replay.compare(key, value);
+        let violation = self.whole().and_then(|whole| whole.compare(key, value));
         violation.into_iter().for_each(|violation| self.find(violation.to_string()));
     }
 
-    /// What was read, and what does not fit.
-    pub(crate) fn finish(self, redemptions: &mut Redemptions) -> (HistoryTotals, Vec<String>) {
-        let Self { replay, mut totals, mut findings, .. } = self;
-        totals.postings = Whole(replay.postings());
-        findings.extend(replay.finish_partition(redemptions).iter().map(ToString::to_string));
+    /// What was read, and what does not fit. `balances` are those of the state.
+    pub(crate) fn finish(self, redemptions: &mut Redemptions, balances: BalanceSum) -> (HistoryTotals, Vec<String>) {
+        let Self { replay, totals, mut findings, .. } = self;
+        match replay {
+            Replay::Whole(whole) => findings.extend(whole.finish_partition(redemptions).iter().map(ToString::to_string)),
+            Replay::Sum(sum) if sum == balances => {}
+            Replay::Sum(_) => findings.push(
+                "the postings since the checkpoint do not give the present balances and supplies; a full audit names those \
+                 that differ"
+                    .to_owned(),
+            ),
+        }
         (totals, findings)
     }
 }
 
+/// The block of the checkpoint, if the audit has one. Fails unless the node has all blocks that it needs, with their indexes.
+fn block_before(api: &Api, snapshot: &StateSnapshot<'_>, start: Start<'_>) -> Result<Option<Block>, Failure> {
+    let Start::After(AuditCheckpoint { height, block: digest, .. }) = start else {
+        return check_whole(api).map(|()| None);
+    };
+    api.indexed_store().map_err(|failure| failure.with_hint(WITHOUT_INDEXES_HINT))?;
+    let lacks = |cause: String| {
+        Failure::new(ProblemKind::NotReady, format!("the checkpoint is of block {height}, but {cause}"))
+    };
+    if height > snapshot.head().height {
+        let cause = format!("this node has only reached block {}", snapshot.head().height);
+        return Err(
+            lacks(cause).with_hint("wait until it has caught up, and check that the checkpoint is of this network")
+        );
+    }
+    if let Some(missing) = missing_history(&api.shared.store)?.filter(|missing| missing.through > height) {
+        let hint = "audit a node with more history, or skip these blocks: add `--state-only` once";
+        return Err(lacks(missing.to_string()).with_hint(hint));
+    }
+    let block = api.shared.store.block(height)?.filter(|block| block.digest() == digest);
+    let differs = || {
+        Failure::malformed(format!("since: this node's block {height} is not the one that the checkpoint names"))
+            .with_field("since")
+            .with_hint("check that the checkpoint is of this network; if so, the history has changed: compare it with another node's")
+    };
+    block.map(Some).ok_or_else(differs)
+}
+
 /// Fails unless the node has its chain from the genesis on, with its indexes.
 fn check_whole(api: &Api) -> Result<(), Failure> {
-    let hint = "audit only the state (`syndic audit --state-only`), or use a node that has indexes";
-    api.indexed_store().map_err(|failure| failure.with_hint(hint))?;
+    api.indexed_store().map_err(|failure| failure.with_hint(WITHOUT_INDEXES_HINT))?;
     if let Some(missing) = missing_history(&api.shared.store)? {
         return Err(Failure::new(ProblemKind::NotReady, format!("the history cannot be audited: {missing}"))
             .with_hint(format!("audit only the state (`syndic audit --state-only`), or {MISSING_HISTORY_HINT}")));

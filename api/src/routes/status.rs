@@ -1,7 +1,5 @@
 //! The state of the node, from the board, the stores and the network.
 
-pub(crate) mod disk;
-
 use super::openapi::Problems;
 use crate::context::Api;
 use axum::Json;

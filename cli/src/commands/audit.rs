@@ -3,14 +3,22 @@
 use crate::context::GlobalArguments;
 use crate::terminal::output;
 use clap::Args;
+use std::fmt::Display;
+use std::fs::File;
+use std::io::{ErrorKind, Read, Write};
+use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 use syndic_back_office::failure::{Exit, Failure};
 use syndic_back_office::tables::text::{table, text};
-use syndic_client::api::audit::Audit;
+use syndic_client::api::audit::{Audit, AuditCheckpoint};
+use syndic_client::api::number::Whole;
 use syndic_types::numbers::Amount;
+use tempfile::NamedTempFile;
 
 /// How often it is said that the node is still at it.
 const SAY_EVERY: Duration = Duration::from_secs(15);
+/// A checkpoint is one short line.
+const CHECKPOINT_BYTES_MAX: u64 = 1024;
 
 /// Ask the node to audit its entire state and history
 #[derive(Debug, Args)]
@@ -18,24 +26,71 @@ pub(crate) struct AuditCommand {
     /// Audit only the current state and skip the history, which is slow on a long chain
     #[arg(long)]
     state_only: bool,
+    /// For routine audits: read only the blocks since the audit that FILE records, and record this one there if it is sound.
+    /// Audits everything if FILE does not exist. With --state-only, the next audit begins here
+    #[arg(long, value_name = "FILE")]
+    checkpoint: Option<PathBuf>,
 }
 
 pub(crate) async fn run(global: &GlobalArguments, command: &AuditCommand) -> Result<(), Failure> {
     let client = global.client()?;
-    let (begun, mut audit) = (Instant::now(), std::pin::pin!(client.audit(!command.state_only)));
+    let earlier = command.checkpoint.as_deref().map(read_checkpoint).transpose()?.flatten();
+    let since = earlier.filter(|_| !command.state_only).map(|earlier| earlier.to_string());
+    // Before the audit, which can take hours.
+    let new_file = command.checkpoint.as_deref().map(NewFile::beside).transpose()?;
+    let (begun, mut audit) =
+        (Instant::now(), std::pin::pin!(client.audit_since(!command.state_only, since.as_deref())));
     let mut patience = Duration::from_secs(2);
-    let audit = loop {
+    let result = loop {
         match tokio::time::timeout(patience, &mut audit).await {
             Ok(audit) => break audit?,
             Err(_) => output::note(format_args!("note:  audit still running after {} s", begun.elapsed().as_secs())),
         }
         patience = SAY_EVERY;
     };
-    global.answer(&audit, || describe(&audit));
-    if audit.is_sound { Ok(()) } else { Err(Failure::reported(Exit::Refused)) }
+    global.answer(&result, || describe(&result.audit, result.since));
+    if !result.audit.is_sound {
+        return Err(Failure::reported(Exit::Refused));
+    }
+    new_file.map_or(Ok(()), |file| file.finish(result.checkpoint.as_deref()))
 }
 
-fn describe(audit: &Audit) -> String {
+fn read_checkpoint(path: &Path) -> Result<Option<AuditCheckpoint>, Failure> {
+    let mut bytes = Vec::new();
+    match File::open(path).and_then(|file| file.take(CHECKPOINT_BYTES_MAX).read_to_end(&mut bytes)) {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+        Err(error) => Err(unusable(path, error)),
+        Ok(_) => AuditCheckpoint::parse(&String::from_utf8_lossy(&bytes)).map(Some).ok_or_else(|| {
+            unusable(path, "this is not an audit's checkpoint, or it is damaged")
+                .hint("name a file that does not exist yet, to audit everything and record a new checkpoint")
+        }),
+    }
+}
+
+fn unusable(path: &Path, cause: impl Display) -> Failure {
+    Failure::usage(format!("{}: {cause}", path.display()))
+}
+
+/// The next content of a checkpoint file, which replaces it whole.
+struct NewFile<'a>(&'a Path, NamedTempFile);
+
+impl<'a> NewFile<'a> {
+    fn beside(path: &'a Path) -> Result<Self, Failure> {
+        let directory = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
+        let new = NamedTempFile::new_in(directory)
+            .map_err(|error| unusable(path, format!("cannot be written: {}", error.kind())))?;
+        Ok(Self(path, new))
+    }
+
+    fn finish(self, checkpoint: Option<&str>) -> Result<(), Failure> {
+        let Self(path, mut new) = self;
+        let checkpoint = checkpoint.ok_or_else(|| unusable(path, "the node gave no checkpoint: upgrade it"))?;
+        writeln!(new, "{checkpoint}").and_then(|()| new.as_file().sync_all()).map_err(|error| unusable(path, error))?;
+        new.persist(path).map(drop).map_err(|error| unusable(path, error.error))
+    }
+}
+
+fn describe(audit: &Audit, since: Option<Whole>) -> String {
     let mut lines = vec![
         format!(
             "{}: {} state entries, {} accounts at block {}",
@@ -47,10 +102,17 @@ fn describe(audit: &Audit) -> String {
         format!("state root {} recorded, {} recomputed", audit.state_root, audit.recomputed_root),
     ];
     if let Some(history) = &audit.history {
+        let start = since.map_or_else(|| "from genesis".to_owned(), |height| format!("after block {height}"));
         lines.push(format!(
-            "history: {} blocks, {} receipts, {} postings and {} orders checked from genesis",
+            "history: {} blocks, {} receipts, {} postings and {} orders checked {start}",
             history.blocks, history.receipts, history.postings, history.orders
         ));
+    }
+    if since.is_some() {
+        lines.push(
+            "not checked: earlier blocks and their order keys, and whether the history explains holds, mandates and other entries"
+                .to_owned(),
+        );
     }
     for asset in &audit.assets {
         let amount = |units: u64| Amount::new(units).to_decimal(asset.decimals);

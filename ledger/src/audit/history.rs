@@ -110,11 +110,8 @@ impl<'a> HistoryAudit<'a> {
     pub fn take(&mut self, height: Height, position: u32, receipt: &Receipt) -> Vec<HistoryViolation> {
         let Outcome::Applied { postings } = &receipt.outcome else { return Vec::new() };
         let mut violations = Vec::new();
-        let mut balances: BTreeMap<AssetCode, i128> = BTreeMap::new();
         for posting in postings {
             let change = change_of(posting);
-            let balance = balances.entry(posting.asset).or_default();
-            *balance = balance.saturating_add(change);
             let (place, asset, after) = (posting.place, posting.asset, posting.after);
             self.postings = self.postings.saturating_add(1);
             if !self.partition.contains(&(place, asset)) {
@@ -132,8 +129,7 @@ impl<'a> HistoryAudit<'a> {
                 violations.push(HistoryViolation::Discontinuous { height, position, place, asset, after, replayed });
             }
         }
-        let unbalanced = balances.into_iter().filter(|(_, sum)| *sum != 0);
-        violations.extend(unbalanced.map(|(asset, _)| HistoryViolation::Unbalanced { height, position, asset }));
+        violations.extend(unbalanced(height, position, postings));
         violations
     }
 
@@ -267,7 +263,22 @@ fn changed_account(instruction: &Instruction) -> Option<AccountId> {
     }
 }
 
-fn change_of(posting: &Posting) -> i128 {
+/// The assets of which a receipt's credits differ from its debits.
+pub(super) fn unbalanced(
+    height: Height,
+    position: u32,
+    postings: &[Posting],
+) -> impl Iterator<Item = HistoryViolation> {
+    let mut balances: BTreeMap<AssetCode, i128> = BTreeMap::new();
+    for posting in postings {
+        let balance = balances.entry(posting.asset).or_default();
+        *balance = balance.saturating_add(change_of(posting));
+    }
+    let unbalanced = balances.into_iter().filter(|(_, sum)| *sum != 0);
+    unbalanced.map(move |(asset, _)| HistoryViolation::Unbalanced { height, position, asset })
+}
+
+pub(super) fn change_of(posting: &Posting) -> i128 {
     match posting.change {
         Change::Credit(amount) => i128::from(amount.get()),
         Change::Debit(amount) => i128::from(amount.get()).saturating_neg(),

@@ -29,7 +29,6 @@ pub fn execute(config: &Config, file: &Path) -> Result<(), RunError> {
         return Err(fault("the recovery belongs to a different chain".to_owned()));
     }
     state_sync::end_aside(config)?;
-    state_sync::abandon(config)?;
     let (store, start) = ChainStore::open(&config.data, &genesis).map_err(said)?;
     let result = if is_earlier_and_missing(config, &recovery)? {
         put_back(config, &store, &recovery).map(|()| say!("restored the file of recovery {}", recovery.content.number))
@@ -47,7 +46,7 @@ pub fn execute(config: &Config, file: &Path) -> Result<(), RunError> {
     if matches!(start, ChainStart::Resumed { clean: true, .. }) {
         store.close().map_err(said)?;
     }
-    result
+    result.and_then(|()| state_sync::abandon(config))
 }
 
 /// Whether a node follows a later recovery, and lacks the file of this one, without which it can't execute what came

@@ -46,8 +46,6 @@ pub fn execute_with(config: &Config, directory: &Path, identity: Option<&Path>) 
             )));
         }
     }
-    // Otherwise the next start would resume a state sync, and replace the restored chain.
-    crate::sync::state_sync::abandon(config)?;
     // Beside them, so that they come to their places whole; what an interrupted attempt left has no value.
     let unfinished = backup::restoring(data);
     backup::remove(&unfinished).map_err(at(&unfinished))?;
@@ -78,6 +76,8 @@ pub fn execute_with(config: &Config, directory: &Path, identity: Option<&Path>) 
         Ok(verified)
     };
     let manifest = prepare().inspect_err(|_| drop(backup::remove(&unfinished)))?;
+    // Otherwise the next start would resume a state sync, and replace the restored chain.
+    crate::sync::state_sync::abandon(config)?;
     for part in parts_in(&unfinished) {
         std::fs::rename(unfinished.join(part), data.join(part)).map_err(at(&data.join(part)))?;
     }

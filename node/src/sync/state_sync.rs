@@ -36,7 +36,7 @@ use syndic_node_core::keys::identity::Identity;
 use syndic_node_core::keys::node_key_rotation::OwnKey;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::run_error::RunError;
-use syndic_storage::{BLOCK_PARTS_MAX, ChainStore, StorageError, part_path};
+use syndic_storage::{BLOCK_PARTS_MAX, ChainStore, StorageError, part_path, stored_height};
 use syndic_types::codec;
 use syndic_types::epoch::EpochTerms;
 use syndic_types::message::{Request, Response};
@@ -78,7 +78,9 @@ pub(crate) async fn join(config: &Config, identity: &Identity, access: &Arc<Acce
     end_aside(config)?;
     let is_new_chain = config.founder && clock::now().since(identity.genesis.created) < NEW_CHAIN;
     let is_there = ChainStore::is_there(&config.data)?;
-    let replaced_from = resync::pending(&config.data).filter(|_| is_there);
+    // The chain may have been replaced since, by this sync or by its operator.
+    let stored = || stored_height(&config.data, terms.validators.chain).ok().flatten();
+    let replaced_from = resync::pending(&config.data).filter(|least| stored().is_some_and(|height| height < *least));
     let rejoins = replaced_from.is_some();
     if sources(config) == 0
         || terms.parameters.epoch_length == 0
@@ -138,8 +140,10 @@ fn downloads(config: &Config) -> PathBuf {
 /// # Errors
 /// The disk fails.
 pub(crate) fn abandon(config: &Config) -> Result<(), RunError> {
+    // On a full disk, the note can be written only afterwards.
+    let ended = resync::end(&config.data);
     let _ = std::fs::remove_dir_all(downloads(config));
-    resync::end(&config.data).map_err(said)
+    ended.or_else(|_| resync::end(&config.data)).map_err(said)
 }
 
 /// How many institutions, or on a replica upstream nodes, the configuration has addresses of.
@@ -191,9 +195,9 @@ impl Joining<'_> {
             let verb = if directory.exists() { "resuming" } else { "starting" };
             tracing::info!(height = height.get(), parts, "{verb} state sync from a snapshot");
             std::fs::create_dir_all(&directory).map_err(|error| said(format!("{}: {error}", directory.display())))?;
-            if self.fetch(&source, &snapshot, &directory).await? {
+            if self.renewing(&source, height, self.fetch(&source, &snapshot, &directory)).await? {
                 tracing::info!("downloaded all parts of the snapshot; importing them");
-                if self.adopt(&source, snapshot, &directory).await? {
+                if self.renewing(&source, height, self.adopt(&source, snapshot, &directory)).await? {
                     tracing::info!(height = height.get(), "state sync complete: the chain starts from the snapshot");
                     return Ok(());
                 }
@@ -219,6 +223,21 @@ impl Joining<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Renews the lease of the source's snapshot during some work. Checking the parts that are there, and importing them, can take
+    /// hours without a request.
+    async fn renewing<T>(&self, source: &PublicKey, height: Height, work: impl Future<Output = T>) -> T {
+        let renew = async {
+            loop {
+                tokio::time::sleep(LEASE / 10).await;
+                self.has_snapshot(source, height).await;
+            }
+        };
+        tokio::select! {
+            done = work => done,
+            never = renew => never,
+        }
     }
 
     /// The snapshot that an earlier process began to download, and its source, unless nobody has the blocks after it any more.
@@ -316,9 +335,9 @@ impl Joining<'_> {
     /// Makes the chain; `false` if the source had lied about what only shows now.
     async fn adopt(&self, source: &PublicKey, snapshot: Snapshot, directory: &Path) -> Result<bool, RunError> {
         let (data, chain, directory) = (self.config.data.clone(), self.terms.validators.chain, directory.to_owned());
-        let (height, parts, rejoins) = (snapshot.block.height, snapshot.parts(), self.replaced_from.is_some());
+        let (parts, rejoins) = (snapshot.parts(), self.replaced_from.is_some());
         let (begun, progress) = (Instant::now(), self.progress.clone());
-        let mut work = tokio::task::spawn_blocking(move || {
+        let work = tokio::task::spawn_blocking(move || {
             let tell = |done| {
                 let left = progress::left(done, parts, begun.elapsed());
                 progress.say(PROGRESS_EVERY, format!("imported {done} of {parts} parts of the snapshot{left}"));
@@ -337,14 +356,7 @@ impl Joining<'_> {
             }
             adopted
         });
-        let adopted = loop {
-            match tokio::time::timeout(LEASE / 10, &mut work).await {
-                Ok(adopted) => break adopted,
-                // The import can take hours, and the source must keep the blocks after the snapshot.
-                Err(_) => drop(self.has_snapshot(source, height).await),
-            }
-        };
-        match adopted.map_err(said)? {
+        match work.await.map_err(said)? {
             Ok(()) => Ok(true),
             Err(StorageError::Damaged { cause, .. }) => {
                 self.shun(source, &cause);

@@ -2,7 +2,7 @@
 
 use crate::fixture::account;
 use crate::meters::{self, Traffic};
-use crate::node::{IDLE_ACCOUNTS, Node, Spent};
+use crate::node::{DEFAULT_KEY_CACHE, IDLE_ACCOUNTS, Node, SIZED_KEY_CACHE, Spent};
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::Instant;
@@ -11,6 +11,7 @@ use syndic_storage::{check_table_file, inspect_backup};
 /// The idle accounts have their history by then.
 pub(crate) const AGE_MIN: u64 = 10;
 const STORES: [&str; 3] = ["chain", "batches", "search"];
+const RETENTION_DAYS: u64 = 400;
 const LOOKUPS: u64 = 200;
 
 /// Unless a row says otherwise, a figure is for each payment.
@@ -18,7 +19,12 @@ const LOOKUPS: u64 = 200;
 pub(crate) struct Figures {
     pub(crate) cpu_microseconds: f64,
     pub(crate) execution_reads: f64,
+    pub(crate) uncached_reads: f64,
     pub(crate) written_bytes: f64,
+    pub(crate) history_bytes: f64,
+    pub(crate) search_bytes: f64,
+    /// For each retained key.
+    pub(crate) key_bytes: f64,
     pub(crate) stored_bytes: f64,
     /// For each of [`STORES`].
     pub(crate) files: [f64; 3],
@@ -34,10 +40,14 @@ pub(crate) struct Figures {
 
 type Row = (&'static str, fn(&Figures) -> f64);
 
-pub(crate) const ROWS: [Row; 15] = [
+pub(crate) const ROWS: [Row; 19] = [
     ("CPU time for each payment, µs", |all| all.cpu_microseconds),
     ("reads by the execution of each payment", |all| all.execution_reads),
+    ("the same with the default `key_cache`", |all| all.uncached_reads),
     ("bytes written for each payment", |all| all.written_bytes),
+    ("bytes of history for each payment", |all| all.history_bytes),
+    ("bytes of the search index for each payment", |all| all.search_bytes),
+    ("bytes for each retained key", |all| all.key_bytes),
     ("table files, MB", |all| all.stored_bytes / 1e6),
     ("table files of the chain", |Figures { files: [chain, ..], .. }| *chain),
     ("table files of the batches", |Figures { files: [_, batches, _], .. }| *batches),
@@ -58,6 +68,7 @@ pub(crate) fn at_age(node: Node, age: u64) -> (Node, Figures) {
     payments(&node, age, &mut figures);
     let files = STORES.map(|store| meters::table_files(&node.directory.join(store)));
     figures.stored_bytes = files.iter().flat_map(BTreeMap::values).map(|(_, bytes)| bytes).sum::<u64>() as f64;
+    sizes(&node, files.last().into_iter().flat_map(BTreeMap::values).map(|(_, bytes)| bytes).sum(), &mut figures);
     figures.files = files.map(|files| files.len() as f64);
     lookups(&node, &mut figures);
     upkeep(&node, &mut figures);
@@ -83,6 +94,17 @@ fn payments(node: &Node, age: u64, figures: &mut Figures) {
     figures.cpu_microseconds = (meters::cpu_seconds("self") - cpu - spent.signing) / payments * 1e6;
     figures.execution_reads = spent.execution_reads / payments;
     figures.written_bytes = Traffic::of_process().since(traffic).written_bytes / payments;
+}
+
+/// Divides the stores' bytes by what they hold.
+fn sizes(node: &Node, search_bytes: u64, figures: &mut Figures) {
+    let tables = node.chain.disk_usage().unwrap().tables;
+    let bytes_of = |name: &str| tables.iter().find(|table| table.name == name).unwrap().bytes as f64;
+    let (keys, daily) = (bytes_of("used_keys"), node.size.daily_payments());
+    let payments = (node.age() * daily) as f64;
+    figures.search_bytes = search_bytes as f64 / payments;
+    figures.history_bytes = (figures.stored_bytes - keys - bytes_of("state") - search_bytes as f64) / payments;
+    figures.key_bytes = keys / (node.age().min(RETENTION_DAYS) * daily) as f64;
 }
 
 fn lookups(node: &Node, figures: &mut Figures) {
@@ -124,7 +146,11 @@ fn upkeep(node: &Node, figures: &mut Figures) {
             .collect::<BTreeMap<_, _>>()
     };
     let checked = node.chain.back_up(&node.batches, &first).unwrap();
-    node.run_until(node.age() + 1);
+    let set_key_cache = |bytes: u64| node.chain.set_key_cache((bytes / node.size.divisor) as usize);
+    set_key_cache(DEFAULT_KEY_CACHE);
+    let day = node.run_until(node.age() + 1);
+    figures.uncached_reads = day.execution_reads / day.payments as f64;
+    set_key_cache(SIZED_KEY_CACHE);
     meters::settle();
     node.chain.back_up(&node.batches, &second).unwrap();
     let known = files(&first);

@@ -18,7 +18,9 @@ use syndic_types::validator_set::ValidatorSetContent;
 
 const DAILY_PAYMENTS: u64 = 2_000 * 86_400;
 const ACCOUNTS: u64 = 50_000_000;
-const KEY_CACHE_BYTES: u64 = 256 * 1024 * 1024;
+/// `key_cache` as `syndic genesis size` gives it for these payments, and its default.
+pub(crate) const SIZED_KEY_CACHE: u64 = DAILY_PAYMENTS * 600 * 2;
+pub(crate) const DEFAULT_KEY_CACHE: u64 = 256 * 1024 * 1024;
 /// The payments of a block before it is divided like a buffer: five seconds of them.
 const BLOCK_PAYMENTS: u64 = 10_000;
 const BATCH_PAYMENTS_MAX: u64 = 800;
@@ -87,7 +89,7 @@ impl Node {
         let (id, cache) = (genesis.chain(), STATE_CACHE_BYTES / size.buffer_divisor as usize);
         let found = || Ok::<_, StorageError>(genesis.clone());
         let (chain, _) = ChainStore::open_with_cache(directory, id, cache, found).unwrap();
-        chain.set_key_cache((KEY_CACHE_BYTES / size.divisor) as usize);
+        chain.set_key_cache((SIZED_KEY_CACHE / size.divisor) as usize);
         let (batches, search) = (BatchStore::open(directory, id).unwrap(), SearchIndex::open(directory, id).unwrap());
         Self { directory: directory.to_owned(), size, id, genesis, chain, batches, search }
     }

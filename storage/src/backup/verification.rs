@@ -71,6 +71,16 @@ pub fn inspect_backup(directory: &Path, chain: ChainId, checked: Height) -> Resu
     Ok(content)
 }
 
+/// Internal: the height of the chain in a data directory, without opening it for writing. `None` if there is none.
+///
+/// # Errors
+/// It cannot be read.
+pub fn stored_height(directory: &Path, chain: ChainId) -> Result<Option<Height>, StorageError> {
+    let path = directory.join(Instance::Chain.directory_name());
+    let database = Database::open_read_only(&path, Instance::Chain, &TABLES, chain)?;
+    database.map(|database| Ok(last_block(&database)?.height)).transpose()
+}
+
 /// The batches and the chain.
 fn open(directory: &Path, chain: ChainId) -> Result<(Database, Database), StorageError> {
     let open = |instance: Instance, families: &[Family], missing: &str| {

@@ -64,6 +64,11 @@ const TABLES: [Family; 3] = [Family::of::<BatchBodies>(), Family::of::<BatchInde
 const REMOVED_AT_ONCE: usize = 1024;
 
 impl BatchStore {
+    /// The file that says which blocks' batches were found here. It goes with this directory, and no backup has it.
+    pub(crate) fn checked_note(&self) -> std::path::PathBuf {
+        self.database.path().join("checked")
+    }
+
     /// Opens the batches of a data directory, which may be new.
     ///
     /// # Errors

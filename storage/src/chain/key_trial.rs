@@ -124,8 +124,8 @@ mod tests {
         database.add_expiring(&[(b"c", Some(b"3"))], 11, 0).unwrap();
         database.merge_generations().unwrap();
         assert_eq!(database.generations().unwrap().len(), 2);
-        let mut values = [None, None, None];
-        find_each(&database, &[b"a", b"b", b"c"].map(|key| key.to_vec()), &mut values).unwrap();
-        assert_eq!(values.map(Option::unwrap).concat(), b"123");
+        let mut values = [None, None, None, None];
+        find_each(&database, &[b"b", b"c", b"a", b"b"].map(|key| key.to_vec()), &mut values).unwrap();
+        assert_eq!(values.map(Option::unwrap).concat(), b"2312");
     }
 }

@@ -44,6 +44,15 @@ impl<'a> Recount<'a> {
     /// # Errors
     /// The disk fails.
     pub fn new(snapshot: &'a StateSnapshot<'a>, scratch: &Path) -> Result<Self, StorageError> {
+        let tree = Self::without_used_keys(snapshot, scratch)?;
+        Ok(Self { entries: Box::new(tree.entries.chain(snapshot.used_keys(&used_keys::all()))), ..tree })
+    }
+
+    /// The same over the state tree alone. [`Recounted::keys_match`] then means nothing.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn without_used_keys(snapshot: &'a StateSnapshot<'a>, scratch: &Path) -> Result<Self, StorageError> {
         let [accounts, holdings] =
             [KeyPrefix::Account, KeyPrefix::Holding].map(|kind| KeyRange::prefix(kind.as_bytes()));
         let scan = |from: &Option<Vec<u8>>, to: &Option<Vec<u8>>| {
@@ -52,8 +61,7 @@ impl<'a> Recount<'a> {
         let entries = scan(&None, &accounts.from)?
             .chain(scan(&accounts.to, &holdings.from)?)
             .chain(by_account(scan(&accounts.from, &accounts.to)?, scan(&holdings.from, &holdings.to)?))
-            .chain(scan(&holdings.to, &None)?)
-            .chain(snapshot.used_keys(&used_keys::all()));
+            .chain(scan(&holdings.to, &None)?);
         let (tree, keys) = (TreeBuilder::new(scratch, SORT_BYTES), KeyCheck::at(snapshot.head().timestamp));
         Ok(Self { snapshot, entries: Box::new(entries), tree, keys, has_foreign_key: false })
     }

@@ -101,10 +101,18 @@ pub(crate) fn find_each(
     keys: &[impl AsRef<[u8]>],
     values: &mut [Option<Vec<u8>>],
 ) -> Result<(), StorageError> {
+    // Before RocksDB 9, MultiGet can answer a repeated key wrongly (facebook/rocksdb#12295).
+    let mut asked: Vec<(&[u8], _)> = keys.iter().map(AsRef::as_ref).zip(values).collect();
+    asked.sort_unstable_by_key(|(key, _)| *key);
+    let mut distinct: Vec<&[u8]> = asked.iter().map(|(key, _)| *key).collect();
+    distinct.dedup();
     for Generation { family, .. } in database.generations()? {
-        for (value, found) in values.iter_mut().zip(database.library().batched_multi_get_cf(&family, keys, false)) {
+        let answers = database.library().batched_multi_get_cf(&family, &distinct, true);
+        for (same, found) in asked.chunk_by_mut(|one, next| one.0 == next.0).zip(answers) {
             if let Some(found) = found.map_err(|error| database.error(&error))? {
-                value.get_or_insert_with(|| found.to_vec());
+                for (_, value) in same {
+                    value.get_or_insert_with(|| found.to_vec());
+                }
             }
         }
     }

@@ -250,7 +250,7 @@ impl Instance {
         options.set_max_manifest_file_size(if self == Self::Journal {
             JOURNAL_MANIFEST_BYTES_MAX
         } else {
-            MANIFEST_BYTES_MAX
+            scale::with_files(MANIFEST_BYTES_MAX as u64) as usize
         });
         options.set_max_background_jobs(if matches!(self, Self::Chain | Self::Search) {
             CHAIN_JOBS_MAX

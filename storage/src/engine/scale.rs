@@ -21,3 +21,8 @@ pub(crate) fn capacity(bytes: u64) -> u64 {
 pub(crate) fn buffer(bytes: u64) -> u64 {
     DIVISORS.get().map_or(bytes, |[_, divisor]| bytes.div_ceil(*divisor))
 }
+
+/// The size of something that grows with the number of table files.
+pub(crate) fn with_files(bytes: u64) -> u64 {
+    DIVISORS.get().map_or(bytes, |[capacities, buffers]| bytes.saturating_mul(*buffers).div_ceil(*capacities))
+}

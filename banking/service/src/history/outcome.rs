@@ -235,19 +235,33 @@ impl Api {
         wait: Duration,
         postings: Postings,
     ) -> Result<Vec<TransactionStatus>, Failure> {
-        if !wait.is_zero() {
-            self.wait_for(&asked, wait).await?;
-        }
-        if let [one] = *asked
-            && let Some(status) = self.outcome_at_hand((scope, postings), one)?
-        {
-            return Ok(vec![status]);
+        let has_just_executed = !wait.is_zero() && self.wait_for(&asked, wait).await?;
+        if let [one] = *asked {
+            let own = scope.clone();
+            let at_hand = move |api: &Self| api.outcome_at_hand((&own, postings), one);
+            // Where the newest transactions are is in memory.
+            if let Some(status) = if has_just_executed { at_hand(self)? } else { self.look_up(at_hand).await? } {
+                return Ok(vec![status]);
+            }
         }
         let scope = scope.clone();
         self.long_read(move |api| api.outcomes((&scope, postings), &asked)).await
     }
 
-    async fn wait_for(&self, asked: &[Asked], wait: Duration) -> Result<(), Failure> {
+    /// Runs a short read off the threads that serve sockets, because on an old chain it waits for the disk. Like a submission, it does
+    /// not queue for the permits of long reads.
+    async fn look_up<T: Send + 'static>(
+        self: &Arc<Self>,
+        read: impl FnOnce(&Self) -> Result<T, Failure> + Send + 'static,
+    ) -> Result<T, Failure> {
+        let api = Arc::clone(self);
+        tokio::task::spawn_blocking(move || read(&api))
+            .await
+            .map_err(|_| Failure::failed("the lookup failed unexpectedly"))?
+    }
+
+    /// Returns whether the wait ended because a block had the last of the transactions.
+    async fn wait_for(self: &Arc<Self>, asked: &[Asked], wait: Duration) -> Result<bool, Failure> {
         let deadline = Instant::now() + wait;
         let mut stopping = self.shared.stopping.clone();
         let must_go = CancellationToken::new();
@@ -256,23 +270,28 @@ impl Api {
         let is_over = |stops: bool| {
             Instant::now() >= deadline || stops || must_go.is_cancelled() || self.shared.board.is_resting()
         };
-        for (asked, woken) in asked.iter().zip(&mut woken) {
-            let is_registered = woken.is_some();
-            // Woken, and nothing is found: a block has passed it over, and only who sent it can send it again.
-            while matches!(self.find(*asked)?, Found::Nothing) && woken.is_some() == is_registered {
-                if is_over(*stopping.borrow()) {
-                    return Ok(());
+        let (all, mut next) = (Arc::<[Asked]>::from(asked), 0);
+        while next < asked.len() {
+            let all = Arc::clone(&all);
+            let first_open = move |api: &Self| {
+                for (place, asked) in all.iter().enumerate().skip(next) {
+                    if matches!(api.find(*asked)?, Found::Nothing) {
+                        return Ok(place);
+                    }
                 }
-                let until = deadline.min(Instant::now() + LOOK_AGAIN);
-                tokio::select! {
-                    () = wake_up(woken, &mut stopping, until) => {}
-                    () = must_go.cancelled() => {}
-                }
+                Ok(all.len())
+            };
+            next = self.look_up(first_open).await?;
+            let Some(woken) = woken.get_mut(next).filter(|_| !is_over(*stopping.borrow())) else { return Ok(false) };
+            let (is_registered, until) = (woken.is_some(), deadline.min(Instant::now() + LOOK_AGAIN));
+            tokio::select! {
+                () = wake_up(woken, &mut stopping, until) => {}
+                () = must_go.cancelled() => {}
             }
-            // A thousand look-ups in a row would keep others waiting.
-            tokio::task::yield_now().await;
+            // A block has executed it, or has passed it over: then only who sent it can send it again.
+            next += usize::from(woken.is_some() != is_registered);
         }
-        Ok(())
+        Ok(true)
     }
 
     /// The same for one.

@@ -16,14 +16,22 @@ pub const LEASE: Duration = Duration::from_secs(30 * 60);
 /// Nothing is held for a peer whose block is older than this, in chain time.
 pub const HOLD_MAX: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
-/// The block from which each peer continues. `None` stands for the peers of an earlier process.
+/// Who continues from a block.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Asker {
+    Peer(PublicKey),
+    /// Whoever asked an earlier process for the snapshot of this height.
+    Earlier(Height),
+}
+
+/// The block from which each peer continues.
 #[derive(Default)]
-pub struct Demand(Mutex<BTreeMap<Option<PublicKey>, (Height, Instant)>>);
+pub struct Demand(Mutex<BTreeMap<Asker, (Height, Instant)>>);
 
 impl Demand {
-    /// Notes that a peer got parts of the snapshot of a height, or the blocks after it.
+    /// Notes that a peer got parts of the snapshot of a height, or the blocks after it. `None` is a peer of an earlier process.
     pub fn note(&self, peer: Option<PublicKey>, height: Height) {
-        self.current().insert(peer, (height, Instant::now()));
+        self.current().insert(peer.map_or(Asker::Earlier(height), Asker::Peer), (height, Instant::now()));
     }
 
     /// The blocks from which peers continue, each with its age in milliseconds of chain time.
@@ -40,7 +48,7 @@ impl Demand {
         Ok(held)
     }
 
-    fn current(&self) -> MutexGuard<'_, BTreeMap<Option<PublicKey>, (Height, Instant)>> {
+    fn current(&self) -> MutexGuard<'_, BTreeMap<Asker, (Height, Instant)>> {
         let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         all.retain(|_, (_, asked)| asked.elapsed() < LEASE);
         all

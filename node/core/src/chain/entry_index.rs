@@ -38,6 +38,12 @@ struct Queue {
     is_used: bool,
 }
 
+impl Queue {
+    fn pop(&mut self) -> Option<Changes> {
+        self.blocks.pop_front().inspect(|(_, changes)| self.changes -= changes.len() + 1)
+    }
+}
+
 /// The index.
 pub struct EntryIndex {
     content: Content,
@@ -133,11 +139,8 @@ impl EntryIndex {
         queue.changes += changes.len() + 1;
         queue.blocks.push_back((height, changes));
         let most = if queue.is_used { QUEUED_MAX } else { QUEUED_UNUSED_MAX };
-        while queue.changes > most
-            && queue.blocks.len() > QUEUED_BLOCKS_MIN
-            && let Some((_, dropped)) = queue.blocks.pop_front()
-        {
-            queue.changes -= dropped.len() + 1;
+        while queue.changes > most && queue.blocks.len() > QUEUED_BLOCKS_MIN {
+            queue.pop();
         }
     }
 
@@ -154,17 +157,24 @@ impl EntryIndex {
         }
     }
 
-    /// Drops the table if it has missed a block or its disk fails.
+    /// After a gap, the table serves only the snapshots that it has reached, and a later one replaces it. If its disk fails, it is
+    /// dropped.
     fn apply_queued(&self, held: &mut Option<Table>) {
         let Some(table) = held else { return };
-        let blocks = {
+        // Not beyond those that are there now, so that a query ends.
+        let count = lock(&self.queue).blocks.len();
+        for _ in 0..count {
             let mut queue = lock(&self.queue);
-            queue.changes = 0;
-            std::mem::take(&mut queue.blocks)
-        };
-        if !blocks.into_iter().all(|block| table.apply(block).unwrap_or(false)) {
-            *held = None;
-            lock(&self.queue).is_used = false;
+            if queue.blocks.front().is_none_or(|(height, _)| height.since(table.newest) > 1) {
+                queue.is_used = false;
+                return;
+            }
+            let Some(block) = queue.pop() else { return };
+            drop(queue);
+            if table.apply(block).is_err() {
+                (*held, lock(&self.queue).is_used) = (None, false);
+                return;
+            }
         }
     }
 

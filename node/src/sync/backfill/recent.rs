@@ -165,6 +165,8 @@ pub(super) struct Work<'a, L> {
     own: Sources<OwnMachines<'a, L>>,
     /// The newest block whose batches are still to be checked.
     unchecked: Option<Height>,
+    /// Where that check began.
+    head: Height,
     copy: Option<HistoryCopy<'a>>,
     /// The furthest that any copy has come. One that fails at the same place again and again must not keep the node unready.
     furthest: Option<(std::cmp::Reverse<Height>, u64)>,
@@ -172,8 +174,8 @@ pub(super) struct Work<'a, L> {
 
 impl<'a, L: Link> Work<'a, L> {
     pub(super) fn new(node: Node<'a>, peers: L, own: OwnMachines<'a, L>) -> Self {
-        let unchecked = Some(node.store.head().height);
-        Self { node, peers: Sources::new(peers), own: Sources::new(own), unchecked, copy: None, furthest: None }
+        let (head, peers, own) = (node.store.head().height, Sources::new(peers), Sources::new(own));
+        Self { node, peers, own, unchecked: Some(head), head, copy: None, furthest: None }
     }
 
     /// Restores some lost batches, or copies a page of the last `window` milliseconds.
@@ -182,6 +184,9 @@ impl<'a, L: Link> Work<'a, L> {
         if let Some(height) = self.unchecked {
             let (next, missing) = store.check_batches(node.batches, height)?;
             self.unchecked = next;
+            if next.is_none() {
+                store.note_batches_checked(node.batches, self.head)?;
+            }
             if let Some((lost, _)) = store.lost_batches()? {
                 check_room(node.data)?;
                 batches::complete(&mut self.peers, store, node.batches, missing)?;

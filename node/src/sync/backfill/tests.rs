@@ -296,6 +296,22 @@ fn fetch_recent(own: &World, peer: (&World, Forgery), window: u64, steps: usize)
 }
 
 #[test]
+fn the_batches_of_a_block_are_checked_once_for_each_store_of_batches() {
+    let mut own = archive();
+    assert_eq!(fetch_recent(&own, (&own, HONEST), 0, 1), Ok(Step::Complete));
+    let note = std::fs::read(own.directory.path().join("data/batches/checked")).unwrap();
+    // Only a store that lacks the batches shows which blocks are looked at.
+    let empty = own.directory.path().join("empty");
+    own.batches = BatchStore::open(&empty, own.genesis.chain()).unwrap();
+    std::fs::write(empty.join("batches/checked"), note).unwrap();
+    own.blocks(2);
+    let missing = || own.store.check_batches(&own.batches, own.store.head().height).unwrap().1;
+    assert_eq!(missing(), []);
+    std::fs::remove_file(empty.join("batches/checked")).unwrap();
+    assert_ne!(missing(), []);
+}
+
+#[test]
 fn an_interrupted_copy_claims_nothing_and_ends_with_the_history_of_the_archive() {
     let (archive, own) = (archive(), pruned(archive()));
     fetch_recent(&own, (&archive, HONEST), u64::MAX, 3).unwrap();

@@ -102,6 +102,8 @@ impl Joining<'_> {
                 if !are_there? {
                     return Ok(false);
                 }
+                // Parts that are there already are checked without any wait.
+                tokio::task::yield_now().await;
             }
             if u64::from(snapshot.id_parts.saturating_sub(ID_PARTS_MAX)) > incoming.key_parts() {
                 self.shun(source, "its snapshot has too many parts");

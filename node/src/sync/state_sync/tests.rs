@@ -173,7 +173,14 @@ async fn what_there_is_of_a_snapshot_makes_room_where_the_chain_goes_on_without_
         .unwrap();
     let parts = config.data.join("joining/new");
     std::fs::create_dir_all(&parts).unwrap();
-    join(&config, &Identity::read(&config).unwrap(), &Arc::default()).await.unwrap();
+    // The chain has reached the snapshot for which it was to be replaced.
+    std::fs::write(config.data.join("rejoin"), "0").unwrap();
+    let config = Config { peers: self::config(directory.path()).peers, ..config };
+    let identity = Identity::read(&config).unwrap();
+    let terms = EpochTerms { parameters: Parameters::DEFAULT, ..identity.terms.clone() };
+    let (identity, access) = (Identity { terms, ..identity }, Arc::default());
+    tokio::time::timeout(FOUNDER_PATIENCE / 2, join(&config, &identity, &access)).await.unwrap().unwrap();
+    assert_eq!(resync::pending(&config.data), None);
     assert!(!parts.exists() && ChainStore::is_there(&config.data).unwrap());
 }
 

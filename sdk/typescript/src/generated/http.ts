@@ -4660,6 +4660,8 @@ export interface components {
             accounts: components["schemas"]["Whole"];
             /** @description Totals per asset. */
             assets: components["schemas"]["AssetAudit"][];
+            /** @description An opaque text for the parameter `since` of a later audit; absent unless this one is sound. */
+            checkpoint?: string;
             /** @description The number of state entries. */
             entries: components["schemas"]["Whole"];
             /** @description A description of each inconsistency; empty if there are none. */
@@ -4672,6 +4674,8 @@ export interface components {
             is_sound: boolean;
             /** @description The state root recomputed from every entry. */
             recomputed_root: string;
+            /** @description The height of the earlier audit, if only the blocks after it were audited. `history` then counts only those. */
+            since?: components["schemas"]["Whole"];
             /** @description The state root recorded at that height. */
             state_root: string;
         };
@@ -20150,6 +20154,11 @@ export interface operations {
             query?: {
                 /** @description Also audit the history: every block, receipt and order. */
                 history?: boolean;
+                /**
+                 * @description The `checkpoint` of an earlier audit, by any node. The audit then reads the state and only the later blocks, whatever
+                 *     `history` says. It skips the stored order keys of earlier blocks, and does not rebuild the families' entries.
+                 */
+                since?: string;
             };
             header?: never;
             path?: never;

@@ -8,6 +8,7 @@
 use super::{Database, Family, Handle, disk_error, files, is_write_ahead_log};
 use crate::engine::error::StorageError;
 use crate::engine::options::Reads;
+use crate::engine::scale;
 use crate::engine::sorted_run::Change;
 use rocksdb::properties::ESTIMATE_TABLE_READERS_MEM;
 use std::collections::BTreeSet;
@@ -23,7 +24,7 @@ const PARTITIONED: Family = Family::plain(KIND.name, Reads::ManyMisses);
 /// Precedes the day in the name of a generation with partitioned filters. Release 0.3.0 reads it as leading zeros.
 const PARTITIONED_MARK: &str = "-00";
 /// The most memory for whole filters, whatever the setting is, so that it can be lowered later: 64 million keys.
-const WHOLE_FILTERS_BYTES_MAX: usize = 128 * 1024 * 1024;
+const WHOLE_FILTERS_BYTES_MAX: u64 = 128 * 1024 * 1024;
 /// A generation that takes no more keys is compacted to so many sorted runs. A lookup checks one filter for each run.
 pub(super) const CLOSED_RUNS_MAX: i32 = 2;
 
@@ -67,7 +68,8 @@ impl Database {
         spare_days: u64,
     ) -> Result<(), StorageError> {
         let present = self.generation_kind();
-        let whole_max = WHOLE_FILTERS_BYTES_MAX.min(self.key_memory.load(Ordering::Relaxed) / 2);
+        let whole_max =
+            (scale::capacity(WHOLE_FILTERS_BYTES_MAX) as usize).min(self.key_memory.load(Ordering::Relaxed) / 2);
         let kind = if self.resident_key_bytes() > whole_max { PARTITIONED } else { present };
         let generation = match self.generations()?.into_iter().next() {
             Some(newest) if newest.last_day >= last_day && kind.reads == present.reads => newest,

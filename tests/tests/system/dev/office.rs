@@ -124,9 +124,17 @@ impl Office {
         text(&found["payments"][0], "payment")
     }
 
-    /// Audits the ledger, and gives the number of its state entries.
+    /// Audits the ledger, and gives the number of its state entries. A second call also audits from the first one's checkpoint.
     pub(crate) fn audit(&self) -> usize {
-        let said = self.run("syndic audit").done().out;
+        let is_routine = self.shell.path("audited").exists();
+        if is_routine {
+            let said = self.run("syndic audit --checkpoint audited").done().out;
+            assert!(
+                said.contains(" orders checked after block ") && said.contains("not checked: earlier blocks"),
+                "{said}"
+            );
+        }
+        let said = self.run(if is_routine { "syndic audit" } else { "syndic audit --checkpoint audited" }).done().out;
         said.strip_prefix("sound: ").unwrap().split(' ').next().unwrap().parse().unwrap()
     }
 }

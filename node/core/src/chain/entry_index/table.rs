@@ -106,6 +106,7 @@ impl Table {
                     writes.push(([&[HEADS], key.as_slice()].concat(), heads));
                 }
                 if writes.len() >= SORTED_WRITES {
+                    map.check_room()?;
                     write(&mut writes)?;
                 }
             }
@@ -115,10 +116,10 @@ impl Table {
         Ok(Self { oldest: height, newest: height, map, retired: VecDeque::new() })
     }
 
-    /// Applies a block. Returns `false` if there is a gap before it.
-    pub(super) fn apply(&mut self, (height, changes): Changes) -> Result<bool, StorageError> {
+    /// Applies a block if it is the next one.
+    pub(super) fn apply(&mut self, (height, changes): Changes) -> Result<(), StorageError> {
         if self.newest.next() != Some(height) {
-            return Ok(height <= self.newest);
+            return Ok(());
         }
         self.newest = height;
         changes.iter().try_for_each(|(key, terms)| self.put(&codec::encode(key), &heads(terms)))?;
@@ -131,7 +132,7 @@ impl Table {
                 self.map.remove(&row)?;
             }
         }
-        Ok(true)
+        Ok(())
     }
 
     fn put(&mut self, key: &[u8], heads: &[u8]) -> Result<(), StorageError> {

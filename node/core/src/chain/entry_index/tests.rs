@@ -41,7 +41,7 @@ fn pages_give_every_account_once_and_in_order() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_removed_entry_serves_older_snapshots_for_a_while_and_a_gap_ends_the_table() {
+async fn a_removed_entry_serves_older_snapshots_for_a_while_and_a_gap_stops_the_table() {
     let directory = tempfile::tempdir().unwrap();
     let (store, index) = (store(directory.path()), EntryIndex::of_accounts());
     index.accounts(&store.snapshot().unwrap(), Bound::Unbounded, 1, Some).unwrap();
@@ -65,12 +65,15 @@ async fn a_removed_entry_serves_older_snapshots_for_a_while_and_a_gap_ends_the_t
     assert_eq!([is_listed(gone, 1), is_listed(back, 4)], [false, true]);
     assert_eq!(lock(&index.table).as_ref().unwrap().oldest, Height::new(2));
     block(6, Vec::new());
-    assert!(lock(&index.table).is_none());
+    assert_eq!(lock(&index.table).as_ref().unwrap().newest, Height::new(4));
+    assert!(!index.is_behind());
+    assert_eq!(lock(&index.queue).blocks.len(), 1, "the next table needs block 6");
 }
 
 #[test]
 fn an_index_that_nobody_reads_queues_little() {
     let index = EntryIndex::of_accounts();
     (1..3 * QUEUED_UNUSED_MAX as u64).for_each(|height| index.enqueue(Height::new(height), Vec::new()));
-    assert_eq!((lock(&index.queue).blocks.len(), index.is_behind()), (QUEUED_UNUSED_MAX, false));
+    assert!(!index.is_behind());
+    assert_eq!(lock(&index.queue).blocks.len(), QUEUED_UNUSED_MAX);
 }

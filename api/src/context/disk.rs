@@ -3,7 +3,7 @@
 //! Measuring looks at every file, and an old node has hundreds of thousands. So once that takes long, requests get the last
 //! measurement, and the next one runs in the background, for no more than a hundredth of the time.
 
-use crate::context::Api;
+use super::Api;
 use std::collections::BTreeSet;
 use std::os::unix::fs::MetadataExt;
 use std::path::Path;
@@ -38,7 +38,11 @@ impl MeasuredDisk {
     /// `None` while the last measurement serves. Otherwise, whether a new one is quick enough to wait for.
     fn begin(&self) -> Option<bool> {
         let mut last = self.lock();
-        let Some(last) = last.as_mut() else { return Some(true) };
+        let Some(last) = last.as_mut() else {
+            // Until the first one has ended, other requests go without.
+            *last = Some(Measured { parts: Vec::new(), took: SERVES_MIN, at: Instant::now() });
+            return Some(true);
+        };
         let serves = last.took.saturating_mul(SERVES_FACTOR);
         if last.at.elapsed() < serves.max(SERVES_MIN) {
             return None;
