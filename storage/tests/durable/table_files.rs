@@ -56,7 +56,7 @@ fn no_table_keeps_a_file_for_each_flush() {
     assert_eq!(scattered_tables(data), [""; 0]);
 }
 
-/// Rewrites tables of a closed store as one file for each entry. Release 0.5.0 takes days of full load to leave as many.
+/// Rewrites tables of a closed store as one file for every two entries. Release 0.5.0 takes days of full load to leave as many.
 fn scatter(store: &Path, tables: &[&str]) {
     let (mut options, mut blocks) = (rocksdb::Options::default(), rocksdb::BlockBasedOptions::default());
     blocks.set_block_size(1);
@@ -77,7 +77,7 @@ fn scatter(store: &Path, tables: &[&str]) {
 #[test]
 #[ignore = "soak"]
 fn a_chain_of_200_000_small_files_is_merged_beside_commits() {
-    const BLOCKS: u64 = 67_000;
+    const BLOCKS: u64 = 134_000;
     let (directory, genesis) = (tempfile::tempdir().unwrap(), genesis(10));
     let data = directory.path();
     let stores = || (open(data, &genesis).0, BatchStore::open(data, genesis.chain()).unwrap());
