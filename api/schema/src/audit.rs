@@ -5,6 +5,7 @@ use crate::number::Whole;
 use serde::{Deserialize, Serialize, Serializer};
 use std::fmt;
 use syndic_api_schema_derive::json;
+use syndic_types::genesis::ChainId;
 use syndic_types::hash::{Context, Digest, hash};
 use syndic_types::numbers::Height;
 
@@ -65,6 +66,8 @@ impl AuditResult {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct AuditCheckpoint {
+    /// The audited chain.
+    pub chain: ChainId,
     /// The audited height.
     pub height: Height,
     /// The digest of that block.
@@ -75,16 +78,19 @@ pub struct AuditCheckpoint {
 
 impl AuditCheckpoint {
     /// The checkpoint after a block.
-    pub const fn new(height: Height, block: Digest, balances: u128) -> Self {
-        Self { height, block, balances }
+    pub const fn new(chain: ChainId, height: Height, block: Digest, balances: u128) -> Self {
+        Self { chain, height, block, balances }
     }
 
     /// Reads what [`fmt::Display`] wrote, with any white space or byte order mark around it.
     pub fn parse(text: &str) -> Option<Self> {
         let text = text.trim_start_matches('\u{feff}').trim();
-        let ["audit1", height, block, balances, _] = text.split('-').collect::<Vec<_>>()[..] else { return None };
+        let ["audit1", chain, height, block, balances, _] = text.split('-').collect::<Vec<_>>()[..] else {
+            return None;
+        };
         let balances = u128::from_str_radix(balances, 16).ok()?;
-        let read = Self::new(Height::new(height.parse().ok()?), block.parse().ok()?, balances);
+        let read =
+            Self::new(ChainId(chain.parse().ok()?), Height::new(height.parse().ok()?), block.parse().ok()?, balances);
         (read.to_string() == text).then_some(read)
     }
 }
@@ -92,7 +98,7 @@ impl AuditCheckpoint {
 /// It ends with a checksum, so that a damaged text does not look like a finding.
 impl fmt::Display for AuditCheckpoint {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let text = format!("audit1-{}-{}-{:032x}", self.height, self.block, self.balances);
+        let text = format!("audit1-{}-{}-{}-{:032x}", self.chain, self.height, self.block, self.balances);
         write!(formatter, "{text}-{}", hash(Context::Document, text.as_bytes()).short())
     }
 }

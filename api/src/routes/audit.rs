@@ -209,7 +209,7 @@ impl Api {
             assets: assets(&report, &sums),
             findings,
         };
-        let checkpoint = AuditCheckpoint::new(height, snapshot.head().block, balances.0);
+        let checkpoint = AuditCheckpoint::new(self.shared.chain, height, snapshot.head().block, balances.0);
         Ok(AuditResult::new(audit, since.map(|since| since.height), checkpoint))
     }
 }

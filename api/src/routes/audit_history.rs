@@ -250,18 +250,21 @@ impl<'a> HistoryReading<'a> {
 
 /// The block of the checkpoint, if the audit has one. Fails unless the node has all blocks that it needs, with their indexes.
 fn block_before(api: &Api, snapshot: &StateSnapshot<'_>, start: Start<'_>) -> Result<Option<Block>, Failure> {
-    let Start::After(AuditCheckpoint { height, block: digest, .. }) = start else {
+    let Start::After(AuditCheckpoint { chain, height, block: digest, .. }) = start else {
         return check_whole(api).map(|()| None);
     };
+    if chain != api.shared.chain {
+        return Err(
+            Failure::malformed(format!("since: the checkpoint is of another chain, {chain}")).with_field("since")
+        );
+    }
     api.indexed_store().map_err(|failure| failure.with_hint(WITHOUT_INDEXES_HINT))?;
     let lacks = |cause: String| {
         Failure::new(ProblemKind::NotReady, format!("the checkpoint is of block {height}, but {cause}"))
     };
     if height > snapshot.head().height {
         let cause = format!("this node has only reached block {}", snapshot.head().height);
-        return Err(
-            lacks(cause).with_hint("wait until it has caught up, and check that the checkpoint is of this network")
-        );
+        return Err(lacks(cause).with_hint("wait until it has caught up"));
     }
     if let Some(missing) = missing_history(&api.shared.store)?.filter(|missing| missing.through > height) {
         let hint = "audit a node with more history, or skip these blocks: add `--state-only` once";
@@ -271,7 +274,7 @@ fn block_before(api: &Api, snapshot: &StateSnapshot<'_>, start: Start<'_>) -> Re
     let differs = || {
         Failure::malformed(format!("since: this node's block {height} is not the one that the checkpoint names"))
             .with_field("since")
-            .with_hint("check that the checkpoint is of this network; if so, the history has changed: compare it with another node's")
+            .with_hint("the history has changed: compare it with another node's")
     };
     block.map(Some).ok_or_else(differs)
 }

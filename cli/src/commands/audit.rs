@@ -52,7 +52,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &AuditCommand) -> Res
     if !result.audit.is_sound {
         return Err(Failure::reported(Exit::Refused));
     }
-    new_file.map_or(Ok(()), |file| file.finish(result.checkpoint.as_deref()))
+    new_file.map_or(Ok(()), |file| file.finish(earlier, result.checkpoint.as_deref()))
 }
 
 fn read_checkpoint(path: &Path) -> Result<Option<AuditCheckpoint>, Failure> {
@@ -72,19 +72,28 @@ fn unusable(path: &Path, cause: impl Display) -> Failure {
 }
 
 /// The next content of a checkpoint file, which replaces it whole.
-struct NewFile<'a>(&'a Path, NamedTempFile);
+struct NewFile(PathBuf, NamedTempFile);
 
-impl<'a> NewFile<'a> {
-    fn beside(path: &'a Path) -> Result<Self, Failure> {
-        let directory = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-        let new = NamedTempFile::new_in(directory)
-            .map_err(|error| unusable(path, format!("cannot be written: {}", error.kind())))?;
-        Ok(Self(path, new))
+impl NewFile {
+    /// It follows a symbolic link, and keeps the file's permissions.
+    fn beside(path: &Path) -> Result<Self, Failure> {
+        let target = path.canonicalize().unwrap_or_else(|_| path.to_owned());
+        let directory = target.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
+        let cannot = |error: std::io::Error| unusable(path, format!("cannot be written: {}", error.kind()));
+        let new = NamedTempFile::new_in(directory).map_err(cannot)?;
+        if let Ok(earlier) = target.metadata() {
+            new.as_file().set_permissions(earlier.permissions()).map_err(cannot)?;
+        }
+        Ok(Self(target, new))
     }
 
-    fn finish(self, checkpoint: Option<&str>) -> Result<(), Failure> {
-        let Self(path, mut new) = self;
+    fn finish(self, earlier: Option<AuditCheckpoint>, checkpoint: Option<&str>) -> Result<(), Failure> {
+        let (path, mut new) = (&self.0, self.1);
+        let checkpoint = checkpoint.and_then(AuditCheckpoint::parse);
         let checkpoint = checkpoint.ok_or_else(|| unusable(path, "the node gave no checkpoint: upgrade it"))?;
+        if let Some(other) = earlier.map(|earlier| earlier.chain).filter(|chain| *chain != checkpoint.chain) {
+            return Err(unusable(path, format!("not replaced, because it is of another chain, {other}")));
+        }
         writeln!(new, "{checkpoint}").and_then(|()| new.as_file().sync_all()).map_err(|error| unusable(path, error))?;
         new.persist(path).map(drop).map_err(|error| unusable(path, error.error))
     }
@@ -131,4 +140,29 @@ fn describe(audit: &Audit, since: Option<Whole>) -> String {
     }
     lines.extend(audit.findings.iter().map(|finding| format!("FINDING: {finding}")));
     lines.join("\n")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_types::genesis::ChainId;
+    use syndic_types::hash::Digest;
+    use syndic_types::numbers::Height;
+
+    #[test]
+    fn a_checkpoint_is_replaced_behind_its_link_and_only_by_one_of_its_chain() {
+        let directory = tempfile::tempdir().unwrap();
+        let [file, link] = ["file", "link"].map(|name| directory.path().join(name));
+        let of = |chain: u8, height: u64| {
+            AuditCheckpoint::new(ChainId(Digest::from_bytes([chain; 32])), Height::new(height), Digest::ZERO, 7)
+        };
+        let record = |path: &Path, new: AuditCheckpoint| {
+            NewFile::beside(path)?.finish(read_checkpoint(path)?, Some(&new.to_string()))
+        };
+        record(&file, of(1, 1)).unwrap();
+        std::os::unix::fs::symlink(&file, &link).unwrap();
+        record(&link, of(1, 2)).unwrap();
+        assert!(record(&link, of(2, 3)).is_err());
+        assert_eq!(read_checkpoint(&file).unwrap(), Some(of(1, 2)));
+    }
 }

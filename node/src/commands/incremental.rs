@@ -32,8 +32,9 @@ const FORMAT: u32 = 1;
 #[derive(Serialize, Deserialize)]
 struct List {
     format: u32,
+    chain: String,
     files: Vec<Listed>,
-    /// The hash of `files` as compact JSON. Without it, damage to a list would look like damage to a part.
+    /// The hash of `[chain, files]` as compact JSON. Without it, damage to a list would look like damage to a part.
     checksum: String,
 }
 
@@ -51,20 +52,20 @@ struct Listed {
 }
 
 impl List {
-    fn of(files: Vec<Listed>) -> Self {
-        let checksum = blake3::hash(&serde_json::to_vec(&files).unwrap_or_default()).to_string();
-        Self { format: FORMAT, files, checksum }
+    fn of(chain: String, files: Vec<Listed>) -> Self {
+        let checksum = blake3::hash(&serde_json::to_vec(&(&chain, &files)).unwrap_or_default()).to_string();
+        Self { format: FORMAT, chain, files, checksum }
     }
 
     fn read(place: &Place, name: &str) -> Result<Self, RunError> {
         let (path, mut text) = (format!("{LISTS}/{name}"), Vec::new());
         place.read(&path, |input| input.read_to_end(&mut text))?;
         let damaged = || said(format!("{place}/{path} is damaged: delete it, and use another backup"));
-        let Self { format, files, checksum } = serde_json::from_slice(&text).map_err(|_| damaged())?;
+        let Self { format, chain, files, checksum } = serde_json::from_slice(&text).map_err(|_| damaged())?;
         if format != FORMAT {
             return Err(said(format!("{place}/{path} has format {format}: use the release that wrote it")));
         }
-        Some(Self::of(files)).filter(|list| list.checksum == checksum).ok_or_else(damaged)
+        Some(Self::of(chain, files)).filter(|list| list.checksum == checksum).ok_or_else(damaged)
     }
 
     /// The names of all lists, oldest first.

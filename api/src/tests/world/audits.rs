@@ -5,6 +5,7 @@ use crate::context::Api;
 use crate::routes::audit::Depth;
 use std::sync::Arc;
 use syndic_api_schema::audit::{AuditCheckpoint, AuditResult};
+use syndic_types::genesis::ChainId;
 use syndic_types::numbers::Height;
 
 const WITH_HISTORY: &str = "/v1/audit?history=true";
@@ -73,13 +74,14 @@ async fn an_audit_from_a_checkpoint_reads_only_the_later_blocks_and_finds_what_i
         checkpoint = AuditCheckpoint::parse(&result.checkpoint.unwrap());
     }
     let last = checkpoint.unwrap();
-    let (height, block, balances) = (last.height, last.block, last.balances);
-    let wrong: AuditResult = world.get(&since(AuditCheckpoint::new(height, block, balances ^ 1))).await;
+    let AuditCheckpoint { chain, height, block, balances, .. } = last;
+    let wrong: AuditResult = world.get(&since(AuditCheckpoint::new(chain, height, block, balances ^ 1))).await;
     assert!(wrong.checkpoint.is_none() && wrong.audit.findings[0].contains("do not give the present balances"));
     for (query, says) in [
-        (since(AuditCheckpoint::new(height.saturating_add(1), block, balances)), "has only reached block 3"),
-        (since(AuditCheckpoint::new(Height::new(2), block, balances)), "not the one that the checkpoint names"),
-        (since(last).replace("audit1-3", "audit1-2"), "expected the `checkpoint`"),
+        (since(AuditCheckpoint::new(chain, height.saturating_add(1), block, balances)), "has only reached block 3"),
+        (since(AuditCheckpoint::new(chain, Height::new(2), block, balances)), "not the one that the checkpoint names"),
+        (since(AuditCheckpoint::new(ChainId(block), height, block, balances)), "of another chain"),
+        (since(last).replace("-3-", "-2-"), "expected the `checkpoint`"),
     ] {
         let problem = world.problem(&query).await;
         assert!(problem.detail.contains(says), "{problem:?}");

@@ -173,8 +173,15 @@ fn store(
     recipients: &[Recipient],
 ) -> Result<String, RunError> {
     let (present, mut sizes) = (place.list(PARTS)?, BTreeMap::new());
+    let chain = manifest.chain(Path::new(manifest::NAME))?.to_string();
     // The size of an encrypted part is known only from a list. Tidying reports those that are damaged.
     for list in List::names(place)?.iter().filter_map(|name| List::read(place, name).ok()) {
+        if list.chain != chain {
+            return Err(said(format!(
+                "{place} has backups of chain {}: use another repository for this one",
+                list.chain
+            )));
+        }
         sizes.extend(list.files.into_iter().map(|file| (file.part, file.part_bytes)));
     }
     let mut missing = BTreeMap::new();
@@ -198,13 +205,19 @@ fn store(
         let part_bytes = *present.get(&part).ok_or_else(gone)?;
         Ok(Listed { path: path.clone(), bytes: file.bytes, hash: file.hash.clone(), part, part_bytes })
     };
-    let list = List::of(files.iter().map(listed).collect::<Result<_, RunError>>()?);
+    let list = List::of(chain, files.iter().map(listed).collect::<Result<_, RunError>>()?);
     request.check_standing()?;
     let dated: String = manifest.made.chars().take(19).filter(|each| !"-:".contains(*each)).collect();
     let name = format!("{dated}Z-{}{LIST_ENDING}", clock::now().get());
     place.write(&format!("{LISTS}/{name}"), |output| Ok(serde_json::to_writer_pretty(output, &list)?))?;
     let all: u64 = files.values().map(|(_, file)| file.bytes).sum();
-    eprintln!("stored {} of {} files, {} of {} MB", missing.len(), files.len(), new_bytes / 1_000_000, all / 1_000_000);
+    eprintln!(
+        "stored {} of {} files, {} of {} MB",
+        missing.len(),
+        files.len(),
+        new_bytes.div_ceil(1_000_000),
+        all.div_ceil(1_000_000)
+    );
     Ok(name)
 }
 

@@ -32,6 +32,9 @@ impl Saved {
             return Ok(None);
         }
         let mut names = List::names(&place)?.into_iter();
+        if listed.is_none() && names.len() > 1 {
+            eprintln!("using only the newest of {} backups; for another one, name its file in {LISTS}/", names.len());
+        }
         match names.rfind(|own| listed.is_none_or(|(_, name)| own == name)) {
             Some(name) => Ok(Some(Self { place, name })),
             None if listed.is_some() => Err(said(format!("{text} does not exist: choose another file in {LISTS}/"))),

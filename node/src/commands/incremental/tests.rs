@@ -116,6 +116,16 @@ fn backups_share_their_tables_and_each_restores_whole_after_the_others_are_delet
 }
 
 #[test]
+fn a_repository_takes_no_backup_of_another_chain() {
+    let (bank, other) = (Bank::new(), Bank::new());
+    assert_ne!(bank.genesis.chain(), other.genesis.chain());
+    [&bank, &other].iter().for_each(|bank| _ = bank.add_batch(1));
+    bank.back_up(&[]).unwrap();
+    let refusal = Bank { repository: bank.repository.clone(), ..other }.back_up(&[]).unwrap_err();
+    assert!(refusal.contains(&format!("has backups of chain {}", bank.genesis.chain())), "{refusal}");
+}
+
+#[test]
 fn a_damaged_or_missing_part_is_named_and_the_next_backup_replaces_it() {
     let key = Identity::generate();
     for recipients in [vec![], vec![key.to_public()]] {
@@ -143,7 +153,8 @@ fn a_damaged_or_missing_part_is_named_and_the_next_backup_replaces_it() {
         check().unwrap();
         let (text, mut outside) = (std::fs::read_to_string(&list).unwrap(), bank.listed(&list));
         outside[0].path.insert_str(0, "../");
-        std::fs::write(&list, serde_json::to_vec(&List::of(outside)).unwrap()).unwrap();
+        std::fs::write(&list, serde_json::to_vec(&List::of(bank.genesis.chain().to_string(), outside)).unwrap())
+            .unwrap();
         assert!(check().unwrap_err().contains("is no file of a backup"));
         std::fs::write(&list, text.replace(&table.hash, &"0".repeat(64))).unwrap();
         assert!(check().unwrap_err().contains(".json is damaged"));
