@@ -134,7 +134,8 @@ impl Simplex {
             }
             // Rules 1 and 5: a view whose time is over is nullified.
             Input::Timer(Timer::Leader) => self.on_leader_timer(now),
-            Input::Timer(Timer::Idle | Timer::Judge | Timer::Announce) => {}
+            Input::Timer(Timer::Idle) => self.on_idle_timer(),
+            Input::Timer(Timer::Judge | Timer::Announce) => {}
             // Rule 8: while nothing moves, what matters is sent again.
             Input::Timer(Timer::Resend) => self.on_resend_timer(now),
         }

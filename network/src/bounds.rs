@@ -145,6 +145,8 @@ pub(crate) const LARGE_BATCH_BYTES: usize = 16 * 1024;
 
 /// A name must resolve within this.
 pub(crate) const RESOLVE_TIMEOUT: Duration = Duration::from_secs(5);
+/// The same for a peer's published names, while its configured address waits to be dialled.
+pub(crate) const RESOLVE_PUBLISHED_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// How long a node that gets another key waits until all its peers have let it in with that; then some are enough.
 pub(crate) const SUCCESSION_PATIENCE: Duration = Duration::from_secs(5);

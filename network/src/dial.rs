@@ -5,7 +5,8 @@
 //! - both sides choose the same connection to keep, without a word
 
 use crate::bounds::{
-    ADDRESSES_MAX, DIAL_WAIT_FIRST, DIAL_WAIT_MAX, DIAL_YIELD, GOOD_CONNECTION, RESOLVE_TIMEOUT, SIMULTANEOUS,
+    ADDRESSES_MAX, DIAL_WAIT_FIRST, DIAL_WAIT_MAX, DIAL_YIELD, GOOD_CONNECTION, RESOLVE_PUBLISHED_TIMEOUT,
+    RESOLVE_TIMEOUT, SIMULTANEOUS,
 };
 use crate::published::DialPolicy;
 use libp2p::Multiaddr;
@@ -67,28 +68,41 @@ pub(crate) fn jittered(duration: Duration) -> Duration {
     Duration::from_millis(milliseconds)
 }
 
-/// Resolves `host:port` texts to what can be dialled. What does not resolve is left out.
-pub(crate) async fn resolve(addresses: Vec<String>) -> Vec<Multiaddr> {
-    let mut found: Vec<SocketAddr> = Vec::new();
-    for address in addresses {
-        let lookup = tokio::time::timeout(RESOLVE_TIMEOUT, tokio::net::lookup_host(&address));
-        if let Ok(Ok(resolved)) = lookup.await {
-            found.extend(resolved.filter(|one| !found.contains(one)).collect::<Vec<_>>());
+async fn look_up(address: String) -> Vec<SocketAddr> {
+    tokio::net::lookup_host(address).await.into_iter().flatten().collect()
+}
+
+/// Resolves `host:port` texts to what can be dialled. What does not resolve in time is left out.
+async fn resolve_within<F: Future<Output = Vec<SocketAddr>>>(
+    time: Duration,
+    addresses: Vec<String>,
+    look_up: impl Fn(String) -> F,
+) -> Vec<Multiaddr> {
+    let lookups = addresses.into_iter().map(|address| tokio::time::timeout(time, look_up(address)));
+    let mut found = Vec::new();
+    for address in futures::future::join_all(lookups).await.into_iter().flatten().flatten().map(multiaddr) {
+        if found.len() < ADDRESSES_MAX && !found.contains(&address) {
+            found.push(address);
         }
     }
-    found.truncate(ADDRESSES_MAX);
-    found.into_iter().map(multiaddr).collect()
+    found
 }
 
 /// The configured addresses, and then those published ones that the policy allows.
-pub(crate) async fn resolve_all(
+pub(crate) async fn resolve_all(configured: Vec<String>, published: Vec<String>, policy: DialPolicy) -> Vec<Multiaddr> {
+    resolve_all_with(configured, published, policy, look_up).await
+}
+
+async fn resolve_all_with<F: Future<Output = Vec<SocketAddr>>>(
     configured: Vec<String>,
     mut published: Vec<String>,
     policy: DialPolicy,
+    look_up: impl Fn(String) -> F + Copy,
 ) -> Vec<Multiaddr> {
     published.retain(|address| !configured.contains(address));
-    let mut found = resolve(configured).await;
-    for address in resolve(published).await {
+    let mut found = resolve_within(RESOLVE_TIMEOUT, configured, look_up).await;
+    let time = if found.is_empty() { RESOLVE_TIMEOUT } else { RESOLVE_PUBLISHED_TIMEOUT };
+    for address in resolve_within(time, published, look_up).await {
         if socket_address(&address).is_some_and(|socket| policy.allows(socket.ip())) && !found.contains(&address) {
             found.push(address);
         }
@@ -173,6 +187,26 @@ mod tests {
         check("g0 g2", "g2");
     }
 
+    #[tokio::test(start_paused = true)]
+    async fn published_names_that_do_not_resolve_hardly_delay_a_configured_address() {
+        // The port is the lookup's time in milliseconds.
+        let look_up = |address: String| async move {
+            let socket: SocketAddr = address.parse().unwrap();
+            tokio::time::sleep(Duration::from_millis(socket.port().into())).await;
+            vec![socket]
+        };
+        let check = async |configured: &str, published: &str, expected: &str, milliseconds: u128| {
+            let list = |ports: &str| Vec::from_iter(ports.split_whitespace().map(|port| format!("10.0.0.1:{port}")));
+            let policy = DialPolicy::parse("any", [10, 0, 0, 2].into()).unwrap();
+            let begun = tokio::time::Instant::now();
+            let found = resolve_all_with(list(configured), list(published), policy, look_up).await;
+            assert_eq!(Vec::from_iter(found.iter().map(readable)), list(expected));
+            assert_eq!(begun.elapsed().as_millis(), milliseconds);
+        };
+        check("1", "60000 60001 2", "1 2", 501).await;
+        check("", "60000 60001 4000", "4000", 5_000).await;
+    }
+
     #[test]
     fn waits_double_up_to_the_bound_and_start_again_after_a_good_connection() {
         let now = Instant::now();
@@ -219,7 +253,8 @@ mod tests {
 
     #[tokio::test]
     async fn names_resolve_and_what_does_not_is_left_out() {
-        let found = resolve(vec!["127.0.0.1:7".into(), "no port".into(), "127.0.0.1:7".into(), "[::1]:8".into()]).await;
+        let configured = ["127.0.0.1:7", "no port", "127.0.0.1:7", "[::1]:8"].map(String::from);
+        let found = resolve_all(configured.into(), Vec::new(), DialPolicy::default()).await;
         assert_eq!(found.iter().map(readable).collect::<Vec<_>>(), ["127.0.0.1:7", "[::1]:8"]);
     }
 }

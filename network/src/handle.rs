@@ -445,6 +445,12 @@ impl NetworkHandle {
         self.link().shared.peers.get(key)?.shortest_round_trip()
     }
 
+    /// How old a message can be that arrives from a peer now, whatever the two clocks show. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn message_age_max(&self, key: &PublicKey) -> Option<Duration> {
+        self.link().shared.peers.get(key)?.message_age_max()
+    }
+
     /// What a peer is called on the list.
     pub fn name_of(&self, key: &PublicKey) -> Option<String> {
         self.link().shared.peers.get(key).map(|record| record.name())

@@ -74,6 +74,8 @@ struct Link {
     since: Option<SystemTime>,
     /// Those of the last probes on this connection, newest first.
     round_trips: VecDeque<Duration>,
+    /// When the newest answered probe was sent.
+    echoed: Option<Instant>,
     /// What it last published of itself on this connection.
     presence: Option<Vec<u8>>,
     /// Where and when a second process last came with its key.
@@ -95,6 +97,7 @@ impl PeerRecord {
                 address: None,
                 since: None,
                 round_trips: VecDeque::new(),
+                echoed: None,
                 presence: None,
                 duplicate: None,
             }),
@@ -156,6 +159,13 @@ impl PeerRecord {
         let mut link = self.link();
         link.round_trips.push_front(round_trip);
         link.round_trips.truncate(PROBES_KEPT);
+        link.echoed = link.echoed.max(Instant::now().checked_sub(round_trip));
+    }
+
+    /// A connection keeps the order, so what arrives after the answer to a probe was sent after that probe.
+    pub(crate) fn message_age_max(&self) -> Option<Duration> {
+        let link = self.link();
+        link.connected.max(link.echoed).map(|since| since.elapsed())
     }
 
     pub(crate) fn shortest_round_trip(&self) -> Option<Duration> {

@@ -231,7 +231,7 @@ impl Proven {
 pub enum Timer {
     /// The leader of the view had its time.
     Leader,
-    /// The idle interval is over.
+    /// The idle interval is over, or a batch that was dated ahead can be listed.
     Idle,
     /// A proposal that was early is due.
     Judge,

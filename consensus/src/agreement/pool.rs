@@ -255,6 +255,11 @@ impl BatchPool {
         chosen
     }
 
+    /// The next moment at which a batch that is dated ahead enters its window.
+    pub(super) fn next_dated_ahead(&self, now: Timestamp) -> Option<Timestamp> {
+        self.by_time.range((now.saturating_add(1), Digest::ZERO)..).next().map(|(time, _)| *time)
+    }
+
     /// All batches that are held and not final.
     pub(super) fn held_all(&self) -> Vec<BatchInfo> {
         self.entries.values().filter_map(|entry| entry.info).collect()

@@ -221,7 +221,7 @@ impl Simplex {
     }
 
     pub(super) fn on_announced(&mut self, now: Timestamp, from: ValidatorIndex, batches: Vec<Digest>) {
-        self.timing.hear(from, now);
+        self.timing.hear_announcement(from, now);
         let mut lacks_more = false;
         for digest in batches {
             if !self.chain.has_ordered(&digest) {

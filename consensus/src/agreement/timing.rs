@@ -6,12 +6,13 @@
 //! itself gets a short one. Every fourth of its turns is whole, so that who is only far away leads again.
 //!
 //! A leader that has been silent ever since the slot that it missed is skipped: its view is nullified at once, even on an idle
-//! chain. A vote, an announcement or a start of its own ends that.
+//! chain. A vote or a start of its own ends that, and so does an announcement unless it says that it does not vote.
 
 use super::chain::Branch;
 use super::gathering::Gathering;
 use super::{Output, Simplex, Timer};
 use std::collections::{BTreeMap, BTreeSet};
+use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Timestamp, View, Weight};
 use syndic_types::validator_set::ValidatorIndex;
 use syndic_types::vote::Subject;
@@ -46,7 +47,8 @@ pub(super) struct Timing {
     pub(super) gathering: Option<Gathering>,
     /// When the present view's leader has had its time; none while the timer does not run.
     deadline: Option<Timestamp>,
-    idle_set: bool,
+    /// When [`Timer::Idle`] fires, if it is set.
+    wakes_at: Option<Timestamp>,
     /// Views since the last finalization whose time was over before they gave a block that this validator could finalize.
     nullified_in_a_row: u32,
     /// When a leader's timer was last started.
@@ -57,6 +59,8 @@ pub(super) struct Timing {
     excused: BTreeSet<ValidatorIndex>,
     contradicted: BTreeSet<ValidatorIndex>,
     heard: BTreeMap<ValidatorIndex, Timestamp>,
+    /// The validators that say that they do not vote.
+    not_voting: BTreeSet<ValidatorIndex>,
     /// The clock at the last step.
     clock: Timestamp,
 }
@@ -66,7 +70,7 @@ impl Timing {
         self.paused_since = None;
         self.gathering = None;
         self.deadline = None;
-        self.idle_set = false;
+        self.wakes_at = None;
     }
 
     /// Takes the time of a step; true if the clock was set back since the last one, so that deadlines mean nothing.
@@ -81,6 +85,13 @@ impl Timing {
 
     pub(super) fn hear(&mut self, validator: ValidatorIndex, now: Timestamp) {
         self.heard.insert(validator, now);
+    }
+
+    /// A node announces batches even if it cannot vote or lead.
+    pub(super) fn hear_announcement(&mut self, validator: ValidatorIndex, now: Timestamp) {
+        if !self.not_voting.contains(&validator) {
+            self.hear(validator, now);
+        }
     }
 
     /// Whether a view since the last finalization ran out of time.
@@ -115,7 +126,7 @@ impl Timing {
     pub(super) const fn finalized(&mut self) {
         self.nullified_in_a_row = 0;
         self.deadline = None;
-        self.idle_set = false;
+        self.wakes_at = None;
     }
 
     /// Whether this validator knows of nothing for which it would give a leader time.
@@ -129,6 +140,12 @@ impl Timing {
 }
 
 impl Simplex {
+    /// Internal: takes the institutions whose nodes say that they do not vote.
+    #[doc(hidden)]
+    pub fn set_not_voting(&mut self, institutions: &[InstitutionCode]) {
+        self.timing.not_voting = institutions.iter().filter_map(|code| self.config.set.index_of(*code)).collect();
+    }
+
     /// The longest that a leader waits, in milliseconds: within the shortest time that any validator gives it.
     pub(super) fn longest_pause(&self) -> u64 {
         (self.config.parameters.leader_timeout_short.saturating_mul(3) / 4).min(SLOW_AFTER)
@@ -191,8 +208,25 @@ impl Simplex {
         branch.timestamp.saturating_add(self.config.parameters.idle_interval).min(self.config.ends)
     }
 
-    /// Starts the leader's timer when there is a reason to act, else the idle timer.
+    /// Asks for a step at a future moment at which there may be something to order. The timer holds the earliest such moment,
+    /// and the step that it causes asks for the next.
+    fn wake_at(&mut self, now: Timestamp, at: Timestamp) {
+        if now < at && self.timing.wakes_at.is_none_or(|set| set <= now || at < set) {
+            self.timing.wakes_at = Some(at);
+            self.out(Output::SetTimer(Timer::Idle, at));
+        }
+    }
+
+    /// It is set again if it has fired early.
+    pub(super) const fn on_idle_timer(&mut self) {
+        self.timing.wakes_at = None;
+    }
+
+    /// Starts the leader's timer when there is a reason to act, and asks for a step when time alone will give one.
     pub(super) fn start_timers(&mut self, now: Timestamp) {
+        if let Some(created) = self.pool.next_dated_ahead(now) {
+            self.wake_at(now, created);
+        }
         if self.timing.deadline.is_some() {
             return;
         }
@@ -206,10 +240,7 @@ impl Simplex {
             None => true,
             Some(branch) => {
                 let due = self.idle_due(&branch);
-                if now < due && !self.timing.idle_set {
-                    self.timing.idle_set = true;
-                    self.out(Output::SetTimer(Timer::Idle, due));
-                }
+                self.wake_at(now, due);
                 now >= due || self.has_work(&branch, now) || self.proposals.get(self.view).is_some()
             }
         };

@@ -37,8 +37,9 @@ impl Links {
         self.heard.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    pub(super) fn hear(&self, key: PublicKey, height: Height, is_healthy: bool) {
-        self.heard().insert(key, Heard { at: Instant::now(), height, is_healthy });
+    /// An upstream's answer is as old as the poll, because it may have been delayed on its way.
+    pub(super) fn hear(&self, key: PublicKey, at: Instant, height: Height, is_healthy: bool) {
+        self.heard().insert(key, Heard { at, height, is_healthy });
     }
 
     pub(super) fn forget(&self, key: &PublicKey) {

@@ -47,7 +47,7 @@ pub(super) async fn polls(links: &Links, calls: mpsc::Receiver<InboundCall>) {
 async fn answer_poll(links: &Links, reads: &Semaphore, call: InboundCall) {
     let shared = &links.shared;
     let Some(poll) = Poll::decode(&call.bytes) else { return shared.network.report_undecodable(&call.from) };
-    links.hear(call.from, poll.after, true);
+    links.hear(call.from, Instant::now(), poll.after, true);
     let deadline = Instant::now() + if poll.waits { HOLD_MAX } else { Duration::ZERO };
     let (mut executed, mut seen) = (shared.executed.clone(), None);
     loop {

@@ -196,6 +196,7 @@ impl Host {
         // The epoch certificate may have arrived before the epoch's last block.
         recovered.attested.iter().for_each(|attested| coming.hear(attested));
         let epoch = shared.epoch();
+        shared.submitter.report_live(restart::live_batches(&recovered, shared.institution, epoch.terms.epoch()));
         shared.submitter.report_expired(restart::expired_batches(&recovered, shared.institution, epoch.terms.epoch()));
         let (core, first) = start_core(voter.config(&epoch), recovered, &open);
         let host = Self {
@@ -522,8 +523,10 @@ impl Host {
 
     /// Takes over the latest measurement of the links, and sets the pace of sealing by it.
     fn follow_distance(&mut self) {
-        self.distance = self.board.topology().distance();
+        let topology = self.board.topology();
+        self.distance = topology.distance();
         self.core.set_distance(self.distance);
+        self.core.set_not_voting(topology.not_voting());
         let parameters = self.epochs.present().terms.parameters;
         let interval = self.distance.seal_interval(self.outstanding.active_authors(), &parameters);
         self.board.post_seal_interval(interval.map(Duration::from_millis));

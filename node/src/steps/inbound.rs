@@ -18,7 +18,7 @@ use syndic_consensus::received::can_be_ordered;
 use syndic_network::{InboundBatch, InboundMessage, Verdict};
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
-use syndic_node_core::process::status::{PeerReport, add};
+use syndic_node_core::process::status::add;
 use syndic_types::batch::Batch;
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
@@ -170,12 +170,11 @@ impl Verifier {
                          operators, stop this node, and run `syndic-node recover FILE`"
                     );
                 }
-                if shared.stands_for_institution(&from) {
-                    // The peer's clock has moved on while its status travelled.
+                if shared.stands_for_institution(&from)
+                    && let Some(age_max) = shared.network.message_age_max(&from)
+                {
                     let delay = shared.network.shortest_round_trip(&from).unwrap_or_default() / 2;
-                    let mut report = PeerReport { status, heard: clock::now() };
-                    report.status.clock = report.status.clock.saturating_add(delay.as_millis() as u64);
-                    shared.board.post_peer(shared.present_key_of(from), report);
+                    shared.board.post_status(shared.present_key_of(from), status, delay, age_max);
                 }
                 return None;
             }

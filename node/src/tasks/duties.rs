@@ -12,7 +12,7 @@ use std::time::Duration;
 use syndic_consensus::agreement::VotingState;
 use syndic_consensus::election;
 use syndic_node_core::context::NodeContext;
-use syndic_node_core::context::health::seats;
+use syndic_node_core::context::health::seats::DistanceRecord;
 use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::keys::next_vote_key::NextKey;
 use syndic_node_core::process::clock;
@@ -41,7 +41,7 @@ pub(crate) async fn run(shared: Arc<NodeContext>, own: SecretKey, next: Arc<Next
     tick.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
     let mut stopping = shared.stopping.clone();
     let mut said = Timestamp::ZERO;
-    let mut known_jail = None;
+    let (mut known_jail, mut distance) = (None, DistanceRecord::default());
     loop {
         tokio::select! {
             _ = tick.tick() => {}
@@ -57,6 +57,7 @@ pub(crate) async fn run(shared: Arc<NodeContext>, own: SecretKey, next: Arc<Next
         }
         known_jail = jail;
         let now = clock::now();
+        distance.sample(&shared, now, LOOK_EVERY);
         if !clock::is_over(said, pause(&shared.epoch().terms), now) {
             continue;
         }
@@ -64,7 +65,7 @@ pub(crate) async fn run(shared: Arc<NodeContext>, own: SecretKey, next: Arc<Next
         let registered = shared.members.present().get(&shared.institution).and_then(|member| member.candidate);
         let registered = registered.map(|candidate| candidate.vote_key);
         let vote_key = held_key(registered, &own, &next).await.unwrap_or_else(|| own.clone());
-        for instruction in due(&shared, &vote_key, now).await {
+        for instruction in due(&shared, &vote_key, &distance, now).await {
             said = now;
             // It is tried again; another node may have brought the same accusation.
             if let Err(error) = submit(&shared, &vote_key, vec![instruction], now).await {
@@ -92,7 +93,12 @@ async fn held_key(registered: Option<PublicKey>, own: &SecretKey, next: &Arc<Nex
     tokio::task::spawn_blocking(move || next.secret_of(registered)).await.ok().flatten()
 }
 
-async fn due(shared: &Arc<NodeContext>, vote_key: &SecretKey, now: Timestamp) -> Vec<Instruction> {
+async fn due(
+    shared: &Arc<NodeContext>,
+    vote_key: &SecretKey,
+    distance: &DistanceRecord,
+    now: Timestamp,
+) -> Vec<Instruction> {
     let mut due = accusations(shared);
     let (members, epoch) = (shared.members.present(), shared.epoch());
     let number = epoch.terms.epoch();
@@ -110,7 +116,7 @@ async fn due(shared: &Arc<NodeContext>, vote_key: &SecretKey, now: Timestamp) ->
         && Standing::of(shared, now).is_synced()
     {
         let registered = member.and_then(|member| member.candidate).map(|candidate| candidate.reveal);
-        due.extend(readiness(shared, &epoch.terms, vote_key, registered).await);
+        due.extend(readiness(shared, &epoch.terms, vote_key, registered, distance.should_decline(shared)).await);
     }
     due
 }
@@ -121,11 +127,11 @@ async fn readiness(
     terms: &EpochTerms,
     vote_key: &SecretKey,
     registered: Option<RevealAnchor>,
+    declines: bool,
 ) -> Option<Instruction> {
     let (key, epoch, links) = (vote_key.clone(), terms.epoch(), election::reveal_links(&terms.parameters));
     // Many hashes: not for the threads that wait on sockets.
     let reveal = tokio::task::spawn_blocking(move || next_reveal(&key, registered, epoch, links)).await.ok()?;
-    let declines = seats::should_decline(shared, clock::now());
     if declines {
         tracing::info!(
             "this validator is far from the others, so it declines its leader slots in epoch {}; it still votes",

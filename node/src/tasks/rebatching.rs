@@ -15,8 +15,15 @@ pub(crate) async fn run(shared: Arc<NodeContext>, stopper: Supervisor) {
         let mut transactions = 0;
         for digest in expired {
             let reading = shared.clone();
-            match tokio::task::spawn_blocking(move || reading.submitter.still_valid(&reading.batches, &digest)).await {
-                Ok(Ok(valid)) => transactions += shared.submitter.queue_again(valid).await,
+            let read = move || {
+                let NodeContext { submitter, batches, .. } = &*reading;
+                submitter.recall_live(batches).and_then(|()| submitter.still_valid(batches, &digest))
+            };
+            match tokio::task::spawn_blocking(read).await {
+                Ok(Ok(valid)) => tokio::select! {
+                    queued = shared.submitter.queue_again(valid) => transactions += queued,
+                    _ = stopping.wait_for(|stops| *stops) => return,
+                },
                 Ok(Err(error)) => stopper.meet(&error),
                 Err(_) => return,
             }

@@ -37,6 +37,15 @@ impl Clock {
         Self { directory: node.directory.clone(), port: node.listen }
     }
 
+    /// Sets the clock of a node in virtual time so many milliseconds ahead.
+    ///
+    /// # Panics
+    /// The node is a process.
+    #[expect(clippy::expect_used, reason = "a mistake in the test")]
+    pub fn set_milliseconds_ahead(&self, milliseconds: i64) {
+        Cluster::current().expect("the node is a process").machine(self.port).set_clock_ahead(milliseconds);
+    }
+
     /// Sets it so many seconds ahead of the machine's, also while the node runs.
     ///
     /// # Panics

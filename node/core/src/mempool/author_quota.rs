@@ -17,6 +17,9 @@ const BYTES_MAX: u64 = 8 * 1024 * 1024;
 /// At this many bytes the node stops accepting transactions. It is below `BYTES_MAX`, so that peers still accept the
 /// batches that the node has already sealed.
 const OWN_BYTES_MAX: u64 = 7 * 1024 * 1024;
+/// Up to this many bytes it queues transactions of expired batches again. It is above `OWN_BYTES_MAX`, so that new ones cannot keep
+/// them out.
+const AGAIN_BYTES_MAX: u64 = OWN_BYTES_MAX + 512 * 1024;
 
 /// The assumed size of a transaction that is not sealed yet, in bytes.
 const TRANSACTION_BYTES: u64 = 256;
@@ -74,8 +77,16 @@ impl AuthorQuota {
 
     /// Whether this node may accept more transactions, given that `waiting` of them are already queued for sealing.
     pub fn has_own_room(&self, own: &InstitutionCode, now: Timestamp, waiting: u64) -> bool {
-        let waiting = waiting.saturating_mul(TRANSACTION_BYTES);
-        self.table().bytes_of(own, now).saturating_add(waiting) < OWN_BYTES_MAX
+        self.own_bytes(own, now, waiting) < OWN_BYTES_MAX
+    }
+
+    /// The same for the transactions of an expired batch.
+    pub(crate) fn has_room_again(&self, own: &InstitutionCode, now: Timestamp, waiting: u64) -> bool {
+        self.own_bytes(own, now, waiting) < AGAIN_BYTES_MAX
+    }
+
+    fn own_bytes(&self, own: &InstitutionCode, now: Timestamp, waiting: u64) -> u64 {
+        self.table().bytes_of(own, now).saturating_add(waiting.saturating_mul(TRANSACTION_BYTES))
     }
 
     /// Internal: how many institutions have unexecuted batches.

@@ -20,6 +20,9 @@ use tokio::sync::Notify;
 use tokio::sync::futures::Notified;
 use tokio::time::Instant;
 
+/// A status that may be older than this says nothing about its sender's clock, so the earlier reading stays.
+const CLOCK_READING_AGE_MAX: Duration = Duration::from_secs(3);
+
 /// The node's progress, as the health monitor publishes it.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Progress {
@@ -71,9 +74,9 @@ pub struct AgreementReport {
 /// The latest status that a peer sent.
 #[derive(Debug, Clone, Copy)]
 pub struct PeerReport {
-    /// The status as sent.
+    /// The status, with what the peer's clock showed at `heard`.
     pub status: NodeStatus,
-    /// When it arrived, by this node's clock.
+    /// The earliest time at which the peer can have sent it, by this node's clock. A link can delay it for long.
     pub heard: Timestamp,
 }
 
@@ -328,6 +331,20 @@ impl StatusBoard {
         });
     }
 
+    /// Internal: records a status that arrives now. It has probably taken `delay`, and at most `age_max`.
+    #[doc(hidden)]
+    pub fn post_status(&self, key: PublicKey, mut status: NodeStatus, delay: Duration, age_max: Duration) {
+        let heard = super::clock::now().saturating_sub(age_max.as_millis() as u64);
+        write(&self.peers, |peers| {
+            status.clock = if age_max <= CLOCK_READING_AGE_MAX {
+                status.clock.saturating_add(delay.as_millis() as u64).saturating_sub(age_max.as_millis() as u64)
+            } else {
+                Timestamp::new(heard.get().saturating_add_signed(peers.get(&key).map_or(0, offset_of)))
+            };
+            peers.insert(key, PeerReport { status, heard });
+        });
+    }
+
     /// Drops the reports of nodes that are not in `present`, so that a former peer no longer counts towards the
     /// estimate of the chain's height.
     pub fn keep_peers(&self, present: &BTreeSet<PublicKey>) {
@@ -462,7 +479,7 @@ impl StatusBoard {
     }
 }
 
-/// How far a peer's clock was ahead of this node's when its report arrived, in milliseconds.
+/// How far a peer's clock was ahead of this node's at its last report, in milliseconds.
 pub fn offset_of(report: &PeerReport) -> i64 {
     let (theirs, ours) = (report.status.clock.get(), report.heard.get());
     let ahead = i64::try_from(theirs.saturating_sub(ours)).unwrap_or(i64::MAX);

@@ -26,6 +26,8 @@ pub(crate) struct Peer {
     pub(crate) round_trip: u64,
     /// The validators that it is connected with, if it has said so.
     pub(crate) links: Option<BTreeSet<InstitutionCode>>,
+    /// Whether it votes, if it has said so.
+    pub(crate) is_voting: Option<bool>,
 }
 
 type Peers = BTreeMap<InstitutionCode, Peer>;
@@ -51,6 +53,7 @@ pub struct Topology {
     detours: BTreeMap<InstitutionCode, Vec<PublicKey>>,
     /// The peers that are known to have a link to every other peer.
     fully_linked: BTreeSet<InstitutionCode>,
+    not_voting: Vec<InstitutionCode>,
 }
 
 impl Topology {
@@ -94,7 +97,14 @@ impl Topology {
         let relayed_since = (observed == Distance::RELAYED).then(|| relayed_since.unwrap_or(now).min(now));
         let is_brief = relayed_since.is_some_and(|since| now.since(since) < RELAYED_AFTER);
         let distance = if is_brief { Distance::default() } else { observed };
-        Self { distance, relayed_since, relayed, detours, fully_linked: fully_linked.copied().collect() }
+        let not_voting =
+            peers.iter().filter(|(_, peer)| peer.is_voting == Some(false)).map(|(code, _)| *code).collect();
+        Self { distance, relayed_since, relayed, detours, fully_linked: fully_linked.copied().collect(), not_voting }
+    }
+
+    /// The peers that say that they do not vote.
+    pub fn not_voting(&self) -> &[InstitutionCode] {
+        &self.not_voting
     }
 
     /// How this node reaches a quorum.
@@ -163,6 +173,7 @@ mod tests {
         let peer = |place: usize| Peer {
             key: key(place as u8).public(),
             round_trip: 100 * place as u64,
+            is_voting: Some(true),
             links: Some(others(place).map(|other| code(set, other)).collect()),
         };
         let peers = others(0).map(|place| (code(set, place), peer(place))).collect();

@@ -9,7 +9,7 @@ use syndic_types::block::Block;
 use syndic_types::genesis::Genesis;
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::numbers::{Epoch, Height, Timestamp};
+use syndic_types::numbers::{Epoch, Height};
 use syndic_types::validator_set::ValidatorSet;
 
 /// Converts a stored batch's metadata to the form that the core takes.
@@ -18,15 +18,26 @@ pub fn known_batch(digest: Digest, info: &syndic_storage::BatchInfo) -> BatchInf
     BatchInfo { digest, author, created, epoch, bytes }
 }
 
-/// An author's batches that no block has listed, and that none can list from `epoch` on, oldest first.
+/// An author's batches that no block has listed, oldest first.
+fn unlisted(recovered: &Recovered, author: InstitutionCode) -> Vec<&BatchInfo> {
+    let own = recovered.batches.iter().filter(|batch| batch.author == author);
+    let mut unlisted: BTreeMap<Digest, &BatchInfo> = own.map(|batch| (batch.digest, batch)).collect();
+    recovered.ordered.iter().for_each(|(digest, _)| _ = unlisted.remove(digest));
+    let mut oldest_first = Vec::from_iter(unlisted.into_values());
+    oldest_first.sort_by_key(|batch| batch.created);
+    oldest_first
+}
+
+/// Those of them that no block can list from `epoch` on.
 pub(super) fn expired_batches(recovered: &Recovered, author: InstitutionCode, epoch: Epoch) -> Vec<Digest> {
-    let is_expired = |batch: &&BatchInfo| batch.author == author && epoch.since(batch.epoch) > 1;
-    let mut expired: BTreeMap<Digest, Timestamp> =
-        recovered.batches.iter().filter(is_expired).map(|batch| (batch.digest, batch.created)).collect();
-    recovered.ordered.iter().for_each(|(digest, _)| _ = expired.remove(digest));
-    let mut oldest_first: Vec<(Digest, Timestamp)> = expired.into_iter().collect();
-    oldest_first.sort_by_key(|(_, created)| *created);
-    oldest_first.into_iter().map(|(digest, _)| digest).collect()
+    let expired = unlisted(recovered, author).into_iter().filter(|batch| epoch.since(batch.epoch) > 1);
+    expired.map(|batch| batch.digest).collect()
+}
+
+/// The others, with their epochs.
+pub(super) fn live_batches(recovered: &Recovered, author: InstitutionCode, epoch: Epoch) -> Vec<(Digest, Epoch)> {
+    let live = unlisted(recovered, author).into_iter().filter(|batch| epoch.since(batch.epoch) <= 1);
+    live.map(|batch| (batch.digest, batch.epoch)).collect()
 }
 
 /// Why the state on disk cannot be used.

@@ -38,6 +38,7 @@ struct Task {
     in_sync_since: Option<Instant>,
     /// Since when a quorum has reported the institution's seat as silent.
     silent_since: Option<Instant>,
+    distance: seats::DistanceRecord,
     sent: Timestamp,
     /// Why the last transaction was not accepted.
     refusal: Option<String>,
@@ -48,8 +49,16 @@ pub(super) async fn run(shared: Arc<NodeContext>, own: SecretKey, next: Arc<Next
     let mut tick = tokio::time::interval(LOOK_EVERY);
     tick.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
     let mut stopping = shared.stopping.clone();
-    let mut task =
-        Task { shared, own, next, in_sync_since: None, silent_since: None, sent: Timestamp::ZERO, refusal: None };
+    let mut task = Task {
+        shared,
+        own,
+        next,
+        in_sync_since: None,
+        silent_since: None,
+        distance: Default::default(),
+        sent: Timestamp::ZERO,
+        refusal: None,
+    };
     loop {
         tokio::select! {
             _ = tick.tick() => {}
@@ -82,6 +91,7 @@ impl Task {
             }
             return;
         };
+        self.distance.sample(&shared, now, LOOK_EVERY);
         let trouble = trouble(&shared, now);
         self.in_sync_since = trouble.is_none().then(|| self.in_sync_since.unwrap_or_else(Instant::now));
         let is_silent = seats::is_own_seat_silent(&shared, now);
@@ -133,7 +143,9 @@ impl Task {
         let mut instructions = vec![Instruction::from(take_over)];
         // A take-over clears the readiness, and the epoch may end before a second transaction.
         if is_readiness_due(terms, now) {
-            instructions.extend(readiness(&self.shared, terms, vote_key, Some(standby.candidate.reveal)).await);
+            let declines = self.distance.should_decline(&self.shared);
+            instructions
+                .extend(readiness(&self.shared, terms, vote_key, Some(standby.candidate.reveal), declines).await);
         }
         self.sent = now;
         self.refusal = submit(&self.shared, vote_key, instructions, now).await.err();

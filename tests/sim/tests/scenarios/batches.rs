@@ -209,6 +209,32 @@ fn after_a_final_block_a_batch_is_announced_at_once() {
     assert_eq!(hold(&mut stage, third), [], "one block ends one pause");
 }
 
+/// The author's clock may be ahead, or this node's behind. Nothing else may happen on a quiet chain.
+#[test]
+fn the_leader_proposes_and_the_others_start_its_time_when_a_batch_that_is_dated_ahead_can_be_listed() {
+    let leader = Stage::voting(0).leader(1);
+    for own in 0..4 {
+        let mut stage = Stage::voting(own);
+        let (begun, [listable, unannounced]) = (stage.now, [1, 2].map(|number| Digest::from_bytes([number; 32])));
+        stage.step(Input::BatchHeld(stage.batch(0, listable, begun.saturating_add(30))));
+        stage.step(Input::BatchHeld(stage.batch(1, unannounced, begun.saturating_add(10))));
+        for from in stage.set.indices().filter(|index| index.0 != own).collect::<Vec<_>>() {
+            stage.step(Input::Announced { epoch: Epoch::ZERO, from, batches: vec![listable] });
+        }
+        stage.wait(20);
+        stage.timers.remove(&Timer::Idle);
+        // A timer that fires early is set again.
+        stage.step(Input::Timer(Timer::Idle));
+        stage.wait(10);
+        let proposed = stage.promised.iter().find_map(|promise| match promise {
+            Promise::Proposal(proposal) => Some(proposal.block.batches.to_vec()),
+            _ => None,
+        });
+        assert_eq!(proposed, (own == leader.0).then(|| vec![listable]));
+        assert_eq!(stage.timers[&Timer::Leader].since(begun), 30 + PARAMETERS.leader_timeout);
+    }
+}
+
 /// An institution that makes many batches and dates them back takes only its turn in a block.
 #[test]
 fn nobodys_batches_keep_out_those_of_others() {

@@ -130,7 +130,7 @@ pub(super) fn topology(
     let peers = heard.map(|(code, key, neighbour)| {
         let round_trip = shared.network.shortest_round_trip(&key).unwrap_or_default().as_millis() as u64;
         let links = neighbour.presence.as_ref().map(|presence| presence.links.iter().copied().collect());
-        (code, Peer { key, round_trip, links })
+        (code, Peer { key, round_trip, links, is_voting: neighbour.is_voting() })
     });
     shared.board.topology().next(shared.institution, &shared.epoch().set, &peers.collect(), now)
 }

@@ -5,15 +5,18 @@
 use super::presence::{self, Neighbour, SeatReport};
 use crate::context::NodeContext;
 use std::collections::BTreeMap;
+use std::time::Duration;
 use syndic_consensus::agreement::VotingState;
 use syndic_types::codec::List;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::numbers::Timestamp;
+use syndic_types::numbers::{Epoch, Timestamp};
 use syndic_types::protocol::ProtocolConfig;
 use syndic_types::validator_set::ValidatorIndex;
 
 /// Round trips are reported in steps of so many milliseconds, because each change of a presence is sent to all peers.
 const ROUND_TRIP_STEP: u64 = 10;
+/// The shortest measurement that changes a seat, unless epochs are very short.
+const MEASURED_MIN: Duration = Duration::from_secs(10);
 
 fn is_active(shared: &NodeContext) -> bool {
     ProtocolConfig::for_version(shared.epoch().terms.parameters.protocol).validators_can_decline_to_lead
@@ -42,21 +45,51 @@ fn reports(shared: &NodeContext, now: Timestamp) -> Vec<(ValidatorIndex, SeatRep
     reports.collect()
 }
 
-/// Whether this node is so far from the others that it should decline its leader slots. Without the reports of a quorum, as
-/// while a peer restarts, its seat stays as it is.
-pub fn should_decline(shared: &NodeContext, now: Timestamp) -> bool {
-    let (epoch, reports) = (shared.epoch(), reports(shared, now));
-    let own_seat = epoch.set.index_of(shared.institution).and_then(|index| epoch.set.get(index));
+/// Whether this node is now so far from the others that it should not lead. `None` without the reports of a quorum, as while a
+/// peer restarts.
+fn is_outlying(shared: &NodeContext, now: Timestamp) -> Option<bool> {
     // A validator that cannot vote must keep its slots, because missing them is what gets it jailed.
     let voting = shared.board.agreement().map(|report| report.voting);
-    if !is_active(shared) || !matches!(voting, Some(VotingState::Voting | VotingState::Observer)) {
-        return false;
+    if !matches!(voting, Some(VotingState::Voting | VotingState::Observer)) {
+        return Some(false);
     }
-    if !epoch.set.is_quorum(reports.iter().map(|(validator, _)| *validator)) {
-        return own_seat.is_some_and(|seat| seat.reveal.declines_to_lead());
-    }
+    let (epoch, reports) = (shared.epoch(), reports(shared, now));
+    let has_quorum = epoch.set.is_quorum(reports.iter().map(|(validator, _)| *validator));
     let reported = reports.into_iter().map(|(validator, (round_trip, _))| (validator, round_trip));
-    shared.board.topology().distance().is_outlying(&epoch.set, reported)
+    has_quorum.then(|| shared.board.topology().distance().is_outlying(&epoch.set, reported))
+}
+
+/// For how long this node has been near the others, and far from them, in the present epoch.
+#[derive(Debug, Default)]
+pub struct DistanceRecord {
+    epoch: Epoch,
+    near: Duration,
+    far: Duration,
+}
+
+impl DistanceRecord {
+    /// Adds a sample, which stands for some time.
+    pub fn sample(&mut self, shared: &NodeContext, now: Timestamp, time: Duration) {
+        let epoch = shared.epoch().terms.epoch();
+        if epoch != self.epoch {
+            *self = Self { epoch, ..Self::default() };
+        }
+        match is_outlying(shared, now) {
+            Some(true) => self.far += time,
+            Some(false) => self.near += time,
+            None => {}
+        }
+    }
+
+    /// Whether the node should decline its leader slots: if it was far for most of the time. After too short a measurement, as after
+    /// a restart, its seat stays as it is.
+    pub fn should_decline(&self, shared: &NodeContext) -> bool {
+        let epoch = shared.epoch();
+        let own_seat = epoch.set.index_of(shared.institution).and_then(|index| epoch.set.get(index));
+        let enough = MEASURED_MIN.min(Duration::from_millis(epoch.terms.parameters.epoch_length / 4));
+        let has_declined = own_seat.is_some_and(|seat| seat.reveal.declines_to_lead());
+        is_active(shared) && if self.near + self.far < enough { has_declined } else { self.far > self.near }
+    }
 }
 
 /// Whether this node's institution has a seat without leader slots, and a quorum says that it does not vote.

@@ -7,18 +7,25 @@
 use super::{Submitter, Waiting};
 use crate::process::clock;
 use crate::process::status::add;
+use std::sync::atomic::Ordering;
 use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
 use syndic_storage::{BatchStore, StateView, StorageError};
 use syndic_types::codec::encoded_length;
 use syndic_types::hash::Digest;
-use syndic_types::numbers::{Height, Timestamp};
+use syndic_types::numbers::{Epoch, Height, Timestamp};
 use syndic_types::transaction::verify_all;
 use tokio::sync::Notify;
+
+/// How often the quota is checked while it is full.
+const QUOTA_PAUSE: Duration = Duration::from_millis(50);
 
 /// This institution's batches that expired without being ordered. It has at most those that the node holds.
 #[derive(Default)]
 pub(super) struct Expired {
     batches: Mutex<Vec<Digest>>,
+    /// The batches of an earlier process that a block can still list. They may have those transactions already.
+    live: Mutex<Vec<(Digest, Epoch)>>,
     added: Notify,
 }
 
@@ -33,7 +40,29 @@ impl Submitter {
         }
     }
 
-    /// Internal: waits for such batches.
+    /// Internal: reports, at the start and before the expired ones, this institution's batches that a block can still list.
+    #[doc(hidden)]
+    pub fn report_live(&self, batches: Vec<(Digest, Epoch)>) {
+        *self.expired.live.lock().unwrap_or_else(PoisonError::into_inner) = batches;
+    }
+
+    /// Internal: makes the transactions of those batches pending, once, so that they are not queued again. It reads the disk.
+    ///
+    /// # Errors
+    /// A batch cannot be read.
+    #[doc(hidden)]
+    pub fn recall_live(&self, batches: &BatchStore) -> Result<(), StorageError> {
+        let live = std::mem::take(&mut *self.expired.live.lock().unwrap_or_else(PoisonError::into_inner));
+        let present = self.view.epochs.present().terms.epoch();
+        for (digest, epoch) in live.into_iter().filter(|(_, epoch)| present.since(*epoch) <= 1) {
+            for Waiting { transaction, .. } in self.still_valid(batches, &digest)? {
+                self.pending.add(transaction.id, transaction.signed.content.valid_until, epoch, clock::now());
+            }
+        }
+        Ok(())
+    }
+
+    /// Internal: waits for expired batches.
     #[doc(hidden)]
     pub async fn next_expired(&self) -> Vec<Digest> {
         self.expired.added.notified().await;
@@ -73,10 +102,15 @@ impl Submitter {
         Ok(store.block(first)?.is_some_and(|block| block.timestamp <= time))
     }
 
-    /// Internal: queues those transactions that no client has submitted again, and gives their number.
+    /// Internal: queues those transactions that no client has submitted again, and gives their number. It first waits for room in
+    /// the institution's quota, beyond which peers would ignore the new batches.
     #[doc(hidden)]
     pub async fn queue_again(&self, transactions: Vec<Waiting>) -> usize {
-        let mut count = 0;
+        let (view, mut count) = (&self.view, 0);
+        let waiting = || view.board.waiting_to_seal.load(Ordering::Relaxed);
+        while !self.queue.is_closed() && !view.outstanding.has_room_again(&view.own, clock::now(), waiting()) {
+            tokio::time::sleep(QUOTA_PAUSE).await;
+        }
         for waiting in transactions {
             let Ok(place) = self.queue.reserve().await else { break };
             let (id, epoch) = (waiting.transaction.id, self.view.epochs.present().terms.epoch());
@@ -88,5 +122,35 @@ impl Submitter {
             }
         }
         count
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::testing::{TestNode, key};
+    use syndic_types::batch::{BatchLabel, CheckedBatch, seal};
+
+    #[tokio::test]
+    async fn a_restart_queues_only_what_no_live_batch_has_and_only_within_the_quota() {
+        let mut node = TestNode::new().await;
+        let (shared, payments) = (node.shared.clone(), [1, 2].map(|amount| node.pay(amount, None)));
+        let store = |sequence: u64, count: usize| {
+            let (chain, author, created) = (shared.chain, shared.institution, clock::now());
+            let transactions = verify_all(payments[..count].to_vec(), chain).into_iter().flatten().collect();
+            let label = BatchLabel { chain, epoch: Epoch::ZERO, author, created, sequence };
+            let batch = seal(label, transactions, &key(1)).unwrap();
+            shared.batches.put_all(&[&batch]).unwrap();
+            batch.into_inner()
+        };
+        let (expired, live, submitter) = (store(1, 2), store(2, 1), &shared.submitter);
+        submitter.report_live(vec![(live.digest, Epoch::ZERO)]);
+        submitter.recall_live(&shared.batches).unwrap();
+        let valid = submitter.still_valid(&shared.batches, &expired.digest).unwrap();
+        submitter.view.outstanding.keep(&CheckedBatch { bytes: 8 << 20, ..live.clone() });
+        let mut queueing = std::pin::pin!(submitter.queue_again(valid));
+        assert!(tokio::time::timeout(QUOTA_PAUSE * 2, &mut queueing).await.is_err());
+        submitter.view.outstanding.executed([live.digest].iter());
+        assert_eq!((queueing.await, node.waiting.try_recv().unwrap().transaction.id), (1, expired.ids[1]));
     }
 }

@@ -1,10 +1,12 @@
-//! Long links, a broken link, and batches that outlive their epochs. Time is virtual, so the figures count message delays.
+//! Long and late links, a broken link, wrong clocks, and batches that outlive their epochs. Time is virtual, so the figures count message delays.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "tests stop where an expectation breaks")]
 
 use std::time::Duration;
 use syndic_tests::byzantine::payments::Payments;
 use syndic_tests::faults::links::Links;
+use syndic_tests::faults::wrong_clock::Clock;
 use syndic_tests::network::cluster::Cluster;
+use syndic_tests::network::http::CLIENT;
 use syndic_tests::network::members::{epoch, vote_key_of};
 use syndic_tests::network::processes::{Network, Node};
 use syndic_tests::network::time;
@@ -100,6 +102,107 @@ fn a_distant_validator_declines_to_lead_until_it_is_near_again() {
     links.set_all(|link| link.delay = DELAY);
     network.wait("all lead, since they are equally far", || not_leading(&network).is_empty().then_some(()));
     payments.check(&network, &network.nodes);
+}
+
+/// Sleeps until so many seconds of the present epoch are left.
+fn sleep_until_left(network: &Network, seconds: u64) {
+    let answer: serde_json::Value =
+        serde_json::from_str(&network.nodes[1].get("/v1/epochs?limit=1").unwrap().1).unwrap();
+    let ends: u64 = answer["epochs"][0]["ends"].as_str().unwrap().parse().unwrap();
+    time::sleep(Duration::from_millis(ends - seconds * 1000 - time::now().get()));
+}
+
+#[test]
+fn neither_a_restart_nor_a_slow_moment_decides_who_leads() {
+    let (mut network, links, _) = start("epoch_length = 40000\nidle_interval = 10000");
+    links.set_of(3, |link| link.delay = DELAY);
+    network.wait("GH has no slots", || (not_leading(&network) == "GH").then_some(()));
+    // Both happen when readiness is declared, in the middle of an epoch.
+    sleep_until_left(&network, 23);
+    network.nodes[3].kill();
+    sleep_until_left(&network, 19);
+    network.nodes[3].start();
+    wait_for_next_epoch(&network);
+    assert_eq!(not_leading(&network), "GH");
+    sleep_until_left(&network, 26);
+    links.set_of(3, |link| link.delay = Duration::ZERO);
+    sleep_until_left(&network, 18);
+    links.set_of(3, |link| link.delay = DELAY);
+    wait_for_next_epoch(&network);
+    assert_eq!(not_leading(&network), "GH");
+}
+
+#[test]
+fn a_clock_within_the_tolerance_costs_no_slot_and_delays_a_payment_only_by_its_error() {
+    let mut network = Cluster::always_virtual(&CODES, "epoch_length = 0\nidle_interval = 60000");
+    let clock = Clock::of(&mut network.nodes[3]);
+    network.start_all();
+    let mut payments = Payments::prepare(&network);
+    for ahead in [-30, -450, 450] {
+        clock.set_milliseconds_ahead(ahead);
+        for turn in 0..8 {
+            let (answer, _) = pay_and_prove(&mut payments, &network.nodes[turn / 2]);
+            assert!(answer < Duration::from_millis(ahead.unsigned_abs() + 100), "{answer:?} with {ahead} ms");
+        }
+    }
+    for code in CODES {
+        assert_eq!(metric(&network.nodes[0], &format!("syndic_validator_missed_proposals{{validator=\"{code}\"}}")), 0);
+    }
+}
+
+#[test]
+fn a_seat_that_announces_batches_but_does_not_vote_is_skipped() {
+    let (mut network, _, mut payments) = start("epoch_length = 0\nidle_interval = 60000");
+    assert!(network.nodes[3].stop().success());
+    network.nodes[3].configure("observe = true");
+    network.nodes[3].start();
+    time::sleep(SETTLING);
+    // Its first slot takes the whole timeout.
+    let times = Vec::from_iter((0..12).map(|_| pay_and_prove(&mut payments, &network.nodes[0]).0));
+    assert!(times[4..].iter().all(|time| *time < Duration::from_millis(100)), "{times:?}");
+}
+
+#[test]
+fn a_node_whose_reports_come_late_is_stale_and_one_with_a_wrong_clock_is_not() {
+    let mut network = Cluster::always_virtual(&CODES, "epoch_length = 0\nidle_interval = 60000");
+    let clock = Clock::of(&mut network.nodes[3]);
+    network.start_all();
+    let mut payments = Payments::prepare(&network);
+    let replica = network.add_replica(&[network.as_upstream(0)]);
+    network.nodes[0].serve_replicas(&[&replica]);
+    network.nodes[4].start();
+    let links = Links::between(&network);
+    let is_stale = |place: usize| {
+        let request = CLIENT.get(format!("{}/v1/assets", network.nodes[place].url()));
+        time::block_on(async { request.send().await }).unwrap().headers().contains_key("syndic-stale")
+    };
+    network.wait("the replica is current", || network.nodes[4].passes_readiness_probe().then_some(()));
+    let delay = |seconds: u64| {
+        for (from, to) in [(0, 3), (1, 3), (2, 3), (0, 4)] {
+            links.set(from, to, |link| link.delay = Duration::from_secs(seconds));
+        }
+    };
+    // In two steps, so that the connections last. Reports and blocks then keep arriving.
+    for seconds in [6, 12] {
+        delay(seconds);
+        time::sleep(Duration::from_secs(12));
+    }
+    for second in 0..24 {
+        submit(&mut payments, &network.nodes[1], 0);
+        assert!(is_stale(3) && is_stale(4), "after {second} s");
+        let warnings = network.nodes[3].status().unwrap()["warnings"].to_string();
+        assert!(!warnings.contains("clock"), "{warnings}");
+        time::sleep(Duration::from_secs(1));
+    }
+    delay(0);
+    time::sleep(Duration::from_secs(5));
+    clock.set_milliseconds_ahead(20_000);
+    time::sleep(Duration::from_secs(2));
+    for second in 0..12 {
+        assert!(!is_stale(3) && !is_stale(4), "after {second} s: {:?}", network.nodes[3].status());
+        time::sleep(Duration::from_secs(1));
+    }
+    assert!(network.nodes[3].status().unwrap()["warnings"].to_string().contains("clock"));
 }
 
 #[test]
