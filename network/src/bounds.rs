@@ -169,6 +169,8 @@ pub(crate) const PING_INTERVAL: Duration = Duration::from_secs(1);
 pub(crate) const PING_TIMEOUT: Duration = Duration::from_secs(14);
 /// The shortest of so many probes counts as a link's round trip. A longer one may have waited for a busy processor.
 pub(crate) const PROBES_KEPT: usize = 3;
+/// The age of so many statuses of a peer is known. It sends one a second.
+pub(crate) const STATUSES_KEPT: usize = 32;
 
 /// Log lines about one source a minute; more are summed up in the next one.
 pub(crate) const LOG_LINES_PER_SOURCE: u64 = 6;

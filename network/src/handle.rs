@@ -445,10 +445,11 @@ impl NetworkHandle {
         self.link().shared.peers.get(key)?.shortest_round_trip()
     }
 
-    /// How old a message can be that arrives from a peer now, whatever the two clocks show. Internal to Syndic's crates.
+    /// How old a status of a peer can be by now, whatever the two clocks show; `None` if many later ones have arrived. Internal to
+    /// Syndic's crates.
     #[doc(hidden)]
-    pub fn message_age_max(&self, key: &PublicKey) -> Option<Duration> {
-        self.link().shared.peers.get(key)?.message_age_max()
+    pub fn status_age_max(&self, key: &PublicKey, status: &syndic_types::message::NodeStatus) -> Option<Duration> {
+        self.link().shared.peers.get(key)?.status_age_max(status)
     }
 
     /// What a peer is called on the list.

@@ -1,7 +1,7 @@
 //! What handle, swarm and stream tasks share of each peer. There is one record for each key of the list, and none
 //! for anybody else: so nothing here grows with who tries to connect.
 
-use crate::bounds::{DUPLICATE_REMEMBERED, PROBES_KEPT};
+use crate::bounds::{DUPLICATE_REMEMBERED, PROBES_KEPT, STATUSES_KEPT};
 use crate::config::Peer;
 use crate::notes::Notes;
 use crate::outbox::Outbox;
@@ -10,6 +10,8 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
 use std::time::{Duration, SystemTime};
+use syndic_types::message::{Message, NodeStatus};
+use syndic_types::numbers::Timestamp;
 use syndic_types::signature::PublicKey;
 use tokio::time::Instant;
 
@@ -76,6 +78,8 @@ struct Link {
     round_trips: VecDeque<Duration>,
     /// When the newest answered probe was sent.
     echoed: Option<Instant>,
+    /// The clocks of the last statuses, newest first, each with the earliest moment at which it can have been sent.
+    statuses: VecDeque<(Timestamp, Instant)>,
     /// What it last published of itself on this connection.
     presence: Option<Vec<u8>>,
     /// Where and when a second process last came with its key.
@@ -98,6 +102,7 @@ impl PeerRecord {
                 since: None,
                 round_trips: VecDeque::new(),
                 echoed: None,
+                statuses: VecDeque::new(),
                 presence: None,
                 duplicate: None,
             }),
@@ -162,10 +167,19 @@ impl PeerRecord {
         link.echoed = link.echoed.max(Instant::now().checked_sub(round_trip));
     }
 
-    /// A connection keeps the order, so what arrives after the answer to a probe was sent after that probe.
-    pub(crate) fn message_age_max(&self) -> Option<Duration> {
-        let link = self.link();
-        link.connected.max(link.echoed).map(|since| since.elapsed())
+    /// Dates a status as it is read, before it waits in a queue. It was sent after the last answered probe, unless it has waited in
+    /// the peer's own outbox.
+    pub(crate) fn note_read(&self, message: &Message) {
+        let Message::Status(status) = message else { return };
+        let mut link = self.link();
+        if let Some(earliest) = link.connected.max(link.echoed) {
+            link.statuses.push_front((status.clock, earliest));
+            link.statuses.truncate(STATUSES_KEPT);
+        }
+    }
+
+    pub(crate) fn status_age_max(&self, status: &NodeStatus) -> Option<Duration> {
+        self.link().statuses.iter().find(|(clock, _)| *clock == status.clock).map(|(_, earliest)| earliest.elapsed())
     }
 
     pub(crate) fn shortest_round_trip(&self) -> Option<Duration> {

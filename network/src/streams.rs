@@ -221,6 +221,7 @@ pub(crate) async fn read_frames(
             return Some(Violation::Undecodable);
         };
         shared.counters.messages_in.add(1);
+        record.note_read(&message);
         if messages.send(InboundMessage { from: record.key, message }).await.is_err() {
             return None;
         }

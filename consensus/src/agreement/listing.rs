@@ -30,7 +30,7 @@ impl Simplex {
     }
 
     /// Whether this validator's previous slot, if it had one, gave a block on a branch.
-    fn won_previous_slot(&self, branch: &Branch) -> bool {
+    pub(super) fn won_previous_slot(&self, branch: &Branch) -> bool {
         let ancestors =
             std::iter::successors(self.chain.block(&branch.parent), |block| self.chain.block(&block.parent));
         let mut open = ancestors.take_while(|block| self.chain.view_of(block) > self.chain.final_view());

@@ -138,6 +138,19 @@ impl Simplex {
         self.pool.choose(timestamp, self.config.set.epoch(), room, holders, is_ordered)
     }
 
+    /// The leader's batches, and the block's time. After a lost slot it may get only the short timeout, which a clock error within
+    /// the tolerance can exceed. So it then dates the block ahead, instead of waiting for its clock to reach a batch's date.
+    fn dated_content(&self, now: Timestamp, branch: &Branch, earliest: Timestamp) -> (Timestamp, Vec<Digest>) {
+        let holders = self.required_holders(branch);
+        let batches = self.content(branch, earliest, holders);
+        if !batches.is_empty() || self.won_previous_slot(branch) {
+            return (earliest, batches);
+        }
+        let batches = self.content(branch, now.saturating_add(self.config.parameters.clock_drift_max), holders);
+        let dates = batches.iter().filter_map(|digest| self.pool.held(digest)).map(|batch| batch.created);
+        (dates.fold(earliest, Timestamp::max), batches)
+    }
+
     /// Whether a slow leader's turn is just over, and took little with it. If its block is final already, nobody has waited for
     /// it. On long links, every turn takes that long.
     fn much_waits(&self, branch: &Branch, timestamp: Timestamp) -> bool {
@@ -202,7 +215,7 @@ impl Simplex {
             self.out(Output::SetTimer(Timer::Judge, earliest));
             return;
         }
-        let batches = self.content(&branch, timestamp, self.required_holders(&branch));
+        let (timestamp, batches) = self.dated_content(now, &branch, timestamp);
         if let Some(until) = self.paused_until(now, &branch, &batches) {
             self.out(Output::SetTimer(Timer::Judge, until));
             return;

@@ -74,6 +74,7 @@ impl Endpoint {
             let Ok(message) = codec::decode(frame, MESSAGE_BYTES_MAX) else {
                 return self.ban(from, Violation::Undecodable);
             };
+            self.listed.get(&from).inspect(|peer| peer.record.note_read(&message));
             // The queue fills only during state sync, when nothing reads it.
             let _ = self.queues.messages.try_send(InboundMessage { from, message });
             bytes = rest;

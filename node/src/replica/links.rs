@@ -12,12 +12,16 @@ use tokio::time::Instant;
 
 /// A poll is answered within a second, so a machine that has been silent for this long is frozen or cut off.
 const SILENCE_MAX: Duration = Duration::from_secs(5);
+/// How old an answer may be for a replica to be current by it.
+const ANSWER_AGE_MAX: Duration = Duration::from_secs(8);
 /// How often the links are published if nothing is heard.
 const POST_EVERY: Duration = Duration::from_millis(250);
 
 #[derive(Debug, Clone, Copy)]
 struct Heard {
     at: Instant,
+    /// When the poll was sent. Its answer may have been delayed, so it counts as that old.
+    asked: Instant,
     height: Height,
     is_healthy: bool,
 }
@@ -37,9 +41,8 @@ impl Links {
         self.heard.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// An upstream's answer is as old as the poll, because it may have been delayed on its way.
-    pub(super) fn hear(&self, key: PublicKey, at: Instant, height: Height, is_healthy: bool) {
-        self.heard().insert(key, Heard { at, height, is_healthy });
+    pub(super) fn hear(&self, key: PublicKey, asked: Instant, height: Height, is_healthy: bool) {
+        self.heard().insert(key, Heard { at: Instant::now(), asked, height, is_healthy });
     }
 
     pub(super) fn forget(&self, key: &PublicKey) {
@@ -73,8 +76,10 @@ impl Links {
         };
         let replicas: Vec<MachineLink> = replicas.into_iter().map(replica).collect();
         heard.retain(|key, _| upstreams.iter().chain(&replicas).any(|link| link.key == *key));
-        let is_current =
-            |link: &MachineLink| link.is_connected && heard.get(&link.key).is_some_and(|last| last.is_healthy);
+        let is_current = |link: &MachineLink| {
+            link.is_connected
+                && heard.get(&link.key).is_some_and(|last| last.is_healthy && last.asked.elapsed() < ANSWER_AGE_MAX)
+        };
         self.shared.board.post_machines(|machines| {
             machines.are_upstreams_stale = !upstreams.iter().any(is_current);
             machines.upstreams = upstreams;

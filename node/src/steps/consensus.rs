@@ -196,8 +196,11 @@ impl Host {
         // The epoch certificate may have arrived before the epoch's last block.
         recovered.attested.iter().for_each(|attested| coming.hear(attested));
         let epoch = shared.epoch();
-        shared.submitter.report_live(restart::live_batches(&recovered, shared.institution, epoch.terms.epoch()));
-        shared.submitter.report_expired(restart::expired_batches(&recovered, shared.institution, epoch.terms.epoch()));
+        let expired = restart::expired_batches(&recovered, shared.institution, epoch.terms.epoch());
+        if !expired.is_empty() {
+            shared.submitter.report_live(restart::live_batches(&recovered, shared.institution, epoch.terms.epoch()));
+            shared.submitter.report_expired(expired);
+        }
         let (core, first) = start_core(voter.config(&epoch), recovered, &open);
         let host = Self {
             core,

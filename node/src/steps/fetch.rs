@@ -131,7 +131,7 @@ impl Fetcher {
     fn is_behind(&self) -> bool {
         let now = clock::now();
         let own = self.final_height();
-        self.shared.board.peers().values().any(|peer| now.since(peer.heard) < 5_000 && peer.status.height > own)
+        self.shared.board.peers().values().any(|peer| now.since(peer.heard) < 15_000 && peer.status.height > own)
     }
 
     fn begin(&self, wanted: Wanted) {

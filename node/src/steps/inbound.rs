@@ -171,7 +171,7 @@ impl Verifier {
                     );
                 }
                 if shared.stands_for_institution(&from)
-                    && let Some(age_max) = shared.network.message_age_max(&from)
+                    && let Some(age_max) = shared.network.status_age_max(&from, &status)
                 {
                     let delay = shared.network.shortest_round_trip(&from).unwrap_or_default() / 2;
                     shared.board.post_status(shared.present_key_of(from), status, delay, age_max);

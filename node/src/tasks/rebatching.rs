@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::supervisor::Supervisor;
+use tokio::task::spawn_blocking;
 
 /// Runs until the node ends.
 pub(crate) async fn run(shared: Arc<NodeContext>, stopper: Supervisor) {
@@ -12,20 +13,23 @@ pub(crate) async fn run(shared: Arc<NodeContext>, stopper: Supervisor) {
             expired = shared.submitter.next_expired() => expired,
             _ = stopping.wait_for(|stops| *stops) => return,
         };
+        let (reading, digests) = (shared.clone(), expired.clone());
+        let live = match spawn_blocking(move || reading.submitter.take_live(&reading.batches, &digests)).await {
+            Ok(live) => live.inspect_err(|error| stopper.meet(error)).unwrap_or_default(),
+            Err(_) => return,
+        };
         let mut transactions = 0;
         for digest in expired {
             let reading = shared.clone();
-            let read = move || {
-                let NodeContext { submitter, batches, .. } = &*reading;
-                submitter.recall_live(batches).and_then(|()| submitter.still_valid(batches, &digest))
-            };
-            match tokio::task::spawn_blocking(read).await {
-                Ok(Ok(valid)) => tokio::select! {
-                    queued = shared.submitter.queue_again(valid) => transactions += queued,
-                    _ = stopping.wait_for(|stops| *stops) => return,
-                },
-                Ok(Err(error)) => stopper.meet(&error),
+            let mut valid = match spawn_blocking(move || reading.submitter.still_valid(&reading.batches, &digest)).await
+            {
+                Ok(valid) => valid.inspect_err(|error| stopper.meet(error)).unwrap_or_default(),
                 Err(_) => return,
+            };
+            valid.retain(|waiting| !live.contains(&waiting.transaction.id));
+            tokio::select! {
+                queued = shared.submitter.queue_again(valid) => transactions += queued,
+                _ = stopping.wait_for(|stops| *stops) => return,
             }
         }
         if transactions > 0 {

@@ -87,7 +87,7 @@ impl Liar {
         };
         let targets = network.nodes.iter().map(target).collect();
         let index = set.index_of(code).unwrap();
-        let (set, echoes) = (Arc::new(Mutex::new(set)), Echoes::Unknown);
+        let (set, echoes) = (Arc::new(Mutex::new(set)), Echoes::Right);
         Self { chain: genesis.chain(), genesis, set, code, index, node_key, vote_key, echoes, targets }
     }
 
@@ -215,8 +215,8 @@ impl std::fmt::Debug for Answers {
 /// What a liar sends back when it is probed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Echoes {
-    /// It does not know the protocol, which is nobody's fault.
-    Unknown,
+    /// The probe. Otherwise nobody would take its reports for recent.
+    Right,
     /// Something else.
     Wrong,
     /// Nothing.
@@ -303,15 +303,13 @@ impl Link {
                 }
             }
         };
-        let mut tasks = vec![
+        let tasks = vec![
             tokio::spawn(drive),
             tokio::spawn(listen(agreement, Arc::clone(&heard))),
             tokio::spawn(answer(sync, answers, Arc::clone(&heard))),
             tokio::spawn(gossip::drain(gossip)),
+            tokio::spawn(echo(control.accept(PROBE).unwrap(), echoes)),
         ];
-        if echoes != Echoes::Unknown {
-            tasks.push(tokio::spawn(echo(control.accept(PROBE).unwrap(), echoes)));
-        }
         Self { control, target, chain, heard, is_up, was_up, tasks }
     }
 
@@ -491,6 +489,10 @@ async fn echo(mut incoming: libp2p_stream::IncomingStreams, echoes: Echoes) {
     let mut held = Vec::new();
     while let Some((_, mut stream)) = incoming.next().await {
         let mut probe = [0; PROBE_BYTES];
+        while echoes == Echoes::Right && stream.read_exact(&mut probe).await.is_ok() {
+            let _ = stream.write_all(&probe).await;
+            let _ = stream.flush().await;
+        }
         if echoes == Echoes::Wrong && stream.read_exact(&mut probe).await.is_ok() {
             let wrong = probe.map(|byte: u8| !byte);
             // Whoever has given up the probe hears nothing.

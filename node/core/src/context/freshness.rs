@@ -81,8 +81,8 @@ fn lost_contact(shared: &NodeContext, standing: &Standing, health: &Health) -> O
         return machines.are_upstreams_stale.then_some(Stale::Upstream);
     }
     let (made, idle) = (standing.head.timestamp, shared.epoch().terms.parameters.idle_interval);
-    // Without a timely peer, a late block cannot be told from the newest one of an idle chain.
-    let idle = if sync_status::heard(shared, now).any(|code| code != shared.institution) { idle } else { 0 };
+    // Without timely links to a quorum, a late block cannot be told from the newest one of an idle chain.
+    let idle = if shared.board.topology().reaches_quorum() { idle } else { 0 };
     let has_new_block = made >= shared.board.progress()?.start_time
         && Duration::from_millis(now.since(made).saturating_sub(idle)) < LAG_MAX;
     (!has_new_block && !sync_status::has_reports(shared, now)).then_some(Stale::Uninformed)

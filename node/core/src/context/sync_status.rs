@@ -6,7 +6,6 @@ use crate::context::health::presence::SILENCE_MAX;
 use std::collections::BTreeSet;
 use syndic_consensus::progress::reached_by_a_third;
 use syndic_storage::Head;
-use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Height, Timestamp, Weight};
 
 /// How old a report of a peer may be to say where the chain is, in milliseconds.
@@ -54,12 +53,9 @@ fn reported_height(shared: &NodeContext, now: Timestamp) -> Height {
 
 /// Whether enough validators have reported their heights for [`Standing`] to tell that this node is behind.
 pub(super) fn has_reports(shared: &NodeContext, now: Timestamp) -> bool {
-    let (epoch, heard) = (shared.epoch(), BTreeSet::from_iter(heard(shared, now).chain([shared.institution])));
+    let (reports, epoch) = (shared.board.peers(), shared.epoch());
+    let fresh = reports.iter().filter(|(_, report)| now.since(report.heard) <= SILENCE_MAX);
+    let heard = fresh.filter_map(|(key, _)| shared.institution_of(key)).chain([shared.institution]);
+    let heard: BTreeSet<_> = heard.collect();
     epoch.set.is_quorum(heard.into_iter().filter_map(|code| epoch.set.index_of(code)))
-}
-
-/// The institutions that have sent a report in the last few seconds.
-pub(super) fn heard(shared: &NodeContext, now: Timestamp) -> impl Iterator<Item = InstitutionCode> {
-    let fresh = shared.board.peers().into_iter().filter(move |(_, report)| now.since(report.heard) <= SILENCE_MAX);
-    fresh.filter_map(|(key, _)| shared.institution_of(&key))
 }

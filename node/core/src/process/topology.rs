@@ -45,6 +45,7 @@ pub struct RelayTarget {
 #[derive(Debug, Default)]
 pub struct Topology {
     distance: Distance,
+    reaches_quorum: bool,
     /// Since when only relays have connected this node with a quorum.
     relayed_since: Option<Timestamp>,
     /// For each validator whose messages this node relays, the peers that have no link to it.
@@ -94,12 +95,26 @@ impl Topology {
         }
         let fully_linked = peers.keys().filter(|one| peers.keys().all(|other| are_linked(set, peers, **one, *other)));
         let observed = distance(own, set, peers);
+        let (reaches_quorum, observed) = (observed.is_some(), observed.unwrap_or_default());
         let relayed_since = (observed == Distance::RELAYED).then(|| relayed_since.unwrap_or(now).min(now));
         let is_brief = relayed_since.is_some_and(|since| now.since(since) < RELAYED_AFTER);
         let distance = if is_brief { Distance::default() } else { observed };
         let not_voting =
             peers.iter().filter(|(_, peer)| peer.is_voting == Some(false)).map(|(code, _)| *code).collect();
-        Self { distance, relayed_since, relayed, detours, fully_linked: fully_linked.copied().collect(), not_voting }
+        Self {
+            distance,
+            reaches_quorum,
+            relayed_since,
+            relayed,
+            detours,
+            fully_linked: fully_linked.copied().collect(),
+            not_voting,
+        }
+    }
+
+    /// Whether its peers, and the validators that they hear, are a quorum.
+    pub(crate) const fn reaches_quorum(&self) -> bool {
+        self.reaches_quorum
     }
 
     /// The peers that say that they do not vote.
@@ -147,13 +162,13 @@ fn are_linked(set: &ValidatorSet, peers: &Peers, author: InstitutionCode, receiv
         || if set.index_of(author).is_some() { reports(receiver, author) } else { reports(author, receiver) }
 }
 
-fn distance(own: InstitutionCode, set: &ValidatorSet, peers: &Peers) -> Distance {
+fn distance(own: InstitutionCode, set: &ValidatorSet, peers: &Peers) -> Option<Distance> {
     let round_trips = peers.iter().map(|(code, peer)| (*code, peer.round_trip)).chain([(own, 0)]);
     let direct = round_trips.filter_map(|(code, round_trip)| Some((set.index_of(code)?, round_trip)));
-    Distance::measure(set, direct).unwrap_or_else(|| {
+    Distance::measure(set, direct).or_else(|| {
         let second_hand = peers.values().flat_map(|peer| peer.links.iter().flatten());
         let reached = second_hand.chain(peers.keys()).chain([&own]).filter_map(|code| set.index_of(*code));
-        if set.is_quorum(reached) { Distance::RELAYED } else { Distance::default() }
+        set.is_quorum(reached).then_some(Distance::RELAYED)
     })
 }
 

@@ -34,10 +34,10 @@ pub(super) fn expired_batches(recovered: &Recovered, author: InstitutionCode, ep
     expired.map(|batch| batch.digest).collect()
 }
 
-/// The others, with their epochs.
-pub(super) fn live_batches(recovered: &Recovered, author: InstitutionCode, epoch: Epoch) -> Vec<(Digest, Epoch)> {
+/// The others.
+pub(super) fn live_batches(recovered: &Recovered, author: InstitutionCode, epoch: Epoch) -> Vec<Digest> {
     let live = unlisted(recovered, author).into_iter().filter(|batch| epoch.since(batch.epoch) <= 1);
-    live.map(|batch| (batch.digest, batch.epoch)).collect()
+    live.map(|batch| batch.digest).collect()
 }
 
 /// Why the state on disk cannot be used.

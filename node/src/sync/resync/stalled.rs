@@ -26,7 +26,7 @@ const SAY_EVERY: Duration = Duration::from_secs(10 * 60);
 /// missed may only be restarting.
 const PATIENCE: Duration = Duration::from_secs(60 * 60);
 /// How old a peer's word of its height may be, in milliseconds.
-const REPORT_AGE_MAX: u64 = 5_000;
+const REPORT_AGE_MAX: u64 = 15_000;
 
 /// What is known of a standstill.
 pub(super) struct Standstill {

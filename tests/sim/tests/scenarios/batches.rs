@@ -307,3 +307,25 @@ fn every_batch_that_waits_is_announced_again_however_many_there_are_and_whatever
     assert!(again >= 10, "announced again {again} times in a minute");
     assert!(seen.len() > 1_900, "{} of 2001", seen.len());
 }
+
+#[test]
+fn a_leader_that_lost_its_last_slot_dates_its_block_ahead_within_the_tolerance() {
+    for (ahead, is_listed) in [(PARAMETERS.clock_drift_max, true), (PARAMETERS.clock_drift_max + 1, false)] {
+        let leader = Stage::voting(0).leader(1);
+        let mut stage = Stage::voting(leader.0);
+        let next_slot = (2..).find(|view| stage.leader(*view) == leader).unwrap();
+        for view in 1..next_slot {
+            stage.step(Input::Certificate(stage.certificate(view, Subject::Nullify)));
+        }
+        let (digest, created) = (Stage::other(), stage.now.saturating_add(ahead));
+        stage.step(Input::BatchHeld(stage.batch(0, digest, created)));
+        for from in stage.set.indices().filter(|index| *index != leader).collect::<Vec<_>>() {
+            stage.step(Input::Announced { epoch: Epoch::ZERO, from, batches: vec![digest] });
+        }
+        let proposed = stage.promised.iter().find_map(|promise| match promise {
+            Promise::Proposal(proposal) => Some((proposal.block.timestamp, proposal.block.batches.to_vec())),
+            _ => None,
+        });
+        assert_eq!(proposed, is_listed.then(|| (created, vec![digest])));
+    }
+}

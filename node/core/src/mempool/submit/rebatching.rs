@@ -7,14 +7,15 @@
 use super::{Submitter, Waiting};
 use crate::process::clock;
 use crate::process::status::add;
+use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 use syndic_storage::{BatchStore, StateView, StorageError};
 use syndic_types::codec::encoded_length;
 use syndic_types::hash::Digest;
-use syndic_types::numbers::{Epoch, Height, Timestamp};
-use syndic_types::transaction::verify_all;
+use syndic_types::numbers::{Height, Timestamp};
+use syndic_types::transaction::{TransactionId, verify_all};
 use tokio::sync::Notify;
 
 /// How often the quota is checked while it is full.
@@ -25,7 +26,7 @@ const QUOTA_PAUSE: Duration = Duration::from_millis(50);
 pub(super) struct Expired {
     batches: Mutex<Vec<Digest>>,
     /// The batches of an earlier process that a block can still list. They may have those transactions already.
-    live: Mutex<Vec<(Digest, Epoch)>>,
+    live: Mutex<Vec<Digest>>,
     added: Notify,
 }
 
@@ -42,24 +43,23 @@ impl Submitter {
 
     /// Internal: reports, at the start and before the expired ones, this institution's batches that a block can still list.
     #[doc(hidden)]
-    pub fn report_live(&self, batches: Vec<(Digest, Epoch)>) {
+    pub fn report_live(&self, batches: Vec<Digest>) {
         *self.expired.live.lock().unwrap_or_else(PoisonError::into_inner) = batches;
     }
 
-    /// Internal: makes the transactions of those batches pending, once, so that they are not queued again. It reads the disk.
+    /// Internal: the transactions of those batches, unless they have expired meanwhile. It gives them once, and reads the disk.
     ///
     /// # Errors
     /// A batch cannot be read.
     #[doc(hidden)]
-    pub fn recall_live(&self, batches: &BatchStore) -> Result<(), StorageError> {
+    pub fn take_live(&self, batches: &BatchStore, expired: &[Digest]) -> Result<BTreeSet<TransactionId>, StorageError> {
         let live = std::mem::take(&mut *self.expired.live.lock().unwrap_or_else(PoisonError::into_inner));
-        let present = self.view.epochs.present().terms.epoch();
-        for (digest, epoch) in live.into_iter().filter(|(_, epoch)| present.since(*epoch) <= 1) {
-            for Waiting { transaction, .. } in self.still_valid(batches, &digest)? {
-                self.pending.add(transaction.id, transaction.signed.content.valid_until, epoch, clock::now());
-            }
+        let mut ids = BTreeSet::new();
+        for digest in live.iter().filter(|digest| !expired.contains(digest)) {
+            let Some(stored) = batches.get(digest)? else { continue };
+            ids.extend(stored.batch.content.transactions.iter().map(|signed| signed.content.id()));
         }
-        Ok(())
+        Ok(ids)
     }
 
     /// Internal: waits for expired batches.
@@ -130,9 +130,10 @@ mod tests {
     use super::*;
     use crate::testing::{TestNode, key};
     use syndic_types::batch::{BatchLabel, CheckedBatch, seal};
+    use syndic_types::numbers::Epoch;
 
     #[tokio::test]
-    async fn a_restart_queues_only_what_no_live_batch_has_and_only_within_the_quota() {
+    async fn a_restart_knows_what_its_live_batches_have_and_queues_only_within_the_quota() {
         let mut node = TestNode::new().await;
         let (shared, payments) = (node.shared.clone(), [1, 2].map(|amount| node.pay(amount, None)));
         let store = |sequence: u64, count: usize| {
@@ -144,13 +145,14 @@ mod tests {
             batch.into_inner()
         };
         let (expired, live, submitter) = (store(1, 2), store(2, 1), &shared.submitter);
-        submitter.report_live(vec![(live.digest, Epoch::ZERO)]);
-        submitter.recall_live(&shared.batches).unwrap();
+        submitter.report_live(vec![live.digest, expired.digest]);
+        let take_live = || Vec::from_iter(submitter.take_live(&shared.batches, &[expired.digest]).unwrap());
+        assert_eq!([take_live(), take_live()], [live.ids.clone(), Vec::new()]);
         let valid = submitter.still_valid(&shared.batches, &expired.digest).unwrap();
         submitter.view.outstanding.keep(&CheckedBatch { bytes: 8 << 20, ..live.clone() });
         let mut queueing = std::pin::pin!(submitter.queue_again(valid));
         assert!(tokio::time::timeout(QUOTA_PAUSE * 2, &mut queueing).await.is_err());
         submitter.view.outstanding.executed([live.digest].iter());
-        assert_eq!((queueing.await, node.waiting.try_recv().unwrap().transaction.id), (1, expired.ids[1]));
+        assert_eq!((queueing.await, node.waiting.try_recv().unwrap().transaction.id), (2, expired.ids[0]));
     }
 }

@@ -145,9 +145,21 @@ fn a_clock_within_the_tolerance_costs_no_slot_and_delays_a_payment_only_by_its_e
             assert!(answer < Duration::from_millis(ahead.unsigned_abs() + 100), "{answer:?} with {ahead} ms");
         }
     }
-    for code in CODES {
-        assert_eq!(metric(&network.nodes[0], &format!("syndic_validator_missed_proposals{{validator=\"{code}\"}}")), 0);
-    }
+    let missed = |network: &Network| {
+        CODES.map(|code| {
+            metric(&network.nodes[0], &format!("syndic_validator_missed_proposals{{validator=\"{code}\"}}"))
+        })
+    };
+    assert_eq!(missed(&network), [0; 4]);
+    // After a slot that it really missed, its timeout is shorter than the error.
+    clock.set_milliseconds_ahead(-450);
+    network.nodes[3].kill();
+    (0..4).for_each(|_| _ = pay_and_prove(&mut payments, &network.nodes[0]));
+    network.nodes[3].start();
+    time::sleep(Duration::from_secs(5));
+    let before = missed(&network);
+    (0..16).for_each(|_| _ = pay_and_prove(&mut payments, &network.nodes[0]));
+    assert!(before[3] > 0 && missed(&network) == before, "{before:?}, then {:?}", missed(&network));
 }
 
 #[test]
