@@ -489,6 +489,54 @@ pub const MUTATIONS: &[Mutation] = &[
             ("consensus/src/turns.rs", "u64::from(next < view)", "u64::from(next <= view)"),
         ],
     ),
+    mutation(
+        "leader-never-skipped",
+        "a leader that is gone costs one timeout, and then nothing",
+        &[("consensus/src/agreement/timing.rs", "self.is_skipped(self.view, now)", "false")],
+    ),
+    mutation(
+        "leader-skipped-when-back",
+        "a leader that was heard after its missed slot is waited for",
+        &[("consensus/src/agreement/timing.rs", "self.heard.get(&leader).is_none_or(|heard| heard < since)", "true")],
+    ),
+    mutation(
+        "leader-skipped-without-quorum",
+        "a validator skips leaders with less than a third of the weight",
+        &[("consensus/src/agreement/timing.rs", "!self.timing.is_gone(*index)", "true")],
+    ),
+    mutation(
+        "leader-never-excused",
+        "an author is to blame for the first slot that a leader loses with its batches",
+        &[("consensus/src/agreement/timing.rs", "listed_batches && timing.excused.insert(leader)", "false")],
+    ),
+    mutation(
+        "leader-never-prompt",
+        "on long links a leader lists a batch without awaiting announcements",
+        &[("consensus/src/agreement/listing.rs", "self.distance.is_long()", "false")],
+    ),
+    mutation(
+        "leader-prompt-after-lost-slot",
+        "a leader that has lost a slot awaits announcements for the rest of the epoch",
+        &[("consensus/src/agreement/listing.rs", "!self.own_slots.has_lost_one", "true")],
+    ),
+    mutation(
+        "leader-prompt-after-lost-view",
+        "the leader after a lost view awaits announcements",
+        &[(
+            "consensus/src/agreement/listing.rs",
+            "!self.timing.follows_lost_view()\n            && self.won_previous_slot(branch)",
+            "self.won_previous_slot(branch)",
+        )],
+    ),
+    mutation(
+        "leader-prompt-after-restart",
+        "a leader awaits announcements unless its previous slot gave a block",
+        &[(
+            "consensus/src/agreement/listing.rs",
+            "!self.timing.follows_lost_view()\n            && self.won_previous_slot(branch)",
+            "!self.timing.follows_lost_view()",
+        )],
+    ),
 ];
 
 #[cfg(test)]

@@ -116,12 +116,20 @@ fn failing_scenario(arguments: &Arguments, fault: Option<&str>) -> io::Result<Op
 }
 
 /// Faults that need more than schedules have (`docs/internals/testing.md`).
-const FOR_SCENARIOS: [&str; 5] = [
+const FOR_SCENARIOS: [&str; 13] = [
     "finalized-view-not-guarded",
     "attests-twice",
     "content-after-last-block",
     "certificates-not-resent",
     "timeouts-without-end",
+    "leader-never-skipped",
+    "leader-skipped-when-back",
+    "leader-skipped-without-quorum",
+    "leader-never-excused",
+    "leader-never-prompt",
+    "leader-prompt-after-lost-slot",
+    "leader-prompt-after-lost-view",
+    "leader-prompt-after-restart",
 ];
 /// So many schedules must notice every other one.
 const SCHEDULES_ENOUGH: u64 = 2_000;
