@@ -24,6 +24,7 @@ use std::time::Duration;
 use syndic_api_schema::test_network::START_KEY_VARIABLE;
 use syndic_node_core::config::{AccessConfig, Endpoint};
 use syndic_node_core::context::NodeContext;
+use syndic_node_core::process::host;
 use syndic_node_core::process::run_error::{RunError, said};
 use syndic_node_core::process::status::StatusBoard;
 use tokio::net::TcpListener;
@@ -113,6 +114,7 @@ impl Listeners {
             tasks.push(async { task.await? });
         };
         let start_key = std::env::var_os(START_KEY_VARIABLE).map(PathBuf::from);
+        let mut local = None;
         for (listener, socket) in sockets {
             let (api, workers, prefix) = match access.config.public.as_ref().filter(|_| listener == Listener::Public) {
                 Some(public) => {
@@ -122,6 +124,9 @@ impl Listeners {
             };
             let router = router_for(api, listener, hosts_of(listener, socket.local_addr()?));
             let router = router.merge(start::routes(listener, shared.genesis.name.as_str(), start_key.as_deref()));
+            if listener == Listener::Local {
+                host::lend_api(local.insert(Arc::new(router.clone())));
+            }
             let tls = access.server_tls(listener);
             spawn(workers, Service { router, prefix: prefix.to_owned(), tls, is_grpc: false }, socket);
         }
@@ -131,7 +136,7 @@ impl Listeners {
         }
         let served = futures::future::try_join_all(tasks).await;
         if let Some(runtime) = visitors {
-            tokio::task::spawn_blocking(move || runtime.shutdown_timeout(STOP_PATIENCE)).await?;
+            host::blocking(move || runtime.shutdown_timeout(STOP_PATIENCE)).await?;
         }
         served.map(drop)
     }

@@ -71,7 +71,7 @@ impl std::fmt::Debug for Transport {
 }
 
 /// Answers above this size are decoded off the asynchronous threads.
-const DECODE_INLINE_BYTES_MAX: usize = 64 * 1024;
+pub(crate) const DECODE_INLINE_BYTES_MAX: usize = 64 * 1024;
 
 /// An agreement message that a peer sent. It is well formed, and nothing more is known of it.
 #[derive(Debug)]
@@ -270,6 +270,8 @@ pub struct NetworkHandle {
 pub(crate) struct Link {
     pub(crate) shared: Arc<Shared>,
     pub(crate) commands: mpsc::Sender<Command>,
+    /// Larger answers are decoded on a blocking thread.
+    pub(crate) decodes_inline: usize,
 }
 
 pub(crate) fn command_queue() -> (mpsc::Sender<Command>, mpsc::Receiver<Command>) {
@@ -387,7 +389,7 @@ impl NetworkHandle {
             .await
             .map_err(|_| RequestError::TimedOut)?
             .unwrap_or(Err(RequestError::Stopped))?;
-        let decoded = if bytes.len() <= DECODE_INLINE_BYTES_MAX {
+        let decoded = if bytes.len() <= link.decodes_inline {
             codec::decode(&bytes, ANSWER_BYTES_MAX).ok()
         } else {
             let task = tokio::task::spawn_blocking(move || codec::decode(&bytes, ANSWER_BYTES_MAX).ok());

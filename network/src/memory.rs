@@ -13,6 +13,8 @@ use crate::config::NetworkConfig;
 use crate::replication::Service;
 use libp2p::gossipsub::MessageId;
 use std::collections::{BTreeMap, VecDeque};
+use std::fmt::Debug;
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -43,6 +45,7 @@ struct State {
     sockets: BTreeMap<Address, Socket>,
     /// The packets in flight from one host to another, each with the time when it was sent.
     links: BTreeMap<(usize, usize), VecDeque<(Duration, Packet)>>,
+    fingerprint: Option<DefaultHasher>,
 }
 
 /// An endpoint: one key of one run of a node.
@@ -91,7 +94,37 @@ enum Body {
     Response(u64, Option<Vec<u8>>),
 }
 
+impl Body {
+    /// What it carries, without the instants of probes, which depend on the real clock.
+    fn payload(&self) -> &[u8] {
+        match self {
+            Self::Dial | Self::Accept | Self::Close | Self::Pong(_) | Self::Response(_, None) => &[],
+            Self::Ping(_, bytes)
+            | Self::Note(bytes)
+            | Self::Frames(bytes)
+            | Self::Request(.., bytes)
+            | Self::Response(_, Some(bytes)) => bytes,
+            Self::Batch(_, bytes) => bytes,
+        }
+    }
+}
+
+impl Interface {
+    /// Adds something that the host did to the switch's fingerprint.
+    pub fn note(&self, event: &dyn Debug) {
+        let state = &mut *self.switch.lock();
+        if let Some(fingerprint) = &mut state.fingerprint {
+            (state.now, format!("{event:?}")).hash(fingerprint);
+        }
+    }
+}
+
 impl Switch {
+    /// A hash of all packets and of the hosts' notes, with their times, since the first call.
+    pub fn fingerprint(&self) -> u64 {
+        self.lock().fingerprint.get_or_insert_default().finish()
+    }
+
     /// The interface of the host with this number.
     pub fn interface(&self, host: usize) -> Interface {
         Interface { switch: self.clone(), host }
@@ -103,9 +136,11 @@ impl Switch {
         let state = &mut *self.lock();
         state.now = now;
         for ((from, to), packets) in state.links.iter_mut().filter(|(_, packets)| !packets.is_empty()) {
-            // The connections of older ones have timed out.
-            packets.drain(..packets.partition_point(|(sent, _)| *sent + 2 * UNACKNOWLEDGED_MAX < now));
-            let Some(delay) = delay(*from, *to) else { continue };
+            let Some(delay) = delay(*from, *to) else {
+                // The connections of older ones have timed out.
+                packets.drain(..packets.partition_point(|(sent, _)| *sent + 2 * UNACKNOWLEDGED_MAX < now));
+                continue;
+            };
             while let Some((sent, packet)) = packets.pop_front() {
                 let Some(socket) = state.sockets.get(&packet.route.to) else { continue };
                 match socket.inbox.try_reserve() {
@@ -146,6 +181,9 @@ impl Switch {
 
     fn send(&self, route: Route, body: Body) {
         let state = &mut *self.lock();
+        if let Some(fingerprint) = &mut state.fingerprint {
+            (state.now, route.from.key, route.to.key, std::mem::discriminant(&body), body.payload()).hash(fingerprint);
+        }
         state.links.entry((route.from.host, route.to.host)).or_default().push_back((state.now, Packet { route, body }));
     }
 }

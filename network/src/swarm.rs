@@ -136,7 +136,7 @@ pub(crate) async fn begin(
     };
     driver.set_allowed(&config.peers);
     tokio::spawn(driver.run(orders));
-    Ok(Link { shared, commands })
+    Ok(Link { shared, commands, decodes_inline: crate::handle::DECODE_INLINE_BYTES_MAX })
 }
 
 async fn listen(swarm: &mut Swarm<Behaviour>, config: &NetworkConfig, shared: &Shared) -> Result<(), NetworkError> {

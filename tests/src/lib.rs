@@ -5,3 +5,4 @@ pub mod faults;
 pub mod fuzz;
 pub mod network;
 pub mod second_codec;
+pub mod seeded;

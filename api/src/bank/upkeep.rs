@@ -9,6 +9,7 @@ use std::time::Duration;
 use syndic_bank_store::{DIRECTORY, Error, Store};
 use syndic_node_core::context::freshness::Stale;
 use syndic_node_core::process::clock;
+use syndic_node_core::process::host;
 use syndic_service::cases::follow::{self, Coverage};
 use syndic_service::cases::requests::{self, FILES};
 use syndic_service::failure::Failure;
@@ -65,7 +66,7 @@ fn check_in(api: &Api, should_probe: bool) -> Result<(), Error> {
 async fn repeat(api: &Weak<Api>, mut work: impl FnMut(&Api) + Send + 'static) {
     while let Some(api) = api.upgrade().filter(|api| !*api.shared.stopping.borrow()) {
         if is_in_use(&api) {
-            let step = tokio::task::spawn_blocking(move || {
+            let step = host::blocking(move || {
                 work(&api);
                 work
             });

@@ -9,6 +9,7 @@ use syndic_api_schema::transaction::{TransactionState, TransactionStatus};
 use syndic_grpc::{SubmitRequest, SubmitResult};
 use syndic_ledger::SkipReason;
 use syndic_node_core::mempool::submit::SubmitError;
+use syndic_node_core::process::host;
 use syndic_service::access::caller::{Caller, Scope};
 use syndic_service::admission::Candidate;
 use syndic_service::admission::paid_orders::{OrderReader, Orders, needs_comparison};
@@ -47,9 +48,8 @@ pub(super) async fn submit(
         }
         (results, accepted, orders, place)
     };
-    let (mut results, mut accepted, orders, place) = tokio::task::spawn_blocking(check)
-        .await
-        .map_err(|_| Failure::failed("the node failed to decode the transactions"))?;
+    let (mut results, mut accepted, orders, place) =
+        host::blocking(check).await.map_err(|_| Failure::failed("the node failed to decode the transactions"))?;
     let verdicts = match accepted.pop_if(|_| is_lone) {
         Some(Ok(signed)) => {
             drop(place);

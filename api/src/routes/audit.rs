@@ -16,6 +16,7 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
 use syndic_ledger::{AuditReport, BalanceSum, Partition, Redemptions, StateAudit};
+use syndic_node_core::process::host;
 use syndic_service::failure::Failure;
 use syndic_storage::{Recount, Recounted, StateSnapshot, StorageError};
 use syndic_types::asset::AssetCode;
@@ -50,7 +51,7 @@ pub(crate) async fn get_audit(
         .map_err(|_| Failure::new(ProblemKind::TryLater, "another audit is already running"))?;
     let is_gone = CancellationToken::new();
     let _waits = is_gone.clone().drop_guard();
-    let task = tokio::task::spawn_blocking(move || {
+    let task = host::blocking(move || {
         let _permit = permit;
         api.audit(depth, &is_gone)
     });

@@ -33,6 +33,7 @@ use syndic_api_schema::transaction::{
 };
 use syndic_ledger::SkipReason;
 use syndic_node_core::mempool::submit::SubmitError;
+use syndic_node_core::process::host;
 use syndic_node_core::process::{clock, entropy};
 use syndic_service::access::caller::{Caller, Scope};
 use syndic_service::admission::paid_orders::authority::lacks_authority;
@@ -239,7 +240,7 @@ pub(crate) async fn submit_batch(
         let (place, api) = (Arc::clone(&api.batches).acquire_owned().await.ok(), Arc::clone(&api));
         // Decoding up to 1,000 transactions is CPU-bound. The task continues if the client disconnects, so it owns the
         // permit until it finishes.
-        let decode = tokio::task::spawn_blocking(move || {
+        let decode = host::blocking(move || {
             let checked = read_batch(media_type, &body.bytes).and_then(|all| check_batch(&api, &caller, all));
             drop(body);
             (checked, place)

@@ -31,6 +31,7 @@ use syndic_api_schema::gateway::GatewayInfo;
 use syndic_api_schema::payment_record::Conversion;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::uetr::Uetr;
+use syndic_node_core::process::host;
 use syndic_rules::sale_numbers::typed_number;
 use syndic_storage::{SearchIndex, StorageError, Term};
 use syndic_types::account::AccountId;
@@ -181,7 +182,7 @@ pub async fn maintain(service: Weak<Service>) {
     loop {
         tokio::time::sleep(pause).await;
         let Some(service) = service.upgrade() else { return };
-        pause = match tokio::task::spawn_blocking(move || service.update_index()).await {
+        pause = match host::blocking(move || service.update_index()).await {
             Ok(Ok(1..)) => STEP_PAUSE,
             Ok(Err(failure)) => {
                 tracing::warn!("cannot maintain the search index: {}", failure.0.detail);

@@ -53,7 +53,7 @@ pub(crate) fn begin(interface: &Interface, config: &NetworkConfig, queues: Queue
     endpoint.apply_lists();
     let (commands, received) = command_queue();
     tokio::spawn(endpoint.run(received, packets));
-    Link { shared, commands }
+    Link { shared, commands, decodes_inline: usize::MAX }
 }
 
 impl Endpoint {

@@ -13,6 +13,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 use syndic_network::{RequestError, Service};
+use syndic_node_core::process::host;
 use syndic_types::numbers::Height;
 use syndic_types::signature::PublicKey;
 use tokio::time::Instant;
@@ -94,8 +95,7 @@ async fn follow(links: &Links, fetcher: &Fetcher, key: PublicKey) -> PublicKey {
 async fn ask(links: &Links, key: &PublicKey, poll: Poll) -> Result<Update, RequestError> {
     let network = &links.shared.network;
     let bytes = network.call(key, Service::Follow, poll.encode()).await?;
-    let decoded =
-        tokio::task::spawn_blocking(move || Update::decode(&bytes)).await.map_err(|_| RequestError::Stopped)?;
+    let decoded = host::blocking(move || Update::decode(&bytes)).await.map_err(|_| RequestError::Stopped)?;
     if decoded.is_none() {
         network.report_undecodable(key);
     }

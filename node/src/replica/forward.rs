@@ -12,6 +12,7 @@ use std::time::Duration;
 use syndic_ledger::SkipReason;
 use syndic_network::Service;
 use syndic_node_core::mempool::forwarding::{Answer, Encoded, Forwarding, Offer};
+use syndic_node_core::process::host;
 use syndic_types::signature::PublicKey;
 use tokio::sync::mpsc;
 use tokio::time::Instant;
@@ -120,7 +121,7 @@ async fn resend(links: &Links, forwarding: &Arc<Forwarding>) {
             continue;
         }
         let (kept, store) = (forwarding.clone(), links.shared.store.clone());
-        if let Ok(Err(error)) = tokio::task::spawn_blocking(move || kept.confirm(&store)).await
+        if let Ok(Err(error)) = host::blocking(move || kept.confirm(&store)).await
             && !std::mem::replace(&mut has_warned, true)
         {
             tracing::warn!("failed to look up the forwarded transactions: {error}");

@@ -16,6 +16,7 @@ use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::mempool::forwarding::Answer;
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_node_core::process::clock;
+use syndic_node_core::process::host;
 use syndic_storage::StorageError;
 use syndic_types::codec::List;
 use syndic_types::message::{ANSWER_BLOCKS_MAX, NodeStatus};
@@ -57,7 +58,7 @@ async fn answer_poll(links: &Links, reads: &Semaphore, call: InboundCall) {
             let Ok(_permit) = reads.acquire().await else { return };
             let reader = shared.clone();
             let read = move || news(&reader, poll).map(|news| (!news.is_empty()).then(|| update(&reader, news)));
-            match tokio::task::spawn_blocking(read).await {
+            match host::blocking(read).await {
                 Ok(Ok(Some(bytes))) => return shared.network.reply(call.token, bytes),
                 Ok(Ok(None)) => {}
                 Ok(Err(error)) => return tracing::warn!("failed to answer a replica's poll: {error}"),
@@ -128,7 +129,7 @@ async fn admit(shared: &NodeContext, verifying: Arc<Semaphore>, call: InboundCal
         let transactions = wire::decode_transactions(&bytes)?;
         Some(transactions.iter().map(|bytes| SignedTransaction::decode(bytes)).collect::<Vec<_>>())
     };
-    let Ok(decoded) = tokio::task::spawn_blocking(decode).await else { return };
+    let Ok(decoded) = host::blocking(decode).await else { return };
     let Some(decoded) = decoded else { return shared.network.report_undecodable(&call.from) };
     let verdicts = shared.submitter.submit_all(decoded, Some(place)).await;
     shared.network.reply(call.token, wire::encode_answers(verdicts.into_iter().map(answer_of)));

@@ -14,6 +14,7 @@ use std::time::Duration;
 use syndic_consensus::agreement::Output;
 use syndic_network::InboundMessage;
 use syndic_node_core::context::NodeContext;
+use syndic_node_core::process::host::{Step, VirtualHost};
 use syndic_node_core::process::supervisor::Supervisor;
 use tokio::sync::mpsc;
 
@@ -41,26 +42,29 @@ impl BlockingSteps {
         ])
     }
 
-    /// Runs until shutdown. Consensus empties its queue after each step of the others, so no send to it blocks.
-    pub(super) async fn in_turn(self, supervisor: Supervisor) {
+    /// Runs until shutdown. Consensus empties its queue after each step of the others, so no send to it blocks, unless the
+    /// machine postpones consensus for long.
+    pub(super) async fn in_turn(self, machine: Arc<VirtualHost>, supervisor: Supervisor) {
         let ((writer, mut batches), (mut messages, fetcher)) = (self.keep, self.listen);
         let ((mut host, first, events), (mut executor, blocks)) = (self.agree, self.execute);
         let (mut verifier, mut inputs, mut group) = (Verifier::default(), Inputs::default(), Vec::new());
         let mut is_agreeing = host.carry_out(first);
         let mut is_executing = executor.tell_unattested().map_err(|error| supervisor.meet(&error)).is_ok();
         loop {
-            let event = events.try_recv().ok();
-            let had_event = event.is_some();
-            if is_agreeing {
-                let Some(outputs) = host.take_inputs(event, &events) else { return };
-                is_agreeing = host.carry_out(outputs);
-            } else if matches!(event, Some(Event::Stop)) {
-                return;
+            if !machine.postpones(Step::Agree) {
+                let event = events.try_recv().ok();
+                let had_event = event.is_some();
+                if is_agreeing {
+                    let Some(outputs) = host.take_inputs(event, &events) else { return };
+                    is_agreeing = host.carry_out(outputs);
+                } else if matches!(event, Some(Event::Stop)) {
+                    return;
+                }
+                if had_event {
+                    continue;
+                }
             }
-            if had_event {
-                continue;
-            }
-            if is_executing {
+            if is_executing && !machine.postpones(Step::Execute) {
                 match executor.step(&mut inputs, &blocks).map_err(|error| error.report(&supervisor)) {
                     Ok(Progress::Made) => continue,
                     Ok(Progress::Idle | Progress::LacksBatches) => {}
@@ -69,12 +73,12 @@ impl BlockingSteps {
             }
             tokio::select! {
                 biased;
-                1.. = batches.recv_many(&mut group, GROUP_MAX) => {
+                1.. = batches.recv_many(&mut group, GROUP_MAX), if !machine.postpones(Step::Keep) => {
                     if !writer.step(&mut group).map_err(|error| supervisor.meet(&error)).unwrap_or(false) {
                         batches.close();
                     }
                 }
-                Some(message) = messages.recv() => {
+                Some(message) = messages.recv(), if !machine.postpones(Step::Listen) => {
                     let queued = std::iter::from_fn(|| messages.try_recv().ok()).take(GROUP_MAX);
                     for input in [message].into_iter().chain(queued).filter_map(|each| verifier.step(&self.shared, each, &fetcher)) {
                         let _ = writer.agreement.send(Event::Input(Box::new(input)));

@@ -11,6 +11,7 @@ use syndic_api::access::Access;
 use syndic_node_core::chain::members::{self, Addresses, NamedKeys};
 use syndic_node_core::config::Config;
 use syndic_node_core::context::NodeContext;
+use syndic_node_core::process::host;
 use syndic_node_core::process::run_error::{RunError, said};
 use tokio::sync::watch;
 
@@ -48,7 +49,7 @@ impl Reloader {
         let mut pending: Option<String> = None;
         loop {
             let access = this.access.clone();
-            if let Ok(mut warnings) = tokio::task::spawn_blocking(move || access.warnings()).await {
+            if let Ok(mut warnings) = host::blocking(move || access.warnings()).await {
                 warnings.extend(pending.clone().map(|text| ("restart".to_owned(), text)));
                 this.shared.board.post_access_warnings(warnings);
             }
@@ -58,8 +59,7 @@ impl Reloader {
                 _ = stopping.wait_for(|stops| *stops) => return,
             }
             let reloader = this.clone();
-            let reloaded =
-                tokio::task::spawn_blocking(move || reloader.reload()).await.unwrap_or_else(|error| Err(said(error)));
+            let reloaded = host::blocking(move || reloader.reload()).await.unwrap_or_else(|error| Err(said(error)));
             this.access.note_reload_fault(reloaded.as_ref().err().map(ToString::to_string));
             match reloaded {
                 Ok(keys) => {

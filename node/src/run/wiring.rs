@@ -33,7 +33,7 @@ use syndic_node_core::mempool::submit::StateAndWork;
 use syndic_node_core::mempool::waiters::Waiters;
 use syndic_node_core::process::alarm::Alarm;
 use syndic_node_core::process::clock;
-use syndic_node_core::process::host::VirtualHost;
+use syndic_node_core::process::host::{self, VirtualHost};
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
 use syndic_node_core::process::status::StatusBoard;
@@ -207,7 +207,7 @@ pub(super) fn wire(
     };
     match VirtualHost::current() {
         None => threads.extend(steps.on_threads(stopper).map_err(said)?),
-        Some(_) => stopper.task("steps", steps.in_turn(stopper.clone())),
+        Some(machine) => stopper.task("steps", steps.in_turn(machine, stopper.clone())),
     }
     if config.is_replica() {
         threads.push(backfill::certificates::start(shared.clone(), stopper).map_err(said)?);
@@ -275,7 +275,7 @@ impl Running {
             while !threads.iter().all(std::thread::JoinHandle::is_finished) {
                 tokio::time::sleep(END_POLL).await;
             }
-            tokio::task::spawn_blocking(move || snapshots.end()).await
+            host::blocking(move || snapshots.end()).await
         };
         if tokio::time::timeout_at(deadline, ended).await.is_err() {
             tracing::warn!(

@@ -33,10 +33,9 @@ use syndic_node_core::keys::next_vote_key::NextKey;
 use syndic_node_core::mempool::author_quota::AuthorQuota;
 use syndic_node_core::mempool::submit::Submitter;
 use syndic_node_core::process::alarm::Alarm;
-use syndic_node_core::process::clock;
-use syndic_node_core::process::entropy;
 use syndic_node_core::process::status::{AgreementReport, StatusBoard, add};
 use syndic_node_core::process::supervisor::Supervisor;
+use syndic_node_core::process::{clock, entropy, host};
 use syndic_storage::{ChainStore, DurableHead, JournalError, JournalRecord, Journaled, VoteJournal};
 use syndic_types::certificate::AttestationCertificate;
 use syndic_types::hash::Digest;
@@ -432,10 +431,11 @@ impl Host {
         let journaled = match journal.append(records.clone()) {
             Ok(journaled) => journaled.into_iter().map(Some).collect(),
             // After the chain directory was moved aside, re-execution attests old heights again. No peer needs those.
-            Err(JournalError::TooOld { .. }) => append_singly(journal, records)?,
+            Err(JournalError::TooOld { .. }) => append_singly(journal, records.clone())?,
             Err(error) => return Err(error),
         };
         self.board.note_journal_write(begun.elapsed());
+        host::note_write(&records);
         Ok(journaled)
     }
 

@@ -10,7 +10,7 @@ use super::persist::{Keep, Origin};
 use crate::steps::consensus::restart::known_batch;
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::mpsc::SyncSender;
+use std::sync::mpsc::{SyncSender, TrySendError};
 use std::sync::{Arc, Once};
 use std::time::Duration;
 use syndic_consensus::agreement::{Fetch, Input, Proven};
@@ -18,6 +18,7 @@ use syndic_consensus::received::{can_be_ordered, lead_up_to};
 use syndic_node_core::chain::disaster_recovery::{self, LostQuorumError, Recoveries};
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
+use syndic_node_core::process::host;
 use syndic_node_core::process::status::add;
 use syndic_types::batch::Batch;
 use syndic_types::block::Block;
@@ -275,14 +276,38 @@ impl Fetcher {
                     // One blocking task for the whole response: on a busy machine, a thread switch costs more than
                     // verifying a small batch.
                     let (this, asked) = (self.clone(), chunk.to_vec());
-                    let _ = tokio::task::spawn_blocking(move || this.take_batches(cause, &key, answer, &asked)).await;
+                    self.storing(move |verified| this.take_batches(cause, &key, answer, &asked, verified)).await;
                 }
             }
         }
     }
 
-    /// Verifies a peer's response to a request for batches among `asked`, and queues them for storage. Blocks.
-    fn take_batches(&self, cause: Cause, key: &PublicKey, answer: Response, asked: &[Digest]) {
+    /// Runs `verify`, which blocks, and then queues the batches that it has collected for storage. Returns `None` after a panic,
+    /// or at shutdown.
+    async fn storing<T: Send + 'static>(&self, verify: impl FnOnce(&mut Vec<Keep>) -> T + Send + 'static) -> Option<T> {
+        let (mut verified, keep) = (Vec::new(), self.keep.clone());
+        let verifying = host::blocking(move || (catch_unwind(AssertUnwindSafe(|| verify(&mut verified))), verified));
+        // A task of its own: the batches count as arriving, so nobody would fetch them again if the caller were cancelled.
+        let queue = tokio::spawn(async move {
+            let (result, verified) = verifying.await.ok()?;
+            for batch in verified {
+                // The send fails in read-only mode, which is not the peer's fault.
+                let _ = keep.send(batch).await;
+            }
+            result.ok()
+        });
+        queue.await.ok()?
+    }
+
+    /// Verifies a peer's response to a request for batches among `asked`, and adds them to `verified`.
+    fn take_batches(
+        &self,
+        cause: Cause,
+        key: &PublicKey,
+        answer: Response,
+        asked: &[Digest],
+        verified: &mut Vec<Keep>,
+    ) {
         let Response::Batches(batches) = answer else { return self.shun(*key) };
         // A peer that announced the batches must have them; any other peer need not.
         if batches.is_empty() && cause != Cause::Wanted {
@@ -300,14 +325,14 @@ impl Fetcher {
             if is_checked && !is_welcome() {
                 continue;
             }
-            if !asked.contains(&digest) || !self.take_batch(digest, batch) {
+            if !asked.contains(&digest) || !self.take_batch(digest, batch, verified) {
                 return self.shun(*key);
             }
         }
         self.asked.helped(key);
     }
 
-    fn take_batch(&self, digest: Digest, batch: Batch) -> bool {
+    fn take_batch(&self, digest: Digest, batch: Batch, verified: &mut Vec<Keep>) -> bool {
         if self.is_held(&digest) || !self.shared.arriving.begin(&digest) {
             // Gossip or another peer delivered it meanwhile.
             return true;
@@ -319,8 +344,7 @@ impl Fetcher {
         add(&self.shared.board.tallies.batches_fetched, 1);
         // Charge the quota now, because the `BatchWriter`'s queue can hold many times the quota.
         self.shared.outstanding.keep(&batch);
-        // The send fails in read-only mode, which is not the peer's fault.
-        let _ = self.keep.blocking_send(Keep { batch, origin: Origin::Peer });
+        verified.push(Keep { batch, origin: Origin::Peer });
         true
     }
 
@@ -343,9 +367,10 @@ impl Fetcher {
     }
 
     async fn tell(&self, input: Input) {
+        let Err(TrySendError::Full(event)) = self.agreement.try_send(Event::Input(Box::new(input))) else { return };
+        // This send waits for the consensus thread, so it needs a thread of its own, also on a replayable host.
         let agreement = self.agreement.clone();
-        // The send blocks while the consensus queue is full, so it must not run on the async runtime's threads.
-        let _ = tokio::task::spawn_blocking(move || agreement.send(Event::Input(Box::new(input))).is_ok()).await;
+        let _ = tokio::task::spawn_blocking(move || agreement.send(event).is_ok()).await;
     }
 
     /// Catches up: requests finalized blocks until no peer has more.
@@ -448,9 +473,8 @@ impl Fetcher {
             return None;
         }
         let epoch = self.shared.epoch();
-        let checked = tokio::task::spawn_blocking(move || {
-            Proven::check(finality.clone(), &epoch.set).map(|proven| (proven, finality))
-        });
+        let checked =
+            host::blocking(move || Proven::check(finality.clone(), &epoch.set).map(|proven| (proven, finality)));
         let (proven, finality) = checked.await.ok()?.ok()?;
         // Check that the certificate proves these blocks before fetching their batches.
         if !lead_up_to(&blocks, &finality) {

@@ -18,6 +18,7 @@ use syndic_consensus::received::can_be_ordered;
 use syndic_network::{InboundBatch, InboundMessage, Verdict};
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
+use syndic_node_core::process::host;
 use syndic_node_core::process::status::add;
 use syndic_types::batch::Batch;
 use syndic_types::hash::Digest;
@@ -274,7 +275,7 @@ async fn judge(
     let looking = shared.clone();
     let looked = {
         let Ok(_own) = lane.looking.acquire().await else { return Verdict::Ignore };
-        tokio::task::spawn_blocking(move || look_at(&looking, &from, &bytes)).await
+        host::blocking(move || look_at(&looking, &from, &bytes)).await
     };
     let (digest, batch) = match looked {
         Ok(Ok(new)) => new,
@@ -285,7 +286,7 @@ async fn judge(
     let Ok(_permit) = permits.acquire().await else { return Verdict::Ignore };
     let author = batch.content.author;
     let verifying = shared.clone();
-    let Ok(Some(verified)) = tokio::task::spawn_blocking(move || verifying.verify(batch)).await else {
+    let Ok(Some(verified)) = host::blocking(move || verifying.verify(batch)).await else {
         // This node does not know the batch's epoch yet. The batch is fetched when a peer announces it.
         shared.arriving.end(&digest);
         return Verdict::Ignore;

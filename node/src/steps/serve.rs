@@ -5,6 +5,7 @@ pub(crate) mod history;
 use std::sync::Arc;
 use syndic_network::InboundRequest;
 use syndic_node_core::context::NodeContext;
+use syndic_node_core::process::host;
 use syndic_storage::StorageError;
 use syndic_types::batch::Batch;
 use syndic_types::block::Block;
@@ -64,7 +65,7 @@ async fn spawn_answer(shared: &Arc<NodeContext>, open: &OpenBlocks, permits: &Ar
     let InboundRequest { token, from, request } = inbound;
     let Ok(permit) = Arc::clone(permits).acquire_owned().await else { return };
     let (shared, open) = (Arc::clone(shared), Arc::clone(open));
-    tokio::task::spawn_blocking(move || {
+    host::blocking(move || {
         let _permit = permit;
         match answer(&shared, &open, from, request) {
             // If the response is lost, the requester tries another peer.

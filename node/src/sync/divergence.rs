@@ -12,6 +12,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::alarm::{OTHER_RESULT, roots_of};
+use syndic_node_core::process::host;
 use syndic_node_core::process::supervisor::Supervisor;
 use syndic_storage::StatePrefix;
 use syndic_types::certificate::AttestationCertificate;
@@ -194,7 +195,7 @@ impl Inquiry {
             }
             None
         };
-        tokio::task::spawn_blocking(look).await.ok()?
+        host::blocking(look).await.ok()?
     }
 
     /// What a quorum attested at the lowest height, at or above one, of which a peer has a certificate.

@@ -18,6 +18,7 @@ use syndic_node_core::config::Config;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::process::clock;
+use syndic_node_core::process::host;
 use syndic_node_core::process::supervisor::Supervisor;
 use syndic_storage::{Head, StorageError, TableUsage};
 use syndic_types::codec;
@@ -83,7 +84,7 @@ pub(crate) async fn watch(shared: Arc<NodeContext>, stopper: Supervisor, config:
             sizes = None;
         } else if config.rejoin_after.is_none() {
             let measured = shared.clone();
-            let measure = tokio::task::spawn_blocking(move || Sizes::measured(sizes, &measured));
+            let measure = host::blocking(move || Sizes::measured(sizes, &measured));
             sizes = measure.await.ok().and_then(Result::ok);
         }
         let is_cheaper = |height: Height, time: Timestamp| {

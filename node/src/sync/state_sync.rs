@@ -337,7 +337,7 @@ impl Joining<'_> {
         let (data, chain, directory) = (self.config.data.clone(), self.terms.validators.chain, directory.to_owned());
         let (parts, rejoins) = (snapshot.parts(), self.replaced_from.is_some());
         let (begun, progress) = (Instant::now(), self.progress.clone());
-        let work = tokio::task::spawn_blocking(move || {
+        let work = host::blocking(move || {
             let tell = |done| {
                 let left = progress::left(done, parts, begun.elapsed());
                 progress.say(PROGRESS_EVERY, format!("imported {done} of {parts} parts of the snapshot{left}"));
@@ -371,7 +371,7 @@ impl Joining<'_> {
 /// takes seconds: not for the threads that wait on sockets.
 pub(crate) async fn checked(offered: Box<Snapshot>, first: &EpochTerms) -> Result<Box<Snapshot>, String> {
     let first = first.clone();
-    let checked = tokio::task::spawn_blocking(move || offered.verify(&first).map(|()| offered));
+    let checked = host::blocking(move || offered.verify(&first).map(|()| offered));
     checked.await.map_err(|error| error.to_string())?.map_err(|error| error.to_string())
 }
 

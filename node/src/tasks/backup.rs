@@ -16,6 +16,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use syndic_node_core::context::NodeContext;
+use syndic_node_core::process::host;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
 use syndic_storage::{BatchStore, ChainStore, Head, StorageError};
@@ -104,7 +105,7 @@ pub(crate) async fn watch(shared: Arc<NodeContext>) {
         }
         let looking = shared.clone();
         let look = move || answer(&looking.data, looking.chain, &looking.store, &looking.batches);
-        let _ = tokio::task::spawn_blocking(look).await;
+        let _ = host::blocking(look).await;
     }
 }
 

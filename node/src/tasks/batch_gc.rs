@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
+use syndic_node_core::process::host;
 use syndic_node_core::process::supervisor::Supervisor;
 use tokio::time::MissedTickBehavior;
 
@@ -23,14 +24,14 @@ pub(crate) async fn remove(shared: Arc<NodeContext>, stopper: Supervisor) {
         let (looking, now) = (shared.clone(), clock::now());
         let remove = move || looking.batches.remove_postdated(now, looking.store.head().timestamp);
         if !shared.board.is_resting()
-            && let Ok(Err(error)) = tokio::task::spawn_blocking(remove).await
+            && let Ok(Err(error)) = host::blocking(remove).await
         {
             stopper.meet(&error);
         }
         // An hour at a time, so that a node that was away for long can still be stopped.
         while !*stopping.borrow() && !shared.board.is_resting() {
             let looking = shared.clone();
-            let looked = tokio::task::spawn_blocking(move || looking.batches.remove_abandoned(&looking.store)).await;
+            let looked = host::blocking(move || looking.batches.remove_abandoned(&looking.store)).await;
             match looked {
                 Ok(Ok(Some(0))) => {}
                 Ok(Ok(Some(removed))) => tracing::info!(removed, "removed expired batches that no block included"),

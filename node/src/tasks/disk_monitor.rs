@@ -9,6 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::free_space::free_bytes;
+use syndic_node_core::process::host;
 use syndic_node_core::process::supervisor::Supervisor;
 use syndic_storage::StorageError;
 use tokio::time::{Instant, MissedTickBehavior};
@@ -43,7 +44,7 @@ pub(crate) async fn watch(shared: Arc<NodeContext>, journal: PathBuf, stopper: S
         }
         let (looking, journal) = (shared.clone(), journal.clone());
         if !shared.board.is_resting() {
-            let looked = tokio::task::spawn_blocking(move || {
+            let looked = host::blocking(move || {
                 looking.snapshots.make_room();
                 check_room(&looking.data).and_then(|()| journal.as_deref().map_or(Ok(()), check_room))
             })
@@ -54,7 +55,7 @@ pub(crate) async fn watch(shared: Arc<NodeContext>, journal: PathBuf, stopper: S
             continue;
         }
         if rests_since.get_or_insert_with(Instant::now).elapsed() >= REST_MIN
-            && tokio::task::spawn_blocking(move || serves_again(&looking, journal.as_deref())).await.unwrap_or(false)
+            && host::blocking(move || serves_again(&looking, journal.as_deref())).await.unwrap_or(false)
         {
             tracing::info!("the disk is usable again: restarting in the same process to leave read-only mode");
             return stopper.start_again();

@@ -17,6 +17,7 @@ use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::keys::next_vote_key::NextKey;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::entropy;
+use syndic_node_core::process::host;
 use syndic_types::codec::{List, Version};
 use syndic_types::epoch::EpochTerms;
 use syndic_types::evidence::Accusation;
@@ -90,7 +91,7 @@ async fn held_key(registered: Option<PublicKey>, own: &SecretKey, next: &Arc<Nex
     if registered == own.public() {
         return Some(own.clone());
     }
-    tokio::task::spawn_blocking(move || next.secret_of(registered)).await.ok().flatten()
+    host::blocking(move || next.secret_of(registered)).await.ok().flatten()
 }
 
 async fn due(
@@ -131,7 +132,7 @@ async fn readiness(
 ) -> Option<Instruction> {
     let (key, epoch, links) = (vote_key.clone(), terms.epoch(), election::reveal_links(&terms.parameters));
     // Many hashes: not for the threads that wait on sockets.
-    let reveal = tokio::task::spawn_blocking(move || next_reveal(&key, registered, epoch, links)).await.ok()?;
+    let reveal = host::blocking(move || next_reveal(&key, registered, epoch, links)).await.ok()?;
     if declines {
         tracing::info!(
             "this validator is far from the others, so it declines its leader slots in epoch {}; it still votes",

@@ -7,6 +7,7 @@ use syndic_node_core::chain::entry_index::EntryIndex;
 use syndic_node_core::chain::expiry_index::ExpiryIndex;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::mempool::submit::SubmitError;
+use syndic_node_core::process::host;
 use syndic_node_core::process::{clock, entropy};
 use syndic_types::codec::{List, Version};
 use syndic_types::institution::InstitutionCode;
@@ -33,7 +34,7 @@ pub(crate) async fn refill(shared: Arc<NodeContext>) {
         if !shared.reservations.is_complete() {
             let own = shared.clone();
             let scan = move || own.reservations.refill(&own.store, || *own.stopping.borrow());
-            if let Ok(Err(error)) = tokio::task::spawn_blocking(scan).await {
+            if let Ok(Err(error)) = host::blocking(scan).await {
                 tracing::warn!("failed to read the open reservations: {error}");
             } else if !(has_warned || shared.reservations.is_complete() || *stopping.borrow()) {
                 has_warned = true;
@@ -56,7 +57,7 @@ pub(crate) async fn update_entry_indexes(shared: Arc<NodeContext>) {
     while tokio::time::timeout(SCAN_PAUSE, stopping.changed()).await.is_err() {
         let own = shared.reservations.clone();
         if own.entry_indexes().into_iter().any(EntryIndex::is_behind) {
-            let _ = tokio::task::spawn_blocking(move || own.entry_indexes().map(EntryIndex::catch_up)).await;
+            let _ = host::blocking(move || own.entry_indexes().map(EntryIndex::catch_up)).await;
         }
     }
 }

@@ -6,6 +6,7 @@ use std::time::Duration;
 use syndic_node_core::config::Config;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::free_space::free_bytes;
+use syndic_node_core::process::host;
 use syndic_node_core::process::supervisor::Supervisor;
 use syndic_types::genesis::Parameters;
 use tokio::time::{Instant, MissedTickBehavior};
@@ -42,7 +43,7 @@ pub(crate) async fn prune(shared: Arc<NodeContext>, stopper: Supervisor, keep: u
             _ = stopping.wait_for(|stops| *stops) => return,
         }
         let (pruning, stops) = (shared.clone(), stopping.clone());
-        let pruned = tokio::task::spawn_blocking(move || {
+        let pruned = host::blocking(move || {
             let goes_on = || !*stops.borrow() && !pruning.board.is_resting();
             let has_room = || free_bytes(&pruning.data).is_ok_and(|free| free >= FREE_BYTES_MIN);
             let pruned = if keep > 0 && goes_on() {

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 use syndic_node_core::context::NodeContext;
+use syndic_node_core::process::host;
 use syndic_node_core::process::supervisor::Supervisor;
-use tokio::task::spawn_blocking;
 
 /// Runs until the node ends.
 pub(crate) async fn run(shared: Arc<NodeContext>, stopper: Supervisor) {
@@ -14,14 +14,14 @@ pub(crate) async fn run(shared: Arc<NodeContext>, stopper: Supervisor) {
             _ = stopping.wait_for(|stops| *stops) => return,
         };
         let (reading, digests) = (shared.clone(), expired.clone());
-        let live = match spawn_blocking(move || reading.submitter.take_live(&reading.batches, &digests)).await {
+        let live = match host::blocking(move || reading.submitter.take_live(&reading.batches, &digests)).await {
             Ok(live) => live.inspect_err(|error| stopper.meet(error)).unwrap_or_default(),
             Err(_) => return,
         };
         let mut transactions = 0;
         for digest in expired {
             let reading = shared.clone();
-            let mut valid = match spawn_blocking(move || reading.submitter.still_valid(&reading.batches, &digest)).await
+            let mut valid = match host::blocking(move || reading.submitter.still_valid(&reading.batches, &digest)).await
             {
                 Ok(valid) => valid.inspect_err(|error| stopper.meet(error)).unwrap_or_default(),
                 Err(_) => return,

@@ -2,7 +2,7 @@
 
 use crate::report::Check;
 use std::path::Path;
-use syndic_sim::mutated_copy::{VARIABLE, with_switches};
+use syndic_sim::mutated_copy;
 use syndic_sim::mutations::Mutation;
 use syndic_tests::network::shell::checkout;
 
@@ -72,12 +72,5 @@ pub(crate) const FAULTS: [(Mutation, Check); 5] = [
 
 /// Writes the checkout's files that have faults to the same paths below `copy`.
 pub(crate) fn plant(copy: &Path) {
-    assert_ne!(copy.canonicalize().unwrap(), checkout().canonicalize().unwrap(), "faults belong in a copy");
-    let mutations = FAULTS.map(|(mutation, _)| mutation);
-    let is_on = |index: usize| format!("std::env::var({VARIABLE:?}).is_ok_and(|on| on == {:?})", FAULTS[index].0.name);
-    for (file, _, _) in mutations.iter().flat_map(|mutation| mutation.changes) {
-        let (text, path) = (std::fs::read_to_string(checkout().join(file)).unwrap(), copy.join(file));
-        std::fs::create_dir_all(path.parent().unwrap()).unwrap();
-        std::fs::write(path, with_switches(&mutations, is_on, Path::new(file), text).unwrap()).unwrap();
-    }
+    mutated_copy::plant(&FAULTS.map(|(mutation, _)| mutation), checkout(), copy).unwrap();
 }

@@ -68,13 +68,31 @@ fn is_on(number: usize) -> String {
     format!("syndic_types::mutation::is_on({number})")
 }
 
-/// The same for any list of faults. `condition` gives the expression that tells whether the fault with an index is on.
+/// Writes the files of `root` that have some of `mutations` to the same paths below `copy`. Each fault there reads the environment
+/// itself, so it can be in any crate.
 ///
 /// # Errors
-/// As [`with_faults`].
-pub fn with_switches(
+/// As [`prepare`], or the two directories are the same.
+pub fn plant(mutations: &[Mutation], root: &Path, copy: &Path) -> io::Result<()> {
+    if copy.canonicalize()? == root.canonicalize()? {
+        return Err(io::Error::other("faults belong in a copy"));
+    }
+    let is_on = |index: usize| {
+        let name = mutations.get(index).map_or("", |mutation| mutation.name);
+        format!("std::env::var({VARIABLE:?}).is_ok_and(|on| on == {name:?})")
+    };
+    for (file, _, _) in mutations.iter().flat_map(|mutation| mutation.changes) {
+        let (text, path) = (std::fs::read_to_string(root.join(file))?, copy.join(file));
+        std::fs::create_dir_all(path.parent().unwrap_or(copy))?;
+        std::fs::write(path, with_switches(mutations, is_on, Path::new(file), text).map_err(io::Error::other)?)?;
+    }
+    Ok(())
+}
+
+/// [`with_faults`] for any list of faults. `condition` gives the expression that tells whether the fault with an index is on.
+fn with_switches(
     mutations: &[Mutation],
-    condition: fn(usize) -> String,
+    condition: impl Fn(usize) -> String,
     file: &Path,
     mut text: String,
 ) -> Result<String, String> {
@@ -97,14 +115,14 @@ pub fn with_switches(
         if end > next {
             return Err(format!("the texts of two faults overlap in {}: {from}", file.display()));
         }
-        text.replace_range(begin..end, &switch(from, &faults, condition));
+        text.replace_range(begin..end, &switch(from, &faults, &condition));
         next = begin;
     }
     Ok(text)
 }
 
 /// What stands in the place of a text: the faults, each if it is on, else the text.
-fn switch(text: &str, faults: &[(usize, &str)], condition: fn(usize) -> String) -> String {
+fn switch(text: &str, faults: &[(usize, &str)], condition: impl Fn(usize) -> String) -> String {
     let fault = |(number, to): &(usize, &str)| format!("if {} {{ {to} }} else ", condition(*number));
     let chain: String = faults.iter().map(fault).collect();
     // An expression may be a part of a longer one; statements are not.

@@ -45,6 +45,12 @@ impl Accounts {
         Self { institutions: genesis.institutions.iter().map(|institution| institution.code).collect(), count }
     }
 
+    /// Puts them and their asset into a genesis, each with these funds.
+    pub(crate) fn add_to(&self, genesis: &mut Genesis, funds: u64) {
+        genesis.assets = List::try_from(vec![asset(self)]).unwrap();
+        genesis.accounts = genesis_accounts(self, funds);
+    }
+
     /// The account at a place; places beyond the last begin anew.
     ///
     /// # Panics
@@ -84,8 +90,7 @@ pub fn found_with(nodes: usize, count: u32, change: impl FnOnce(&mut Genesis)) -
     let mut genesis = genesis_file::parse(&fs::read_to_string(&path).unwrap()).unwrap();
     let accounts = Accounts::of(&genesis, count);
     genesis.parameters.idle_interval = syndic_types::genesis::Parameters::DEFAULT.idle_interval;
-    genesis.assets = List::try_from(vec![asset(&accounts)]).unwrap();
-    genesis.accounts = genesis_accounts(&accounts);
+    accounts.add_to(&mut genesis, FUNDS);
     change(&mut genesis);
     let chain = genesis.chain();
     write(&genesis, &path);
@@ -109,13 +114,13 @@ fn asset(accounts: &Accounts) -> GenesisAsset {
     }
 }
 
-fn genesis_accounts<const MAX: usize>(accounts: &Accounts) -> List<GenesisAccount, MAX> {
+fn genesis_accounts<const MAX: usize>(accounts: &Accounts, funds: u64) -> List<GenesisAccount, MAX> {
     let asset: AssetCode = ASSET.parse().unwrap();
     let account = |place: u32| GenesisAccount {
         account: accounts.id(place),
         keys: KeySet::single(accounts.key(place).public()),
         label: Label::default(),
-        holdings: List::try_from(vec![(asset, Amount::new(FUNDS))]).unwrap(),
+        holdings: List::try_from(vec![(asset, Amount::new(funds))]).unwrap(),
     };
     let mut all: Vec<GenesisAccount> = (0..accounts.count).into_par_iter().map(account).collect();
     all.par_sort_by_key(|account| account.account);

@@ -21,6 +21,7 @@ use std::rc::Rc;
 use std::time::Duration;
 use syndic_client::genesis_file;
 use syndic_network::memory::Switch;
+use syndic_types::genesis::Genesis;
 use syndic_types::numbers::Timestamp;
 
 thread_local! {
@@ -42,6 +43,8 @@ pub struct Cluster {
     /// The date minus `elapsed`.
     origin: Cell<Timestamp>,
     directory: PathBuf,
+    /// Whether time stands still during commands, and each node does its blocking work on its runtime's thread.
+    is_replayable: bool,
 }
 
 impl Cluster {
@@ -79,17 +82,29 @@ impl Cluster {
     /// Founds a second ledger in this thread's cluster. Drop it before the first.
     pub fn found_another(codes: &[&str], parameters: &str) -> Network {
         let network = Network::found_in(scratch_directory(), codes, parameters, REVEAL_LINKS);
-        let ahead = date_genesis(&network).get().saturating_sub(Self::current().unwrap().now().get());
+        let ahead =
+            change_genesis(&network, date_at_full_minute).get().saturating_sub(Self::current().unwrap().now().get());
         Self::skip(Duration::from_millis(ahead));
         network
     }
 
+    /// Founds a cluster whose run depends on nothing but its entropy and the test's calls, with a genesis that `change` dates.
+    /// Its commands must not need a running node, and its clients use [`Machine::call`].
+    pub(crate) fn replayable(codes: &[&str], parameters: &str, change: impl FnOnce(&mut Genesis)) -> Network {
+        let network = Network::found_in(scratch_directory(), codes, parameters, REVEAL_LINKS);
+        Self::begin(&network, change_genesis(&network, change), true);
+        network
+    }
+
     fn create(codes: &[&str], parameters: &str, links: u32) -> Network {
-        assert!(Self::current().is_none(), "a test can have one cluster at a time");
         let network = Network::found_in(scratch_directory(), codes, parameters, links);
-        let directory = network.path("");
-        super::preloaded_clock::install(&directory);
-        let origin = date_genesis(&network);
+        super::preloaded_clock::install(&network.path(""));
+        Self::begin(&network, change_genesis(&network, date_at_full_minute), false);
+        network
+    }
+
+    fn begin(network: &Network, origin: Timestamp, is_replayable: bool) {
+        assert!(Self::current().is_none(), "a test can have one cluster at a time");
         CURRENT.set(Some(Rc::new(Self {
             machines: RefCell::default(),
             clients: PausedRuntime::new(Duration::ZERO, || {}),
@@ -98,9 +113,9 @@ impl Cluster {
             pacer: RefCell::default(),
             elapsed: Cell::default(),
             origin: Cell::new(origin),
-            directory,
+            directory: network.path(""),
+            is_replayable,
         })));
-        network
     }
 
     /// Lets hours or days pass at once, as if all machines were suspended: every clock advances, and no block is made
@@ -131,7 +146,17 @@ impl Cluster {
         *self.latency.borrow_mut() = latency;
     }
 
-    pub(super) fn now(&self) -> Timestamp {
+    /// The virtual time since the founding, without what was skipped.
+    pub(crate) fn elapsed(&self) -> Duration {
+        self.elapsed.get()
+    }
+
+    /// A hash of all packets and writes of vote journals since the first call.
+    pub(crate) fn fingerprint(&self) -> u64 {
+        self.switch.fingerprint()
+    }
+
+    pub(crate) fn now(&self) -> Timestamp {
         self.origin.get().saturating_add(self.elapsed.get().as_millis() as u64)
     }
 
@@ -155,7 +180,8 @@ impl Cluster {
         self.tick_nodes();
     }
 
-    fn tick_nodes(&self) {
+    /// Lets one tick pass for the links and the nodes, but not for the HTTP clients.
+    pub(crate) fn tick_nodes(&self) {
         self.await_pacer();
         let (mut machines, mut latency) = (self.machines.borrow_mut(), self.latency.borrow_mut());
         self.switch.deliver(self.elapsed.get(), &mut |from, to| latency(from as u16, to as u16));
@@ -164,11 +190,15 @@ impl Cluster {
     }
 }
 
-/// Dates the genesis at the last full minute, and returns that. Epochs end at multiples of their length, so every run of a
-/// test then has its epochs end at the same points.
-fn date_genesis(network: &Network) -> Timestamp {
-    let mut genesis = genesis_file::parse(&std::fs::read_to_string(network.path("genesis.json")).unwrap()).unwrap();
+/// Epochs end at multiples of their length, so every run of a test then has its epochs end at the same points.
+fn date_at_full_minute(genesis: &mut Genesis) {
     genesis.created = Timestamp::new(genesis.created.get() / 60_000 * 60_000);
+}
+
+/// Changes every copy of the genesis, and returns its date.
+fn change_genesis(network: &Network, change: impl FnOnce(&mut Genesis)) -> Timestamp {
+    let mut genesis = genesis_file::parse(&std::fs::read_to_string(network.path("genesis.json")).unwrap()).unwrap();
+    change(&mut genesis);
     for directory in network.nodes.iter().map(|node| &node.directory).chain([&network.path("")]) {
         std::fs::write(directory.join("genesis.json"), genesis_file::to_text(&genesis)).unwrap();
     }

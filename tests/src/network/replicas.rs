@@ -36,8 +36,18 @@ impl Network {
     /// # Panics
     /// A command refuses.
     pub fn add_standby(&mut self, first: usize) {
+        let (code, mut standby) = (self.nodes[first].code.clone(), self.init_standby(first));
+        let (file, key) = (self.argument(&format!("{code}-2/standby.json")), self.argument(&format!("{code}.key")));
+        self.syndic_at_head(&["institution", "standby", "set", &code, "--file", &file, "--key", &key]).done();
+        standby.configure("begin = \"genesis\"");
+        standby.start();
+        self.nodes.push(standby);
+    }
+
+    /// Creates the keys and the configuration of a standby for a node.
+    pub(crate) fn init_standby(&self, first: usize) -> Node {
         let code = self.nodes[first].code.clone();
-        let mut standby = self.second_machine(&code);
+        let standby = self.second_machine(&code);
         let address = |port: u16| format!("127.0.0.1:{port}");
         let peers: Vec<_> = self.nodes.iter().map(|node| format!("{}={}", node.code, address(node.listen))).collect();
         let mut init = Command::new(programs().join("syndic-node"));
@@ -54,11 +64,7 @@ impl Network {
         init.args(["--listen", &address(standby.listen), "--api", &address(standby.api)]);
         init.arg("--join").arg(self.path("genesis.json")).arg("--dir").arg(&standby.directory);
         Said::of(init.arg("--node-key").arg(self.nodes[first].directory.join("node.key"))).done();
-        let (file, key) = (self.argument(&format!("{code}-2/standby.json")), self.argument(&format!("{code}.key")));
-        self.syndic_at_head(&["institution", "standby", "set", &code, "--file", &file, "--key", &key]).done();
-        standby.configure("begin = \"genesis\"");
-        standby.start();
-        self.nodes.push(standby);
+        standby
     }
 
     /// Creates a replica of the first node's institution. It is not started, and no upstream lists it yet.
@@ -66,10 +72,15 @@ impl Network {
     /// # Panics
     /// `syndic-node init` refuses.
     pub fn add_replica(&mut self, upstreams: &[String]) -> Replica {
+        self.add_replica_of(0, upstreams)
+    }
+
+    /// The same for the institution of any node.
+    pub(crate) fn add_replica_of(&mut self, node: usize, upstreams: &[String]) -> Replica {
         let (place, listen, api) = (self.nodes.len(), ports::lease(), ports::lease());
         let (code, directory) = (format!("replica-{place}"), self.path(&format!("replica-{place}")));
         let mut init = Command::new(programs().join("syndic-node"));
-        init.args(["init", "--replica", "--institution", &self.nodes[0].code, "--upstream", &upstreams.join(",")]);
+        init.args(["init", "--replica", "--institution", &self.nodes[node].code, "--upstream", &upstreams.join(",")]);
         init.args(["--listen", &format!("127.0.0.1:{listen}"), "--api", &format!("127.0.0.1:{api}")]);
         let said = Said::of(init.arg("--join").arg(self.path("genesis.json")).arg("--dir").arg(&directory)).done();
         let printed = said.out + &said.err;

@@ -4,6 +4,7 @@ mod bad_links;
 
 /// Real nodes in one process, in virtual time.
 mod cluster {
+    mod seeded;
     mod virtual_time;
 
     mod faults {

@@ -20,6 +20,7 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::WAIT_MILLISECONDS_MAX;
 use syndic_api_schema::transaction::{Posting, Refusal, TransactionState, TransactionStatus};
 use syndic_node_core::mempool::waiters::Waiter;
+use syndic_node_core::process::host;
 use syndic_storage::TransactionLocation;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::{self, Outcome, Receipt};
@@ -255,9 +256,7 @@ impl Api {
         read: impl FnOnce(&Self) -> Result<T, Failure> + Send + 'static,
     ) -> Result<T, Failure> {
         let api = Arc::clone(self);
-        tokio::task::spawn_blocking(move || read(&api))
-            .await
-            .map_err(|_| Failure::failed("the lookup failed unexpectedly"))?
+        host::blocking(move || read(&api)).await.map_err(|_| Failure::failed("the lookup failed unexpectedly"))?
     }
 
     /// Returns whether the wait ended because a block had the last of the transactions.

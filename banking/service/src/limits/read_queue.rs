@@ -4,6 +4,7 @@
 use crate::failure::Failure;
 use std::sync::Arc;
 use std::time::Duration;
+use syndic_node_core::process::host;
 use tokio::sync::{Mutex, Semaphore, oneshot};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
@@ -40,7 +41,7 @@ impl ReadQueue {
         task.spawn(async move {
             let permit = Arc::clone(&turns.readers).acquire_owned().await;
             turns.pause().await;
-            tokio::task::spawn_blocking(move || {
+            host::blocking(move || {
                 let _permit = permit;
                 job();
             });
@@ -66,7 +67,7 @@ pub(crate) async fn read_holding<T: Send + 'static>(
         let _permit = permit;
         work()
     });
-    tokio::task::spawn_blocking(job);
+    host::blocking(job);
     result.await.unwrap_or_else(|_| Err(unfinished()))
 }
 

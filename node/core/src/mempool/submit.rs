@@ -26,6 +26,7 @@ use crate::mempool::forwarding::Forwarding;
 use crate::mempool::pending::Pending;
 use crate::mempool::references::References;
 use crate::process::clock;
+use crate::process::host;
 use crate::process::status::{StatusBoard, add};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::Ordering;
@@ -333,7 +334,7 @@ impl Submitter {
             Some(place) if grouped::is_small(&decoded) => self.take_grouped(decoded, place).await,
             place => {
                 let this = self.clone();
-                let work = tokio::task::spawn_blocking(move || {
+                let work = host::blocking(move || {
                     let judged = this.take_all(decoded);
                     drop(place);
                     judged
@@ -404,7 +405,7 @@ impl Submitter {
             }
             after = self.view.store.head().height;
             let this = self.clone();
-            let work = tokio::task::spawn_blocking(move || {
+            let work = host::blocking(move || {
                 let mut taken = Vec::new();
                 let judge = |(place, transaction)| (place, this.take(transaction, &mut taken));
                 let judged = refused.into_iter().map(judge).collect::<Vec<_>>();

@@ -1,15 +1,21 @@
 //! The machine under a node: the real one, or a [`VirtualHost`] on which a test runs the node in virtual time. Internal
 //! to Syndic's crates.
 //!
-//! A running node starts its network and its threads here, and its threads wait here. It measures intervals with
-//! `tokio::time::Instant`. Virtual time stands still while any thread or blocking task of the node works, so none of
-//! them may block on something that takes time to happen, except through [`sleep`] and [`block_on`].
+//! A running node starts its network, its threads and its blocking work here, and its threads wait here. It measures
+//! intervals with `tokio::time::Instant`.
+//!
+//! Virtual time stands still while any of them works, so none may block on something that takes time to happen, except through
+//! [`sleep`] and [`block_on`]. On a replayable host only one runs at a time, in an order that the operating system does not
+//! influence, so none may block on another either.
 
 use super::clock::Adjustments;
+use std::any::Any;
 use std::cell::RefCell;
+use std::collections::VecDeque;
+use std::fmt::Debug;
 use std::fs::File;
 use std::sync::atomic::{AtomicI64, Ordering};
-use std::sync::{Arc, Condvar, Mutex, PoisonError, mpsc};
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, Weak, mpsc};
 use std::thread::JoinHandle;
 use std::time::Duration;
 use syndic_network::memory::Interface;
@@ -20,6 +26,27 @@ use tokio::time::Instant;
 thread_local! {
     static CURRENT: RefCell<Option<Arc<VirtualHost>>> = const { RefCell::new(None) };
     static WORKING: RefCell<Option<Working>> = const { RefCell::new(None) };
+}
+
+/// A step of the pipeline that has its own thread in production.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Step {
+    /// Stores batches.
+    Keep,
+    /// Verifies consensus messages.
+    Listen,
+    /// Runs the consensus core, and writes the vote journal.
+    Agree,
+    /// Executes blocks.
+    Execute,
+}
+
+/// Says whether a step loses its turn. It gets another within 10 ms.
+pub type Scheduler = Box<dyn FnMut(Step) -> bool + Send>;
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// The clock, network interface and log of one run of a node on a paused Tokio runtime.
@@ -33,14 +60,38 @@ pub struct VirtualHost {
     /// How long the host was suspended, in milliseconds.
     suspended: AtomicI64,
     working: (Mutex<usize>, Condvar),
+    /// The threads whose wait is over, in the order in which they will run.
+    woken: Mutex<VecDeque<mpsc::SyncSender<Working>>>,
+    scheduler: Mutex<Option<Scheduler>>,
+    api: Mutex<Option<Weak<dyn Any + Send + Sync>>>,
+    is_replayable: bool,
 }
 
 impl VirtualHost {
     /// A host whose wall clock reads `wall`, in milliseconds since 1970. Call it inside the node's runtime.
     pub fn new(interface: Interface, log: File, wall: i64) -> Self {
-        let (suspended, working) = Default::default();
+        let (suspended, working, woken, scheduler, api) = Default::default();
         let (adjustments, started) = (Adjustments::new(), Instant::now());
-        Self { adjustments, interface, log, started, booted_at: wall.into(), suspended, working }
+        Self {
+            adjustments,
+            interface,
+            log,
+            started,
+            booted_at: wall.into(),
+            suspended,
+            working,
+            woken,
+            scheduler,
+            api,
+            is_replayable: false,
+        }
+    }
+
+    /// The same host, on which [`blocking`] uses no other thread. A bank store in PostgreSQL cannot run there, because it blocks on
+    /// a runtime of its own.
+    #[must_use]
+    pub fn replayable(self, is_replayable: bool) -> Self {
+        Self { is_replayable, ..self }
     }
 
     /// The host of the calling thread; `None` in production.
@@ -68,10 +119,33 @@ impl VirtualHost {
         self.suspended.fetch_add(milliseconds, Ordering::Relaxed);
     }
 
-    /// Blocks until each thread of the node has ended, or waits in [`sleep`] or [`block_on`].
-    pub fn wait_for_threads(&self) {
+    /// Replaces the scheduler. Without one, no step loses its turn.
+    pub fn set_scheduler(&self, scheduler: Option<Scheduler>) {
+        *lock(&self.scheduler) = scheduler;
+    }
+
+    /// Whether a step loses its present turn.
+    pub fn postpones(&self, step: Step) -> bool {
+        lock(&self.scheduler).as_mut().is_some_and(|postpones| postpones(step))
+    }
+
+    /// What [`lend_api`] was given, while the node serves it.
+    pub fn api(&self) -> Option<Arc<dyn Any + Send + Sync>> {
+        lock(&self.api).as_ref()?.upgrade()
+    }
+
+    /// Runs the woken threads one after another, each until it ends or waits in [`sleep`] or [`block_on`].
+    pub fn run_threads(self: &Arc<Self>) {
+        let next = || lock(&self.woken).pop_front();
+        while let Some(thread) = next() {
+            drop(thread.send(Working::on(self.clone())));
+            self.wait_for_threads();
+        }
+    }
+
+    fn wait_for_threads(&self) {
         let (count, changed) = &self.working;
-        drop(changed.wait_while(count.lock().unwrap_or_else(PoisonError::into_inner), |count| *count > 0));
+        drop(changed.wait_while(lock(count), |count| *count > 0));
     }
 
     pub(super) fn since_boot(&self) -> i64 {
@@ -88,24 +162,24 @@ struct Working(Arc<VirtualHost>);
 
 impl Working {
     fn on(host: Arc<VirtualHost>) -> Self {
-        *host.working.0.lock().unwrap_or_else(PoisonError::into_inner) += 1;
+        *lock(&host.working.0) += 1;
         Self(host)
     }
 }
 
 impl Drop for Working {
     fn drop(&mut self) {
-        *self.0.working.0.lock().unwrap_or_else(PoisonError::into_inner) -= 1;
+        *lock(&self.0.working.0) -= 1;
         self.0.working.1.notify_all();
     }
 }
 
-/// Wakes a waiting thread when it is dropped. The thread counts as working from then on, however late it is scheduled.
+/// Queues a waiting thread for [`VirtualHost::run_threads`] when it is dropped.
 struct Wake(Arc<VirtualHost>, mpsc::SyncSender<Working>);
 
 impl Drop for Wake {
     fn drop(&mut self) {
-        let _ = self.1.send(Working::on(self.0.clone()));
+        lock(&self.0.woken).push_back(self.1.clone());
     }
 }
 
@@ -120,19 +194,49 @@ pub async fn start_network(config: NetworkConfig) -> Result<(NetworkHandle, Netw
     }
 }
 
-/// Starts a thread on the caller's host.
+/// Lets the clients of a virtual host call the API's router without a socket, for as long as the caller keeps it.
+pub fn lend_api(router: &Arc<impl Any + Send + Sync>) {
+    if let Some(host) = VirtualHost::current() {
+        *lock(&host.api) = Some(Arc::downgrade(router) as _);
+    }
+}
+
+/// Adds a write of the vote journal to the fingerprint of a run in virtual time.
+pub fn note_write(records: &dyn Debug) {
+    if let Some(host) = VirtualHost::current() {
+        host.interface.note(records);
+    }
+}
+
+/// Like Tokio's `spawn_blocking`. On a replayable host the work is a task of the node's one runtime thread.
+pub fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> tokio::task::JoinHandle<T> {
+    // Boxed, so that Tokio's task code is compiled once for each type of result, and not for each caller.
+    spawn_boxed(Box::new(work))
+}
+
+fn spawn_boxed<T: Send + 'static>(work: Box<dyn FnOnce() -> T + Send>) -> tokio::task::JoinHandle<T> {
+    match VirtualHost::current().filter(|host| host.is_replayable) {
+        None => tokio::task::spawn_blocking(work),
+        Some(_) => tokio::spawn(async move { work() }),
+    }
+}
+
+/// Starts a thread on the caller's host. On a virtual host, it returns once that thread has ended or waits.
 ///
 /// # Errors
 /// The operating system cannot create the thread.
 pub fn spawn(name: &str, work: Box<dyn FnOnce() + Send>) -> std::io::Result<JoinHandle<()>> {
-    let inherited = VirtualHost::current().map(|host| (Working::on(host), Handle::current()));
-    std::thread::Builder::new().name(name.to_owned()).spawn(move || {
+    let host = VirtualHost::current();
+    let inherited = host.clone().map(|host| (Working::on(host), Handle::current()));
+    let thread = std::thread::Builder::new().name(name.to_owned()).spawn(move || {
         let Some((working, runtime)) = inherited else { return work() };
         let _entered = runtime.enter();
         VirtualHost::enter(Some(working.0.clone()));
         WORKING.set(Some(working));
         work();
-    })
+    });
+    host.inspect(|host| host.wait_for_threads());
+    thread
 }
 
 /// Sleeps, on a thread from [`spawn`].

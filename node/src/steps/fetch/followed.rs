@@ -1,6 +1,7 @@
 //! Verifies what a replica's upstream sent, and passes it on like fetched blocks and batches.
 
 use super::{EXECUTE_AHEAD_MAX, Fetcher};
+use crate::steps::persist::Keep;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -46,9 +47,9 @@ impl Fetcher {
         }
         let ends_epoch = certificates.iter().any(|certificate| certificate.attestation.next_terms.is_some());
         let (this, number) = (self.clone(), epoch.terms.epoch());
-        let verify = move || this.verify_followed(&epoch, blocks, batches, certificates);
+        let verify = move |verified: &mut _| this.verify_followed(&epoch, blocks, batches, certificates, verified);
         // The task fails only at shutdown.
-        let Ok(inputs) = tokio::task::spawn_blocking(verify).await else { return Ok(()) };
+        let Some(inputs) = self.storing(verify).await else { return Ok(()) };
         for input in inputs? {
             // Another upstream may have been faster.
             if self.present_epoch() != number {
@@ -70,13 +71,14 @@ impl Fetcher {
         Ok(())
     }
 
-    /// Queues the batches for storage, and returns the rest as inputs of the core. Blocks.
+    /// Adds the batches to `verified`, and returns the rest as inputs of the core.
     fn verify_followed(
         &self,
         epoch: &EpochInForce,
         blocks: Option<(Vec<Block>, Finality)>,
         batches: Vec<Batch>,
         certificates: Vec<AttestationCertificate>,
+        verified: &mut Vec<Keep>,
     ) -> Result<Vec<Input>, &'static str> {
         let (mut inputs, known) = (Vec::new(), self.last_final());
         if let Some((blocks, finality)) =
@@ -89,7 +91,7 @@ impl Fetcher {
             let listed: BTreeSet<Digest> = blocks.iter().flat_map(|block| block.batches.iter().copied()).collect();
             for batch in batches {
                 let digest = batch.content.digest();
-                if !listed.contains(&digest) || !self.take_batch(digest, batch) {
+                if !listed.contains(&digest) || !self.take_batch(digest, batch, verified) {
                     return Err("it sent a batch that is invalid or not in its blocks");
                 }
             }
@@ -97,8 +99,8 @@ impl Fetcher {
         }
         for certificate in certificates {
             if !self.shared.known.contains(&certificate.attestation) {
-                let verified = certificate.verify(&epoch.set).map_err(|_| "its attestation certificate is invalid")?;
-                inputs.push(Input::Attested(verified));
+                let attested = certificate.verify(&epoch.set).map_err(|_| "its attestation certificate is invalid")?;
+                inputs.push(Input::Attested(attested));
             }
         }
         Ok(inputs)
@@ -121,7 +123,9 @@ mod tests {
         let fetcher = Fetcher::new(shared.clone(), keep, agreement, recoveries);
         let genuine = shared.store.attested(first).unwrap().unwrap();
         let check = |blocks, certificate| {
-            fetcher.verify_followed(&shared.epoch(), blocks, Vec::new(), vec![certificate]).map(|inputs| inputs.len())
+            fetcher
+                .verify_followed(&shared.epoch(), blocks, Vec::new(), vec![certificate], &mut Vec::new())
+                .map(|inputs| inputs.len())
         };
         assert_eq!(check(None, genuine.clone()), Ok(1));
         let next = Block { height: Height::new(2), ..shared.store.block(first).unwrap().unwrap() };

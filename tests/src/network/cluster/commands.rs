@@ -13,6 +13,9 @@ const PACE: Duration = Duration::from_millis(2);
 impl Cluster {
     /// Runs a command to its end.
     pub(crate) fn output(&self, command: &mut Command) -> Output {
+        if self.is_replayable {
+            return command.output().unwrap();
+        }
         let [out, err] = [(); 2].map(|()| tempfile::tempfile_in(&self.directory).unwrap());
         command.stdout(out.try_clone().unwrap()).stderr(err.try_clone().unwrap());
         self.publish_date();

@@ -1,7 +1,11 @@
 //! One machine of a cluster, which starts, signals, freezes and kills its node as an operating system does a process.
 
 use super::Cluster;
+use axum::Router;
+use axum::body::{Body, Bytes};
+use axum::http::{Request, Response};
 use futures::channel::mpsc::{Sender, channel};
+use futures::channel::oneshot;
 use futures::future::LocalBoxFuture;
 use futures::{FutureExt, StreamExt};
 use rustix::process::Signal;
@@ -15,9 +19,10 @@ use std::sync::{Arc, Once, OnceLock};
 use std::time::Duration;
 use syndic_node::config::Config;
 use syndic_node::run::{Ended, RunError, run_virtual};
-use syndic_node_core::process::host::VirtualHost;
+use syndic_node_core::process::host::{Scheduler, VirtualHost};
 use tokio::runtime::{Builder, Handle, Runtime};
 use tokio::time::Instant;
+use tower::ServiceExt;
 
 /// The step of virtual time, and the least latency between two nodes.
 pub(super) const TICK: Duration = Duration::from_millis(10);
@@ -105,7 +110,7 @@ impl Machine {
             (cluster.switch.interface(self.port.into()), cluster.now().get() as i64 + self.clock_ahead);
         let host = shared.get_or_init(|| {
             let _entered = runtime.handle().enter();
-            Arc::new(VirtualHost::new(interface, log, wall))
+            Arc::new(VirtualHost::new(interface, log, wall).replayable(cluster.is_replayable))
         });
         let ((stop, stops), (reload, reloads)) = (channel(1), channel(1));
         let config = Config::load(&directory.join("node.toml"), std::iter::empty(), &[]);
@@ -131,6 +136,25 @@ impl Machine {
         self.clock_ahead = milliseconds;
     }
 
+    /// Replaces the scheduler of the running node.
+    pub(crate) fn set_scheduler(&self, scheduler: Option<Scheduler>) {
+        if let Some(run) = &self.run {
+            run.host.set_scheduler(scheduler);
+        }
+    }
+
+    /// Gives a request to the node's API without a socket; `None` if it does not serve one now. The receiver is cancelled if the
+    /// node ends first.
+    pub(crate) fn call(&self, request: Request<Body>) -> Option<oneshot::Receiver<Response<Bytes>>> {
+        let run = self.run.as_ref()?;
+        let (router, (answer, answered)) = (Router::clone(run.host.api()?.downcast_ref().unwrap()), oneshot::channel());
+        run.runtime.handle().spawn(async move {
+            let (head, body) = router.oneshot(request).await.unwrap().into_parts();
+            let _ = answer.send(Response::from_parts(head, axum::body::to_bytes(body, usize::MAX).await.unwrap()));
+        });
+        Some(answered)
+    }
+
     pub(super) fn suspend_for(&self, duration: Duration) {
         self.run.iter().for_each(|run| run.host.suspend_for(duration.as_millis() as i64));
     }
@@ -142,7 +166,7 @@ impl Machine {
         VirtualHost::enter(Some(run.host.clone()));
         run.runtime.run_until(cluster.elapsed.get(), pin!(async { ended = Some(run.main.as_mut().await) }));
         VirtualHost::enter(None);
-        run.host.wait_for_threads();
+        run.host.run_threads();
         let Some(ended) = ended else { return };
         let (host, directory) = (run.host.clone(), run.directory.clone());
         self.end(ExitStatus::from_raw(i32::from(ended.is_err()) << 8));
@@ -157,7 +181,7 @@ impl Machine {
     fn end(&mut self, status: ExitStatus) {
         let Some(Run { host, runtime, main, .. }) = self.run.take() else { return };
         drop((main, runtime));
-        host.wait_for_threads();
+        host.run_threads();
         self.status = Some(status);
     }
 }

@@ -308,6 +308,12 @@ fn a_running_node_uses_only_clocks_and_threads_that_work_in_virtual_time() {
             let is_real = code.contains("Instant::now")
                 && !code.lines().any(|line| line.contains("tokio::time::") && line.contains("Instant"));
             assert!(!is_real, "{name} reads std's Instant: use tokio::time::Instant");
+            // `Fetcher::tell` waits for the consensus thread.
+            let may_block = usize::from(name == "node/src/steps/fetch.rs");
+            assert!(
+                code.matches("spawn_blocking(").count() <= may_block,
+                "{name} has spawn_blocking: use `host::blocking`"
+            );
             for word in
                 ["SystemTime::now", "thread::sleep", "thread::spawn", "thread::Builder", ".block_on(", "Network::start"]
             {

@@ -4,6 +4,7 @@
 //! up. A client that has the node to itself never waits.
 
 use super::{Decoded, Refused, Submitter, Verdict};
+use crate::process::host;
 use std::collections::VecDeque;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
@@ -96,7 +97,7 @@ impl Submitter {
         let ((answer, answered), permits) = (oneshot::channel(), Arc::clone(place.semaphore()));
         if self.groups.join(Request { decoded, place, answer }) {
             let this = self.clone();
-            tokio::task::spawn_blocking(move || {
+            host::blocking(move || {
                 while let Some(group) = this.groups.next(&permits) {
                     let is_busy = group.len() > 1;
                     // A panic must not leave the queue without its thread.
