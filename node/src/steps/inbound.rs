@@ -307,7 +307,7 @@ async fn judge(
 
 /// Whether some peer may not get a batch from its author. One that misses it all the same fetches it when it is announced.
 fn needs_forwarding(shared: &NodeContext, from: &PublicKey, author: InstitutionCode) -> bool {
-    shared.institution_of(from) != Some(author) || !shared.board.topology().reaches_everybody(author)
+    shared.institution_of(from) != Some(author) || shared.board.topology().forwards_batches_of(author)
 }
 
 /// Decodes a batch and runs the cheap checks. If it needs verifying, marks it as in flight and returns it.

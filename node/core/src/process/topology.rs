@@ -1,7 +1,7 @@
 //! What follows from the links between nodes: how far the nearest quorum is, whose votes this node relays, and whose batches
-//! need no forwarding. Internal to Syndic's crates.
+//! it forwards. Internal to Syndic's crates.
 //!
-//! Peers report their own links. A false report changes what is sent to that peer or forwarded for it, and matters otherwise only to a
+//! Peers report their own links. A false report changes what two validators at a time relay or forward for that peer, and matters otherwise only to a
 //! node that has no direct quorum.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -52,8 +52,8 @@ pub struct Topology {
     relayed: BTreeMap<InstitutionCode, Vec<RelayTarget>>,
     /// For each validator to which this node has no link, the validators that have one to both.
     detours: BTreeMap<InstitutionCode, Vec<PublicKey>>,
-    /// The peers that are known to have a link to every other peer.
-    fully_linked: BTreeSet<InstitutionCode>,
+    /// The peers whose batches reach the other peers without this node.
+    not_forwarded: BTreeSet<InstitutionCode>,
     not_voting: Vec<InstitutionCode>,
 }
 
@@ -93,7 +93,7 @@ impl Topology {
                 detours.entry(*unlinked).or_default().push(key);
             }
         }
-        let fully_linked = peers.keys().filter(|one| peers.keys().all(|other| are_linked(set, peers, **one, *other)));
+        let not_forwarded = peers.keys().filter(|author| !forwards(own, set, peers, **author, turn)).copied().collect();
         let observed = distance(own, set, peers);
         let (reaches_quorum, observed) = (observed.is_some(), observed.unwrap_or_default());
         let relayed_since = (observed == Distance::RELAYED).then(|| relayed_since.unwrap_or(now).min(now));
@@ -101,15 +101,7 @@ impl Topology {
         let distance = if is_brief { Distance::default() } else { observed };
         let not_voting =
             peers.iter().filter(|(_, peer)| peer.is_voting == Some(false)).map(|(code, _)| *code).collect();
-        Self {
-            distance,
-            reaches_quorum,
-            relayed_since,
-            relayed,
-            detours,
-            fully_linked: fully_linked.copied().collect(),
-            not_voting,
-        }
+        Self { distance, reaches_quorum, relayed_since, relayed, detours, not_forwarded, not_voting }
     }
 
     /// Whether its peers, and the validators that they hear, are a quorum.
@@ -142,9 +134,9 @@ impl Topology {
         self.detours.get(&validator).map_or(&[], Vec::as_slice)
     }
 
-    /// Whether a peer itself sends its batches to all other peers of this node.
-    pub fn reaches_everybody(&self, author: InstitutionCode) -> bool {
-        self.fully_linked.contains(&author)
+    /// Whether this node forwards the batches that it gets from their author.
+    pub fn forwards_batches_of(&self, author: InstitutionCode) -> bool {
+        !self.not_forwarded.contains(&author)
     }
 }
 
@@ -154,12 +146,18 @@ fn has_turn(own: InstitutionCode, candidates: &[InstitutionCode], turn: usize) -
     candidates.iter().cycle().skip(first).take(RELAYS_PER_LINK).any(|code| *code == own)
 }
 
-/// Nodes report only their links to validators, so nothing is known of a link between two members without a seat.
-fn are_linked(set: &ValidatorSet, peers: &Peers, author: InstitutionCode, receiver: InstitutionCode) -> bool {
-    let reports =
-        |one, other| peers.get(&one).and_then(|peer| peer.links.as_ref()).is_some_and(|it| it.contains(&other));
-    author == receiver
-        || if set.index_of(author).is_some() { reports(receiver, author) } else { reports(author, receiver) }
+/// Whether it is this node's turn to bridge a missing link between an author and another peer. A peer that no validator bridges
+/// fetches what it lacks. An author without a link to any validator depends on all its peers.
+fn forwards(own: InstitutionCode, set: &ValidatorSet, peers: &Peers, author: InstitutionCode, turn: usize) -> bool {
+    let of_author = peers.get(&author).and_then(|peer| peer.links.as_ref());
+    let Some(of_author) = of_author.filter(|links| !links.is_empty()) else { return true };
+    let mut receivers = peers.iter().filter_map(|(code, peer)| Some((*code, peer.links.as_ref()?)));
+    receivers.any(|(receiver, links)| {
+        // Nodes report only their links to validators, so nothing is known of a link between two members without a seat.
+        let is_linked =
+            if set.index_of(author).is_some() { links.contains(&author) } else { of_author.contains(&receiver) };
+        receiver != author && !is_linked && has_turn(own, &Vec::from_iter(of_author.intersection(links).copied()), turn)
+    })
 }
 
 fn distance(own: InstitutionCode, set: &ValidatorSet, peers: &Peers) -> Option<Distance> {
@@ -202,7 +200,7 @@ mod tests {
     #[tokio::test]
     async fn only_what_a_missing_link_would_carry_is_relayed_or_forwarded() {
         let set = TestNode::new().await.shared.epoch().set.clone();
-        let forwards = |found: &Topology| [1, 2, 3].map(|place| !found.reaches_everybody(code(&set, place)));
+        let forwards = |found: &Topology| [1, 2, 3].map(|place| found.forwards_batches_of(code(&set, place)));
         let whole = topology(&set, &[(0, 1), (0, 2), (0, 3), (1, 2), (1, 3), (2, 3)]);
         assert_eq!((whole.distance(), whole.is_relaying()), (Distance::direct(200), false));
         assert_eq!(forwards(&whole), [false; 3]);
@@ -212,6 +210,29 @@ mod tests {
         assert_eq!(broken.relay_targets(code(&set, 2)), [target(1)]);
         assert_eq!(broken.relay_targets(code(&set, 3)), []);
         assert_eq!(forwards(&broken), [true, true, false]);
+    }
+
+    #[tokio::test]
+    async fn a_peer_without_links_makes_at_most_two_nodes_forward() {
+        let set = TestNode::new().await.shared.epoch().set.clone();
+        let (author, member) = (code(&set, 0), "ZZ".parse().unwrap());
+        // How many of the three other validators forward the author's batches, given the links of a member without a seat.
+        let forwarders = |reported: Option<&[usize]>, turn| {
+            let peer =
+                |links: Option<BTreeSet<_>>| Peer { key: key(1).public(), round_trip: 0, is_voting: None, links };
+            let others = |own| (0..4).filter(move |place| *place != own);
+            let view = |own| {
+                let validator =
+                    |place| (code(&set, place), peer(Some(others(place).map(|it| code(&set, it)).collect())));
+                let links = reported.map(|places| places.iter().map(|it| code(&set, *it)).collect());
+                others(own).map(validator).chain([(member, peer(links))]).collect::<Peers>()
+            };
+            others(0).filter(|own| forwards(code(&set, *own), &set, &view(*own), author, turn)).count()
+        };
+        for turn in 0..3 {
+            let reports: [Option<&[usize]>; 5] = [None, Some(&[]), Some(&[1]), Some(&[1, 2, 3]), Some(&[0, 1, 2, 3])];
+            assert_eq!(reports.map(|reported| forwarders(reported, turn)), [0, 0, 1, 2, 0]);
+        }
     }
 
     #[tokio::test]
