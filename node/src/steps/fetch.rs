@@ -276,21 +276,21 @@ impl Fetcher {
                     // One blocking task for the whole response: on a busy machine, a thread switch costs more than
                     // verifying a small batch.
                     let (this, asked) = (self.clone(), chunk.to_vec());
-                    self.storing(move |verified| this.take_batches(cause, &key, answer, &asked, verified)).await;
+                    self.storing(move |unqueued| this.take_batches(cause, &key, answer, &asked, unqueued)).await;
                 }
             }
         }
     }
 
-    /// Runs `verify`, which blocks, and then queues the batches that it has collected for storage. Returns `None` after a panic,
-    /// or at shutdown.
+    /// Runs `verify`, which blocks, and then queues the batches for which it found no room in the writer's queue. Returns `None`
+    /// after a panic, or at shutdown.
     async fn storing<T: Send + 'static>(&self, verify: impl FnOnce(&mut Vec<Keep>) -> T + Send + 'static) -> Option<T> {
-        let (mut verified, keep) = (Vec::new(), self.keep.clone());
-        let verifying = host::blocking(move || (catch_unwind(AssertUnwindSafe(|| verify(&mut verified))), verified));
+        let (mut unqueued, keep) = (Vec::new(), self.keep.clone());
+        let verifying = host::blocking(move || (catch_unwind(AssertUnwindSafe(|| verify(&mut unqueued))), unqueued));
         // A task of its own: the batches count as arriving, so nobody would fetch them again if the caller were cancelled.
         let queue = tokio::spawn(async move {
-            let (result, verified) = verifying.await.ok()?;
-            for batch in verified {
+            let (result, unqueued) = verifying.await.ok()?;
+            for batch in unqueued {
                 // The send fails in read-only mode, which is not the peer's fault.
                 let _ = keep.send(batch).await;
             }
@@ -299,14 +299,14 @@ impl Fetcher {
         queue.await.ok()?
     }
 
-    /// Verifies a peer's response to a request for batches among `asked`, and adds them to `verified`.
+    /// Verifies a peer's response to a request for batches among `asked`, and queues them for storage or adds them to `unqueued`.
     fn take_batches(
         &self,
         cause: Cause,
         key: &PublicKey,
         answer: Response,
         asked: &[Digest],
-        verified: &mut Vec<Keep>,
+        unqueued: &mut Vec<Keep>,
     ) {
         let Response::Batches(batches) = answer else { return self.shun(*key) };
         // A peer that announced the batches must have them; any other peer need not.
@@ -325,14 +325,14 @@ impl Fetcher {
             if is_checked && !is_welcome() {
                 continue;
             }
-            if !asked.contains(&digest) || !self.take_batch(digest, batch, verified) {
+            if !asked.contains(&digest) || !self.take_batch(digest, batch, unqueued) {
                 return self.shun(*key);
             }
         }
         self.asked.helped(key);
     }
 
-    fn take_batch(&self, digest: Digest, batch: Batch, verified: &mut Vec<Keep>) -> bool {
+    fn take_batch(&self, digest: Digest, batch: Batch, unqueued: &mut Vec<Keep>) -> bool {
         if self.is_held(&digest) || !self.shared.arriving.begin(&digest) {
             // Gossip or another peer delivered it meanwhile.
             return true;
@@ -344,7 +344,10 @@ impl Fetcher {
         add(&self.shared.board.tallies.batches_fetched, 1);
         // Charge the quota now, because the `BatchWriter`'s queue can hold many times the quota.
         self.shared.outstanding.keep(&batch);
-        verified.push(Keep { batch, origin: Origin::Peer });
+        // Storing and executing it overlap with verifying the rest of the response.
+        if let Err(mpsc::error::TrySendError::Full(keep)) = self.keep.try_send(Keep { batch, origin: Origin::Peer }) {
+            unqueued.push(keep);
+        }
         true
     }
 

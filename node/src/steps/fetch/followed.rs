@@ -47,7 +47,7 @@ impl Fetcher {
         }
         let ends_epoch = certificates.iter().any(|certificate| certificate.attestation.next_terms.is_some());
         let (this, number) = (self.clone(), epoch.terms.epoch());
-        let verify = move |verified: &mut _| this.verify_followed(&epoch, blocks, batches, certificates, verified);
+        let verify = move |unqueued: &mut _| this.verify_followed(&epoch, blocks, batches, certificates, unqueued);
         // The task fails only at shutdown.
         let Some(inputs) = self.storing(verify).await else { return Ok(()) };
         for input in inputs? {
@@ -71,14 +71,14 @@ impl Fetcher {
         Ok(())
     }
 
-    /// Adds the batches to `verified`, and returns the rest as inputs of the core.
+    /// Queues the batches for storage or adds them to `unqueued`, and returns the rest as inputs of the core.
     fn verify_followed(
         &self,
         epoch: &EpochInForce,
         blocks: Option<(Vec<Block>, Finality)>,
         batches: Vec<Batch>,
         certificates: Vec<AttestationCertificate>,
-        verified: &mut Vec<Keep>,
+        unqueued: &mut Vec<Keep>,
     ) -> Result<Vec<Input>, &'static str> {
         let (mut inputs, known) = (Vec::new(), self.last_final());
         if let Some((blocks, finality)) =
@@ -91,7 +91,7 @@ impl Fetcher {
             let listed: BTreeSet<Digest> = blocks.iter().flat_map(|block| block.batches.iter().copied()).collect();
             for batch in batches {
                 let digest = batch.content.digest();
-                if !listed.contains(&digest) || !self.take_batch(digest, batch, verified) {
+                if !listed.contains(&digest) || !self.take_batch(digest, batch, unqueued) {
                     return Err("it sent a batch that is invalid or not in its blocks");
                 }
             }
