@@ -179,6 +179,7 @@ mod repo {
     mod file_reader;
     mod layers;
     mod links;
+    mod manual;
     mod reference;
     mod tidy;
 }

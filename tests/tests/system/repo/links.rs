@@ -4,7 +4,7 @@
 use super::tidy::{root, sources};
 use std::path::{Path, PathBuf};
 
-fn pages(folder: &Path) -> Vec<PathBuf> {
+pub(super) fn pages(folder: &Path) -> Vec<PathBuf> {
     let entries = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     let pages = entries.flat_map(|path| if path.is_dir() { pages(&path) } else { vec![path] });
     pages.filter(|path| path.extension().is_some_and(|extension| extension == "md")).collect()
