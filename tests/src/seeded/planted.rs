@@ -29,6 +29,11 @@ pub const FAULTS: &[Mutation] = &[
         )],
     ),
     fault(
+        "a-third-bounds-the-height",
+        "a node is current only if a quorum reports nothing newer",
+        &[("node/core/src/context/freshness.rs", "reported.max(known)", "known")],
+    ),
+    fault(
         "no-rebatching",
         "the transactions of an expired batch get a new one",
         &[(
@@ -60,12 +65,12 @@ pub const FAULTS: &[Mutation] = &[
     fault(
         "replica-trusts-a-stale-upstream",
         "a replica is only as current as its upstream",
-        &[("node/core/src/context/freshness.rs", "machines.are_upstreams_stale.then_some(Stale::Upstream)", "None")],
+        &[("node/core/src/context/freshness.rs", "Err(Stale::Upstream)", "Ok(known)")],
     ),
     fault(
         "behind-but-current",
         "a node that has not executed final blocks is stale",
-        &[("node/core/src/context/freshness.rs", "standing.blocks_behind > 0 && !keeps_up", "false")],
+        &[("node/core/src/context/freshness.rs", "keeps_up || newest <= standing.head.height", "true")],
     ),
     fault(
         "eager-standby",
@@ -76,6 +81,11 @@ pub const FAULTS: &[Mutation] = &[
         "never-catches-up",
         "a node that has stalled behind its peers fetches their blocks",
         &[("node/src/steps/fetch.rs", "now_final == final_before && self.is_behind()", "false")],
+    ),
+    fault(
+        "never-fetches-blocks",
+        "a node that was away fetches the blocks that it missed",
+        &[("node/src/steps/fetch.rs", "this.final_blocks().await;", "")],
     ),
     fault(
         "batches-out-of-order",

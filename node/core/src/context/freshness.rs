@@ -24,7 +24,7 @@ pub enum Stale {
     NoUpstream,
     /// Any other node without a connected peer.
     NoPeers,
-    /// Too few validators have reported their heights, as after a start.
+    /// Too few validators have reported their heights, as after a start, or too few to rule out the greater height that one reports.
     Uninformed,
     /// So many final blocks are not executed.
     Behind(u64),
@@ -58,34 +58,43 @@ impl Stale {
         let keeps_up = shared.board.progress().map_or(standing.is_synced(), |progress| {
             !health.is_far_behind && progress.confirmed.is_some_and(|at| at.elapsed() < LAG_MAX)
         });
-        let behind = (standing.blocks_behind > 0 && !keeps_up).then_some(Self::Behind(standing.blocks_behind));
-        lost_contact(shared, &standing, &health).or(behind)
+        match newest_height(shared, &standing, &health) {
+            Err(stale) => Some(stale),
+            Ok(newest) if keeps_up || newest <= standing.head.height => None,
+            Ok(_) if standing.blocks_behind > 0 => Some(Self::Behind(standing.blocks_behind)),
+            Ok(_) => Some(Self::Uninformed),
+        }
     }
 }
 
-/// Why the node cannot tell where the chain stands.
-fn lost_contact(shared: &NodeContext, standing: &Standing, health: &Health) -> Option<Stale> {
+/// The height that the chain may have reached, or why the node cannot tell.
+fn newest_height(shared: &NodeContext, standing: &Standing, health: &Health) -> Result<Height, Stale> {
+    let known = standing.head.height.saturating_add(standing.blocks_behind);
     let (machines, now) = (shared.board.machines(), clock::now());
     let is_replica = !machines.upstreams.is_empty();
     if is_replica && machines.upstreams.iter().all(|link| !link.is_connected) {
-        return Some(Stale::NoUpstream);
+        return Err(Stale::NoUpstream);
     }
     if shared.board.fault().is_some() {
-        return Some(Stale::Fault);
+        return Err(Stale::Fault);
     }
     if health.problem.is_some() {
         let is_isolated = shared.board.findings().iter().any(|(key, _)| key == super::health::NO_PEERS);
-        return Some(if is_isolated { Stale::NoPeers } else { Stale::Halted });
+        return Err(if is_isolated { Stale::NoPeers } else { Stale::Halted });
     }
     if is_replica {
-        return machines.are_upstreams_stale.then_some(Stale::Upstream);
+        return if machines.are_upstreams_stale { Err(Stale::Upstream) } else { Ok(known) };
     }
+    let Some(progress) = shared.board.progress() else { return Ok(known) };
     let (made, idle) = (standing.head.timestamp, shared.epoch().terms.parameters.idle_interval);
     // Without timely links to a quorum, a late block cannot be told from the newest one of an idle chain.
     let idle = if shared.board.topology().reaches_quorum() { idle } else { 0 };
-    let has_new_block = made >= shared.board.progress()?.start_time
-        && Duration::from_millis(now.since(made).saturating_sub(idle)) < LAG_MAX;
-    (!has_new_block && !sync_status::has_reports(shared, now)).then_some(Stale::Uninformed)
+    let has_new_block =
+        made >= progress.start_time && Duration::from_millis(now.since(made).saturating_sub(idle)) < LAG_MAX;
+    if has_new_block {
+        return Ok(known);
+    }
+    sync_status::reported_height_max(shared, now).map(|reported| reported.max(known)).ok_or(Stale::Uninformed)
 }
 
 /// How old the node's state may be.
@@ -121,11 +130,12 @@ impl Tracker {
     }
 
     pub(super) fn look(&mut self, shared: &NodeContext) {
-        let in_contact = lost_contact(shared, &Standing::of(shared, clock::now()), &Health::of(shared)).is_none();
+        let standing = Standing::of(shared, clock::now());
+        let newest = newest_height(shared, &standing, &Health::of(shared));
         // Read again: the report that made contact may have arrived just now.
         let Standing { head, blocks_behind, .. } = Standing::of(shared, clock::now());
-        if in_contact {
-            self.awaited.push_back((head.height.saturating_add(blocks_behind), Instant::now()));
+        if let Ok(newest) = newest {
+            self.awaited.push_back((newest.max(head.height.saturating_add(blocks_behind)), Instant::now()));
         }
         let reached = self.awaited.iter().rfind(|(height, _)| *height <= head.height).map(|(_, at)| *at);
         self.progress.confirmed = self.progress.confirmed.max(reached);
@@ -139,7 +149,27 @@ mod tests {
     use super::*;
     use crate::process::machines::MachineLink;
     use crate::testing::TestNode;
+    use syndic_types::message::NodeStatus;
+    use syndic_types::numbers::{Epoch, View};
     use syndic_types::signature::SecretKey;
+
+    #[tokio::test]
+    async fn a_peer_that_lags_too_does_not_hide_one_that_is_ahead() {
+        let node = TestNode::new().await;
+        let shared = &node.shared;
+        let mut tracker = Tracker::start(shared);
+        let mut hear = |code: &str, height: u64| {
+            let key = shared.members.node_key_of(&code.parse().unwrap()).unwrap();
+            let status =
+                NodeStatus { epoch: Epoch::ZERO, view: View::ZERO, height: Height::new(height), clock: clock::now() };
+            shared.board.post_status(key, status, Duration::ZERO, Duration::ZERO);
+            tracker.look(shared);
+            Stale::of(shared)
+        };
+        assert_eq!([hear("BB", 0), hear("CC", 110)], [Some(Stale::Uninformed); 2]);
+        // One validator alone cannot make the others stale.
+        assert_eq!(hear("DD", 0), None);
+    }
 
     #[tokio::test]
     async fn a_node_is_current_once_it_has_caught_up_and_for_as_long_as_it_keeps_up() {

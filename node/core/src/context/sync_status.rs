@@ -51,11 +51,18 @@ fn reported_height(shared: &NodeContext, now: Timestamp) -> Height {
     reached_by_a_third(said, epoch.set.total())
 }
 
-/// Whether enough validators have reported their heights for [`Standing`] to tell that this node is behind.
-pub(super) fn has_reports(shared: &NodeContext, now: Timestamp) -> bool {
+/// The lowest height that a quorum of validators, by their recent reports, has not passed; `None` if no quorum has reported.
+///
+/// More than a third of the weight in that quorum would have voted for a later final block. The height that a third has reached
+/// is no such bound: with a validator unheard, one that lags and one that lost its chain would hide the third one's report.
+pub(super) fn reported_height_max(shared: &NodeContext, now: Timestamp) -> Option<Height> {
     let (reports, epoch) = (shared.board.peers(), shared.epoch());
     let fresh = reports.iter().filter(|(_, report)| now.since(report.heard) <= SILENCE_MAX);
-    let heard = fresh.filter_map(|(key, _)| shared.institution_of(key)).chain([shared.institution]);
-    let heard: BTreeSet<_> = heard.collect();
-    epoch.set.is_quorum(heard.into_iter().filter_map(|code| epoch.set.index_of(code)))
+    let said = fresh.filter_map(|(key, report)| Some((report.status.height, shared.institution_of(key)?)));
+    let said: BTreeSet<_> = said.chain([(Height::ZERO, shared.institution)]).collect();
+    let mut heard = BTreeSet::new();
+    said.into_iter().find_map(|(height, code)| {
+        heard.extend(epoch.set.index_of(code));
+        epoch.set.is_quorum(heard.iter().copied()).then_some(height)
+    })
 }
