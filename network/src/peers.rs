@@ -168,11 +168,11 @@ impl PeerRecord {
     }
 
     /// Dates a status as it is read, before it waits in a queue. It was sent after the last answered probe, unless it has waited in
-    /// the peer's own outbox.
+    /// the peer's own outbox. The start of the connection is no such bound: the end of the handshake may have been delayed too.
     pub(crate) fn note_read(&self, message: &Message) {
         let Message::Status(status) = message else { return };
         let mut link = self.link();
-        if let Some(earliest) = link.connected.max(link.echoed) {
+        if let Some(earliest) = link.echoed {
             link.statuses.push_front((status.clock, earliest));
             link.statuses.truncate(STATUSES_KEPT);
         }
