@@ -70,6 +70,8 @@ impl Standstill {
             shared.board.post_lack(None);
             return false;
         }
+        // A node without a block has no history that would be worth the wait.
+        let waited = if self.height == Height::ZERO { PATIENCE } else { waited };
         let (goes_on, advice) = advice(config, waited, has_tried);
         let next = self.height.saturating_add(1);
         let lack = format!("no connected peer provides block {next}, which this node needs next: {advice}");
