@@ -72,7 +72,12 @@ pub(super) fn check(history: &History, blocks: &[Block]) -> Result<(), Failure> 
             checker.check_reply(call, reply)?;
         }
     }
-    history.calms.iter().try_for_each(|calm| check_calm(&checker, calm))
+    history.calms.iter().try_for_each(|calm| check_calm(&checker, calm))?;
+    let last_calm = history.calms.last().unwrap().times.start;
+    match history.unanswered.first().filter(|(sent, _)| *sent < last_calm) {
+        Some((sent, request)) => Check::Stuck.failed(format!("{request}, sent at {sent} ms, was never answered")),
+        None => Ok(()),
+    }
 }
 
 impl<'a> Checker<'a> {

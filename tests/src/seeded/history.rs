@@ -1,6 +1,7 @@
 //! What the clients asked and were told. With the blocks, it is all that the checker reads. Times are the run's milliseconds.
 
 use serde_json::Value;
+use std::collections::BTreeSet;
 use std::ops::Range;
 use syndic_types::numbers::Timestamp;
 
@@ -75,6 +76,8 @@ pub(super) struct History {
     pub(super) payments: Vec<Payment>,
     /// In the order of their answers.
     pub(super) calls: Vec<Call>,
+    /// The requests that still wait: when each was sent, and what it asks whom.
+    pub(super) unanswered: BTreeSet<(u64, String)>,
     pub(super) losses: Vec<Loss>,
     pub(super) calms: Vec<Calm>,
 }

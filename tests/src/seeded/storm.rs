@@ -19,7 +19,7 @@ pub(super) async fn rage(world: &Rc<World>) -> Result<(), Failure> {
     world.spawn(clients::pay_until(world.clone(), move || seen.get()));
     let sequence = async || {
         while world.now() < end {
-            world.sleep(world.draw(0, 5_000)).await;
+            world.sleep(pause(world)).await;
             strike(world).await?;
         }
         Ok(())
@@ -31,6 +31,12 @@ pub(super) async fn rage(world: &Rc<World>) -> Result<(), Failure> {
         ended
     };
     try_join(faults, changes::make(world)).await.map(drop)
+}
+
+/// The time until the next fault, in milliseconds. It ends early at the end of an epoch, when nodes have most to hand over.
+fn pause(world: &World) -> u64 {
+    let (drawn, now) = (world.draw(0, 5_000), world.cluster.now());
+    drawn.min(world.parameters.epoch_end(now).since(now) + drawn % (6 * (world.usual_delay() + 20)))
 }
 
 /// A short, a middling or a long time, in milliseconds. Connections time out after 10 s.

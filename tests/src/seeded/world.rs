@@ -323,6 +323,10 @@ impl World {
         self.links.borrow_mut().distance = distance;
     }
 
+    pub(super) fn usual_delay(&self) -> u64 {
+        self.links.borrow().distance.usual
+    }
+
     /// Applies a fault to the links for so many milliseconds.
     pub(super) async fn disturb(&self, duration: u64, fault: impl Fn(usize, usize) -> Option<u64> + 'static) {
         let id = self.random.borrow_mut().next();
@@ -347,7 +351,11 @@ impl World {
         let request = Request::builder().method(method).uri(path).header("host", "localhost");
         let request = request.header("content-type", "application/octet-stream").body(Body::from(body)).unwrap();
         let answer = self.host(place).call(request)?;
-        let response = answer.await.ok()?;
+        let open = (self.now(), format!("{path} at {}", self.name(place)));
+        self.history.borrow_mut().unanswered.insert(open.clone());
+        let response = answer.await;
+        self.history.borrow_mut().unanswered.remove(&open);
+        let response = response.ok()?;
         let (status, is_stale) = (response.status().as_u16(), response.headers().contains_key("syndic-stale"));
         Some(Reply { status, is_stale, body: serde_json::from_slice(response.body()).unwrap() })
     }
