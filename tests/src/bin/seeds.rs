@@ -73,7 +73,8 @@ fn run(first: u64, count: u64) -> bool {
 fn find_faults(seeds: u64, names: &[String]) -> bool {
     let runner = Runner::compile();
     let is_found = |name: &&str| {
-        let found = (1..=seeds).find_map(|seed| {
+        let last = planted::FOUND_BY.iter().filter(|(fault, _)| fault == name).map(|(_, seed)| *seed);
+        let found = last.chain(1..=seeds).find_map(|seed| {
             let failure = runner.run(seed, Some(name), None).failure?;
             runner.run(seed, None, None).failure.is_none().then_some((seed, failure))
         });

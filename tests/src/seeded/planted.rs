@@ -34,6 +34,21 @@ pub const FAULTS: &[Mutation] = &[
         &[("node/core/src/context/freshness.rs", "reported.max(known)", "known")],
     ),
     fault(
+        "connection-dates-a-report",
+        "the first reports on a new connection can be late too",
+        &[(
+            "network/src/peers.rs",
+            "link.statuses.push_front((status.clock, earliest));",
+            "let earliest = link.connected.map_or(earliest, |at| at.max(earliest)); \
+             link.statuses.push_front((status.clock, earliest));",
+        )],
+    ),
+    fault(
+        "empty-node-waits-for-an-archive",
+        "a node without blocks takes a snapshot at once",
+        &[("node/src/sync/resync/stalled.rs", "self.height == Height::ZERO", "false")],
+    ),
+    fault(
         "no-rebatching",
         "the transactions of an expired batch get a new one",
         &[(
@@ -106,6 +121,26 @@ pub const FAULTS: &[Mutation] = &[
         "a node that rejoins from a snapshot replaces its chain",
         &[("node/src/sync/state_sync.rs", "ChainStore::set_aside(&data)?;", "")],
     ),
+];
+
+/// The seed that found each fault last. It is tried first.
+pub const FOUND_BY: &[(&str, u64)] = &[
+    ("no-timer-for-a-dated-batch", 10),
+    ("arrival-taken-for-age", 2),
+    ("a-third-bounds-the-height", 1007),
+    ("connection-dates-a-report", 1173),
+    ("empty-node-waits-for-an-archive", 1059),
+    ("no-rebatching", 2),
+    ("restart-forgets-batches", 5),
+    ("restart-forgets-votes", 1),
+    ("replica-never-resends", 11),
+    ("replica-trusts-a-stale-upstream", 8),
+    ("behind-but-current", 6),
+    ("eager-standby", 4),
+    ("never-fetches-blocks", 1),
+    ("batches-out-of-order", 1),
+    ("clients-not-woken", 1),
+    ("snapshot-beside-the-old-chain", 5),
 ];
 
 /// Writes the checkout's files that have faults to the same paths below `copy`.

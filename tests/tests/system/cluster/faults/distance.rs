@@ -1,4 +1,4 @@
-//! Long and late links, a broken link, wrong clocks, and batches that outlive their epochs. Time is virtual, so the figures count message delays.
+//! Long and late links, a broken link, and wrong clocks. Time is virtual, so the figures count message delays.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "tests stop where an expectation breaks")]
 
 use std::time::Duration;
@@ -44,10 +44,6 @@ fn pay_and_prove(payments: &mut Payments, node: &Node) -> (Duration, Duration) {
     let (status, body) = node.get(&format!("/v1/proofs/receipt?transaction={id}")).unwrap();
     assert_eq!(status, 200, "{body}");
     (answered - begun, time::instant() - answered)
-}
-
-fn is_applied(node: &Node, id: &str) -> bool {
-    node.get(&format!("/v1/transactions/{id}")).is_ok_and(|(_, body)| body.contains("\"applied\""))
 }
 
 fn metric(node: &Node, name: &str) -> u64 {
@@ -297,23 +293,4 @@ fn a_link_to_a_standby_does_not_hide_the_broken_link_to_its_validator() {
         let (answer, _) = pay_and_prove(&mut payments, &network.nodes[node]);
         assert!(answer < Duration::from_secs(3), "{answer:?}");
     }
-}
-
-#[test]
-fn an_accepted_payment_is_executed_although_its_batch_has_outlived_two_epochs() {
-    let (mut network, links, mut payments) = start("epoch_length = 4000\nidle_interval = 1000");
-    for restarts in [false, true] {
-        links.set_of(0, |link| link.is_cut = true);
-        let (id, sealed_in) = (submit(&mut payments, &network.nodes[0], 0), epoch(&network.nodes[0]));
-        network.wait("two epochs pass", || (epoch(&network.nodes[1]) >= sealed_in + 3).then_some(()));
-        if restarts {
-            network.nodes[0].kill();
-            network.nodes[0].start();
-        }
-        links.mend();
-        network.wait("the payment is applied", || is_applied(&network.nodes[1], &id).then_some(()));
-        network.wait_ready();
-    }
-    assert!(network.nodes[0].log().contains("queued transactions again"));
-    payments.check(&network, &network.nodes);
 }
