@@ -125,22 +125,21 @@ pub const FAULTS: &[Mutation] = &[
 
 /// The seed that found each fault last. It is tried first.
 pub const FOUND_BY: &[(&str, u64)] = &[
-    ("no-timer-for-a-dated-batch", 10),
-    ("arrival-taken-for-age", 2),
+    ("no-timer-for-a-dated-batch", 11),
+    ("arrival-taken-for-age", 4),
     ("a-third-bounds-the-height", 1007),
     ("connection-dates-a-report", 1173),
     ("empty-node-waits-for-an-archive", 1059),
     ("no-rebatching", 2),
     ("restart-forgets-batches", 5),
-    ("restart-forgets-votes", 1),
-    ("replica-never-resends", 11),
+    ("restart-forgets-votes", 2),
     ("replica-trusts-a-stale-upstream", 8),
-    ("behind-but-current", 6),
+    ("behind-but-current", 5),
     ("eager-standby", 4),
     ("never-fetches-blocks", 1),
     ("batches-out-of-order", 1),
     ("clients-not-woken", 1),
-    ("snapshot-beside-the-old-chain", 5),
+    ("snapshot-beside-the-old-chain", 12),
 ];
 
 /// Writes the checkout's files that have faults to the same paths below `copy`.

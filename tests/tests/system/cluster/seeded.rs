@@ -38,7 +38,7 @@ macro_rules! seeds {
 seeds! {
     seed_1_passes_all_checks: 1,
     seed_2_passes_all_checks: 2,
-    seed_10_passes_all_checks: 10,
+    seed_11_passes_all_checks: 11,
     a_peer_that_lost_its_chain_too_does_not_make_a_node_current: 1007,
     a_new_replica_does_not_wait_for_the_blocks_that_its_upstream_pruned: 1059,
     late_reports_on_a_new_connection_do_not_make_a_node_current: 1173,
