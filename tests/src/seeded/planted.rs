@@ -133,6 +133,7 @@ pub const FOUND_BY: &[(&str, u64)] = &[
     ("no-rebatching", 2),
     ("restart-forgets-batches", 5),
     ("restart-forgets-votes", 2),
+    ("replica-never-resends", 23),
     ("replica-trusts-a-stale-upstream", 8),
     ("behind-but-current", 5),
     ("eager-standby", 4),
