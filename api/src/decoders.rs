@@ -1,8 +1,9 @@
 //! Every reader of what clients send, without the connection around it, for tests that feed them garbage.
 
 use crate::routes::events::read_cursor;
+use crate::routes::preparing::{read_instructions, read_signers};
 use crate::routes::proposals::read_trial;
-use crate::routes::transactions::{OutcomeQuery, read_batch, read_instructions, read_signers, read_submission};
+use crate::routes::transactions::{OutcomeQuery, read_batch, read_submission};
 use crate::server::extract::{MediaType, read_json};
 use axum::extract::Query;
 use axum::http::Uri;

@@ -84,7 +84,7 @@ impl Sockets {
 
 async fn serve(router: Router, socket: TcpListener, is_grpc: bool, shared: &NodeContext) -> io::Result<()> {
     let socket = tokio::net::TcpListener::from_std(socket)?;
-    let service = Service { router, prefix: String::new(), tls: None, is_grpc };
+    let service = Service { router, prefix: String::new(), tls: None, is_grpc, further: None };
     service.serve(socket, shared.stopping.clone(), Bounds::NODE, shared.board.clone()).await
 }
 

@@ -24,12 +24,13 @@ use std::time::Duration;
 use syndic_api_schema::test_network::START_KEY_VARIABLE;
 use syndic_node_core::config::{AccessConfig, Endpoint};
 use syndic_node_core::context::NodeContext;
-use syndic_node_core::process::host;
 use syndic_node_core::process::run_error::{RunError, said};
 use syndic_node_core::process::status::StatusBoard;
+use syndic_node_core::process::{fd_limit, host};
+use syndic_service::limits::waiting::PLACES;
 use tokio::net::TcpListener;
 use tokio::runtime::{Handle, Runtime};
-use tokio::sync::watch;
+use tokio::sync::{Semaphore, watch};
 use tower::ServiceExt;
 
 /// The largest head of a request, in bytes, and what is buffered of a body.
@@ -114,7 +115,7 @@ impl Listeners {
             tasks.push(async { task.await? });
         };
         let start_key = std::env::var_os(START_KEY_VARIABLE).map(PathBuf::from);
-        let mut local = None;
+        let (mut local, further) = (None, Arc::new(Semaphore::new(waiting_connections())));
         for (listener, socket) in sockets {
             let (api, workers, prefix) = match access.config.public.as_ref().filter(|_| listener == Listener::Public) {
                 Some(public) => {
@@ -128,11 +129,12 @@ impl Listeners {
                 host::lend_api(local.insert(Arc::new(router.clone())));
             }
             let tls = access.server_tls(listener);
-            spawn(workers, Service { router, prefix: prefix.to_owned(), tls, is_grpc: false }, socket);
+            let further = matches!(listener, Listener::Local | Listener::Protected).then(|| Arc::clone(&further));
+            spawn(workers, Service { router, prefix: prefix.to_owned(), tls, is_grpc: false, further }, socket);
         }
         if let Some((listener, socket)) = grpc {
             let (router, tls) = (crate::grpc::router(own_api, listener).await?, access.grpc_tls(listener));
-            spawn(workers, Service { router, prefix: String::new(), tls, is_grpc: true }, socket);
+            spawn(workers, Service { router, prefix: String::new(), tls, is_grpc: true, further: None }, socket);
         }
         let served = futures::future::try_join_all(tasks).await;
         if let Some(runtime) = visitors {
@@ -151,12 +153,28 @@ impl Listeners {
             // Nobody is authenticated yet, so the details are for the operator's own listeners.
             let progress = matches!(listener, Listener::Local | Listener::Metrics).then(|| progress.clone());
             let router = syncing::router(progress, hosts_of(listener, socket.local_addr()?));
-            let service =
-                Service { router, prefix: String::new(), tls: self.access.server_tls(listener), is_grpc: false };
+            let service = Service {
+                router,
+                prefix: String::new(),
+                tls: self.access.server_tls(listener),
+                is_grpc: false,
+                further: None,
+            };
             service.serve(TcpListener::from_std(socket)?, stopping.clone(), Bounds::NODE, Arc::default()).await
         };
         futures::future::try_join_all(self.sockets.into_iter().map(serve)).await.map(drop)
     }
+}
+
+/// How many further connections of waiting clients the API listeners can have together, by the limit of open files.
+fn waiting_connections() -> usize {
+    let granted = fd_limit::reserve_more(PLACES as u64) as usize;
+    if granted < PLACES {
+        tracing::info!(
+            "the open file limit allows only {granted} of {PLACES} further connections that wait for outcomes"
+        );
+    }
+    granted
 }
 
 const fn hosts_of(listener: Listener, address: SocketAddr) -> Hosts {
@@ -199,6 +217,8 @@ pub(crate) struct Service {
     pub(crate) tls: Option<RustlsConfig>,
     /// Whether it speaks HTTP/2 instead of HTTP/1.1.
     pub(crate) is_grpc: bool,
+    /// The seats for connections that wait for outcomes.
+    pub(crate) further: Option<Arc<Semaphore>>,
 }
 
 impl Service {
@@ -209,7 +229,8 @@ impl Service {
         bounds: Bounds,
         board: Arc<StatusBoard>,
     ) -> io::Result<()> {
-        let seats = ConnectionLimit::new(bounds, board, self.tls.is_none() && !self.is_grpc);
+        let further = self.further.unwrap_or_else(|| Arc::new(Semaphore::new(0)));
+        let seats = ConnectionLimit::new(bounds, further, board, self.tls.is_none() && !self.is_grpc);
         let handle = axum_server::Handle::new();
         let server = axum_server::Server::<SocketAddr>::from_listener(socket)
             .handle(handle.clone())

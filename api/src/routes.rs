@@ -60,6 +60,7 @@ pub(crate) mod payment_details;
 pub(crate) mod payment_requests;
 pub(crate) mod payment_statuses;
 pub(crate) mod payouts;
+pub(crate) mod preparing;
 mod previews;
 pub(crate) mod proofs;
 pub(crate) mod proposals;
@@ -112,7 +113,7 @@ use syndic_api_schema::families::notice::{GIFT_CLAIMANTS, GIFT_DELIVERY, NOTICES
 use syndic_api_schema::families::settlement::views;
 use syndic_api_schema::families::{
     agreement, alias, approvals, attestation, campaign, card, contract, distribution, entitlement, firm_quote, fx,
-    hold, key_recovery, mandate, payout, policy, restricted_key, rights, sealed, standby, standing_order,
+    hold, idempotency, key_recovery, mandate, payout, policy, restricted_key, rights, sealed, standby, standing_order,
 };
 use syndic_api_schema::fees::{FEE_TARIFFS, FEES};
 use syndic_api_schema::gateway::{GATEWAY, OUTBOUND, OUTBOUND_PROOF, OUTBOUND_QUERY, PAYEES};
@@ -168,7 +169,7 @@ routed! {
     post routes::TRANSACTIONS => transactions::submit_transaction (Submit, Scoped, Public) State;
     post routes::TRANSACTIONS_BATCH => transactions::submit_batch (Submit, Scoped, Private) State;
     post routes::TRANSACTIONS_QUERY => transactions::query_transactions (Read, Scoped, Private) History;
-    post routes::TRANSACTIONS_PREPARE => transactions::prepare_transaction (Submit, Scoped, Public) State;
+    post routes::TRANSACTIONS_PREPARE => preparing::prepare_transaction (Submit, Scoped, Public) State;
     post REVIEWS => reviews::review_transaction (Read, Scoped, Public) History;
     post RETURNS_PREPARE => reviews::prepare_return (Submit, Scoped, Private) Current;
     post LOCATIONS_QUERY => reviews::locate_payees (Read, Open, Public) State;
@@ -190,6 +191,7 @@ routed! {
     post routes::PROPOSALS_TRIAL => proposals::try_proposal (Read, Open, Private) State;
     get routes::PROPOSAL => proposals::get_proposal (Read, Open, Private) History;
     get routes::PARAMETERS => proposals::get_parameters (Read, Open, Private) State;
+    get idempotency::KEY_WINDOW => proposals::get_key_window (Read, Open, Public) State;
     get HISTORY_RANGE => history_range::get_history_range (Read, Open, Private) Nothing;
     get routes::BLOCKS => blocks::list_blocks (Read, Open, Private) History;
     get routes::BLOCK => blocks::get_block (Read, Scoped, Private) History;

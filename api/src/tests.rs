@@ -237,7 +237,15 @@ async fn served(connections: usize) -> (std::net::SocketAddr, tokio::sync::watch
     let address = listener.local_addr().unwrap();
     let (stop, stopping) = tokio::sync::watch::channel(false);
     let bounds = Bounds { connections, head_deadline: DEADLINE, write_stall: DEADLINE };
-    let service = crate::listener::Service { router: toy(), prefix: String::new(), tls: None, is_grpc: false };
+    let outcome = async |axum::Extension(connection): axum::Extension<crate::server::connection_limit::Connection>| {
+        if connection.waits() && connection.waits() {
+            std::future::pending::<()>().await;
+        }
+        "no further seat"
+    };
+    let router = toy().route("/outcome", axum::routing::get(outcome));
+    let further = Some(Arc::new(tokio::sync::Semaphore::new(3)));
+    let service = crate::listener::Service { router, prefix: String::new(), tls: None, is_grpc: false, further };
     tokio::spawn(service.serve(listener, stopping, bounds, Arc::default()));
     (address, stop)
 }
@@ -310,6 +318,24 @@ async fn a_connection_without_a_seat_is_told_so() {
     drop(busy);
     tokio::time::sleep(Duration::from_millis(100)).await;
     assert_eq!(status_line(address).await, "HTTP/1.1 200 OK");
+}
+
+#[tokio::test]
+async fn connections_that_wait_for_outcomes_have_seats_of_their_own() {
+    let (address, _stop) = served(1).await;
+    let mut waiting = Vec::new();
+    let ask = async |path: &str| {
+        let (mut stream, mut answer) = (TcpStream::connect(address).await.unwrap(), String::new());
+        let request = format!("GET {path} HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n");
+        stream.write_all(request.as_bytes()).await.unwrap();
+        stream.read_to_string(&mut answer).await.unwrap();
+        answer
+    };
+    for _ in 0..3 {
+        waiting.extend(connections(address, 1, b"GET /outcome HTTP/1.1\r\nhost: localhost\r\n\r\n").await);
+        assert!(ask("/wait").await.starts_with("HTTP/1.1 200 OK"));
+    }
+    assert!(ask("/outcome").await.ends_with("no further seat"));
 }
 
 #[tokio::test]

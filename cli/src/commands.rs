@@ -74,7 +74,7 @@ pub(crate) mod voucher;
 pub(crate) mod watch;
 
 use crate::context::GlobalArguments;
-use crate::submission::retrying::was_overtaken;
+use crate::submission::retrying::{was_overtaken, within_window};
 use clap::{Parser, Subcommand};
 use syndic_back_office::failure::{Exit, Failure};
 
@@ -86,7 +86,7 @@ use syndic_back_office::failure::{Exit, Failure};
     about = "Command-line client for a Syndic consortium: accounts, payments, payment files and proofs",
     after_help = "Exit status: 0 success, 1 refused, returned or a negative answer (final), 2 usage error or input that \
                   cannot be sent, 3 node unreachable, 4 outcome unknown (safe to retry with the same --reference or \
-                  order id), 5 expired.",
+                  order id), 5 expired, 6 dated key outside its window (earlier outcome unknown).",
     max_term_width = 100
 )]
 pub(crate) struct CommandLine {
@@ -290,12 +290,15 @@ pub(crate) enum Command {
 pub(crate) async fn run(line: CommandLine) -> Result<(), Failure> {
     line.global.chain_time.into_iter().for_each(syndic_back_office::clock::follow);
     let attempt = || Box::pin(run_command(&line.global, &line.command));
-    match attempt().await {
+    let outcome = match attempt().await {
         // The key is used, so nothing can be executed twice. A real conflict keeps the status of its refusal in a block.
         Err(first) if was_overtaken(&first) => {
-            attempt().await.map_err(|second| if second.exit == Exit::Usage { first } else { second })?;
+            attempt().await.map_err(|second| if second.exit == Exit::Usage { first } else { second })
         }
-        outcome => outcome?,
+        outcome => outcome,
+    };
+    if let Err(failure) = outcome {
+        return Err(within_window(&line.global, line.global.key_date, failure).await);
     }
     line.global.check_answered()
 }

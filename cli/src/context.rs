@@ -46,6 +46,10 @@ pub(crate) struct GlobalArguments {
     #[arg(skip)]
     pub(crate) ibans: Vec<String>,
 
+    /// The command's `--key-date`.
+    #[arg(skip)]
+    pub(crate) key_date: Option<syndic_types::dated_keys::KeyDate>,
+
     /// Why an answer could not be written.
     #[arg(skip)]
     lost: Arc<OnceLock<String>>,

@@ -35,6 +35,7 @@ pub fn run() -> ExitCode {
         let mut line = CommandLine::from_arg_matches(&matches).map_err(Unusable::Syntax)?;
         line.global.connection.note_typed(&matches);
         line.global.ibans = account_aliases::ibans_in(&matches);
+        line.global.key_date = submission::retrying::key_date_in(&matches);
         Ok(line)
     });
     let line = match parsed {

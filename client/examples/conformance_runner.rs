@@ -10,7 +10,7 @@ use syndic_client::client::{Client, ClientError, ClientOptions};
 use syndic_client::signer::Signer;
 use syndic_client::tasks::{
     Call, Capture, Collect, Entry, GrantMandate, Hold, IssueVoucher, MandateName, OpenAccount, Pay, PayOut, PayoutLine,
-    PresentVoucher, RedeemVoucher, Release, Request, ReturnPayment, Split, SplitPart, TaskResult,
+    PresentVoucher, RedeemVoucher, Release, Request, ReturnPayment, Split, SplitPart, TaskError, TaskResult,
 };
 use syndic_types::account::AccountId;
 use syndic_types::hash::parse_hex;
@@ -89,6 +89,9 @@ async fn main() -> Fallible<()> {
 }
 
 fn failure(error: &(dyn Error + 'static)) -> Value {
+    if let Some(TaskError::KeyOutsideWindow { code, message, .. }) = error.downcast_ref() {
+        return json!({"error": message, "code": code});
+    }
     match error.downcast_ref::<ClientError>().and_then(ClientError::problem) {
         Some(problem) => json!({"error": error.to_string(), "status": problem.status, "code": problem.code}),
         None => json!({"error": error.to_string()}),
@@ -145,6 +148,7 @@ async fn observe(step: Fields<'_>) -> Fallible<Value> {
         Some(key) => Call::new(key, &signers),
         None => Call::for_order(&signers),
     };
+    call.key_date = args.maybe("key_date")?;
     call.timeout = args.duration("timeout").unwrap_or(call.timeout);
     match step.text("task")? {
         "statement" => {

@@ -8,6 +8,7 @@ use crate::client::{Client, ClientError, Submitted, timed_out};
 use crate::signer::{SignError, Signer, sign};
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant, SystemTime};
+use syndic_api_schema::families::idempotency::is_outside_window;
 use syndic_api_schema::problem::{Problem, ProblemKind};
 use syndic_api_schema::refusal::{ORDER_REPEATED, REFERENCE_REUSED};
 use syndic_api_schema::transaction::{TransactionState, TransactionStatus};
@@ -59,6 +60,19 @@ pub enum SubmitError {
         /// Why not.
         reason: String,
     },
+}
+
+impl SubmitError {
+    /// Whether a dated key was refused because its date is outside the window. Unlike other refusals, that does not say that the
+    /// key is free: an earlier transaction may have used it.
+    pub fn is_key_outside_window(&self) -> bool {
+        let refusal = match self {
+            Self::RefusedBeforeSending(problem) => problem.refusal.as_ref(),
+            Self::Refused(status) => status.refusal.as_ref(),
+            _ => None,
+        };
+        refusal.is_some_and(|refusal| is_outside_window(&refusal.code))
+    }
 }
 
 /// Why there is no transaction.

@@ -26,6 +26,7 @@ mod review;
 mod run;
 mod values;
 mod vouchers;
+mod window;
 
 pub use checkout::{RequestOutcome, RequestResult};
 pub use error::TaskError;

@@ -37,8 +37,8 @@ use syndic_types::state::{ChainState, DeepTreeState, StateKey, StateValue};
 use syndic_types::transaction::{IdentifiedTransaction, Transaction, TransactionId};
 use work_budget::Work;
 
-/// State is prefetched for this many transactions at a time.
-const READ_AHEAD: usize = 64;
+/// So many receipts are hashed as one job.
+const JOB_RECEIPTS: usize = 256;
 
 /// The complete result of executing a block.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -167,10 +167,16 @@ fn execute_in(
     let config = ProtocolConfig::for_version(protocol);
     let ended_until = garbage_collection::clear(&mut overlay, chain.ended_until, block.timestamp, config)?;
     let randomness = reveal::mix(&chain.randomness, &block.reveal);
+    let key_digests = KeyDigests::open(&mut overlay, chain.timestamp, config)?;
+    let is_prefetched = overlay.host().has_threads();
+    if is_prefetched {
+        prefetch::block(&mut overlay, batches, config)?;
+    }
     let mut run = BlockRun {
         overlay,
+        is_prefetched,
         replay,
-        key_digests: KeyDigests::default(),
+        key_digests,
         growth: Some(Growth::at(block.timestamp, &chain, &parameters, config)),
         long_entries: LongEntries::new(config.read_budget_bytes),
         work: Work::new(config.work_budget_steps),
@@ -188,7 +194,7 @@ fn execute_in(
     let BlockRun { mut overlay, replay, key_digests, growth, receipts, entries, skipped, mut histories, .. } = run;
     overlay.begin();
     replay.close(&mut overlay)?;
-    key_digests.close(&mut overlay)?;
+    key_digests.close(&mut overlay, block.timestamp)?;
     let after = ChainState {
         version: Version,
         height: block.height,
@@ -205,7 +211,8 @@ fn execute_in(
         let deep = DeepTreeState { version: Version, since: block.height };
         overlay.set(StateKey::DeepTree, Some(StateValue::DeepTree(deep)))?;
     }
-    let receipts_root = receipt_tree::receipts_root(&hash::hash_of_each(Context::Receipt, &receipts));
+    let digests = overlay.map_chunks(&receipts, JOB_RECEIPTS, |some| hash::hash_of_each(Context::Receipt, some));
+    let receipts_root = receipt_tree::receipts_root(&digests.concat());
     let histories =
         histories.sorted(|_| true).map(|(account, positions)| (*account, std::mem::take(positions))).collect();
     let (count, changes) = (overlay.count(), overlay.into_changes());
@@ -285,6 +292,8 @@ pub fn governs(transaction: &Transaction) -> bool {
 /// The working state of a block during execution.
 struct BlockRun<'a> {
     overlay: Overlay<'a>,
+    /// Whether the entries of all payments were read at the start.
+    is_prefetched: bool,
     replay: Replay,
     key_digests: KeyDigests,
     /// Always `Some` here. Only a dry run passes `None`, to load it lazily.
@@ -306,9 +315,9 @@ impl BlockRun<'_> {
         assert!(content.transactions.len() == checked.ids.len(), "a checked batch has one id per transaction");
         self.replay.note_batch(&mut self.overlay, checked)?;
         for (place, (signed, id)) in (0u16..).zip(content.transactions.iter().zip(&checked.ids)) {
-            if usize::from(place).is_multiple_of(READ_AHEAD) {
-                let next = content.transactions.iter().skip(usize::from(place)).take(READ_AHEAD);
-                prefetch::payments(&mut self.overlay, next.map(|signed| &signed.content), self.config)?;
+            if !self.is_prefetched && usize::from(place).is_multiple_of(prefetch::TRANSACTIONS) {
+                let rest = content.transactions.get(usize::from(place)..).unwrap_or_default();
+                prefetch::next(&mut self.overlay, rest, self.config)?;
             }
             let (chain, now) = (self.block.chain, self.block.timestamp);
             let reason = self.replay.skip_reason(self.overlay.host(), chain, now, id, &signed.content)?;

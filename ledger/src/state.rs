@@ -11,6 +11,7 @@ pub use group::KeyGroup;
 
 use crate::index_map::IndexMap;
 use std::collections::BTreeMap;
+use std::sync::OnceLock;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::auction::AuctionState;
@@ -37,7 +38,7 @@ use syndic_types::transaction::TransactionId;
 use syndic_types::voucher::{SaleState, ShownCode, ShownState, VoucherHolderState, VoucherTermsState};
 use tables::{Slot, Tables};
 
-/// About the most keys that are read together.
+/// About the keys of the few payments that one thread reads together.
 const READ_AHEAD_KEYS: usize = 256;
 
 /// The state after the last executed block, as the host keeps it.
@@ -48,8 +49,7 @@ pub trait StateRead {
     /// The host could not read.
     fn get(&self, key: &StateKey) -> Result<Option<StateValue>, Unreadable>;
 
-    /// Gives `take` the values of up to a few hundred keys, in their order. A host whose state is on a disk reads them in
-    /// parallel.
+    /// Gives `take` the values of some keys, in their order. A host may read them in parallel.
     ///
     /// # Errors
     /// The host could not read.
@@ -65,6 +65,18 @@ pub trait StateRead {
     #[doc(hidden)]
     fn may_have(&self, _: KeyGroup) -> bool {
         true
+    }
+
+    /// Internal: whether [`Self::get_each`] and [`Self::run_jobs`] use several threads.
+    #[doc(hidden)]
+    fn is_parallel(&self) -> bool {
+        false
+    }
+
+    /// Internal: calls `job` once with each number below `jobs`, in any order and on any threads, and waits for all.
+    #[doc(hidden)]
+    fn run_jobs(&self, jobs: usize, job: &(dyn Fn(usize) + Sync)) {
+        (0..jobs).for_each(job);
     }
 
     /// How many keys of the state tree have a value.
@@ -89,6 +101,8 @@ pub(crate) trait Host {
     fn value(&self, key: &StateKey) -> Result<Option<StateValue>, Unreadable>;
     fn values(&self, keys: &[StateKey], take: &mut dyn FnMut(StateKey, Option<StateValue>)) -> Result<(), Unreadable>;
     fn may_have_group(&self, group: KeyGroup) -> bool;
+    fn has_threads(&self) -> bool;
+    fn run(&self, jobs: usize, job: &(dyn Fn(usize) + Sync));
     fn count(&self) -> u64;
     fn has_executed(&self, id: &TransactionId, valid_until: Timestamp) -> Result<bool, Unreadable>;
 }
@@ -104,6 +118,14 @@ impl<S: StateRead> Host for S {
 
     fn may_have_group(&self, group: KeyGroup) -> bool {
         self.may_have(group)
+    }
+
+    fn has_threads(&self) -> bool {
+        self.is_parallel()
+    }
+
+    fn run(&self, jobs: usize, job: &(dyn Fn(usize) + Sync)) {
+        self.run_jobs(jobs, job);
     }
 
     fn count(&self) -> u64 {
@@ -239,6 +261,20 @@ impl<'a> Overlay<'a> {
         });
         self.has_failed |= read.is_err() || slots.next().is_some();
         self.check_host()
+    }
+
+    /// Maps the chunks of a slice on the host's threads, and gives the results in order.
+    pub(crate) fn map_chunks<T: Sync, R: Send + Sync>(
+        &self,
+        items: &[T],
+        length: usize,
+        map: impl Fn(&[T]) -> R + Sync,
+    ) -> Vec<R> {
+        let jobs: Vec<(&[T], OnceLock<R>)> = items.chunks(length).map(|chunk| (chunk, OnceLock::new())).collect();
+        self.state.run(jobs.len(), &|number| {
+            jobs.get(number).map(|(chunk, result)| result.get_or_init(|| map(chunk)));
+        });
+        jobs.into_iter().map(|(chunk, result)| result.into_inner().unwrap_or_else(|| map(chunk))).collect()
     }
 
     const fn check_host(&self) -> Result<(), Unreadable> {

@@ -58,10 +58,10 @@ use syndic_types::transaction::{SignedTransaction, Transaction, TransactionId};
 pub(crate) const START: u64 = 1_795_564_800_000;
 
 pub(crate) struct World {
-    values: BTreeMap<StateKey, StateValue>,
+    pub(crate) values: BTreeMap<StateKey, StateValue>,
     executed: BTreeMap<TransactionId, Timestamp>,
     histories: BTreeMap<AccountId, Vec<u32>>,
-    now: u64,
+    pub(crate) now: u64,
     block: Block,
     count: u64,
     sent: Vec<Transaction>,

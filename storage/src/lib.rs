@@ -12,6 +12,7 @@ mod inspection;
 mod pruning;
 
 mod batches;
+mod readers;
 mod scratch;
 mod search;
 mod snapshot;
@@ -54,6 +55,8 @@ pub use engine::table::{DiskUsage, TableUsage};
 pub use engine::table_check::check_table_file;
 pub use inspection::InspectedBlock;
 pub use pruning::Pruned;
+#[doc(hidden)]
+pub use readers::{cores, has_spare_cores};
 #[doc(hidden)]
 pub use scratch::ScratchMap;
 pub use search::{SearchIndex, Term};

@@ -28,6 +28,8 @@ use std::path::Path;
 use std::rc::Rc;
 use std::time::Duration;
 use syndic_sim::simulation::random::Random;
+use syndic_types::calendar::DAY;
+use syndic_types::dated_keys::KeyDate;
 use world::{ARCHIVE, World};
 
 /// How long the nodes may take to recover once the faults have ended, in milliseconds.
@@ -135,12 +137,14 @@ async fn scenario(world: Rc<World>) -> Result<(), Failure> {
 
 /// Gives the chain the days and the blocks that the plan wants before the first calm period.
 async fn age(world: &World) -> Result<(), Failure> {
-    for _ in 0..world.plan.days_old {
+    for day in 1..=world.plan.days_old {
         for _ in 0..3 {
             clients::pay_once(world).await;
         }
         world.note("old chain", format_args!("a day passes"));
-        Cluster::skip(Duration::from_secs(86_400));
+        // The last one ends about when the storm is, so that dated keys leave the window then.
+        let until_midnight = KeyDate::of(world.cluster.now()).end_after(0).since(world.cluster.now());
+        Cluster::skip(Duration::from_millis(if day < world.plan.days_old { DAY } else { until_midnight - 65_000 }));
         world.sleep(2_000).await;
     }
     let Some(absent) = world.plan.absent else { return Ok(()) };

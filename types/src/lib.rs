@@ -9,6 +9,7 @@
 )]
 
 pub mod codec;
+pub mod dated_keys;
 pub mod hash;
 pub mod numbers;
 pub mod protocol;

@@ -126,6 +126,8 @@ pub struct ProtocolConfig {
     pub exchanges_need_budget: bool,
     /// Whether two officers can end a tariff between two kinds of points.
     pub officers_end_tariffs: bool,
+    /// Whether an idempotency key can have a date, and is then forgotten after a short window.
+    pub keys_can_be_dated: bool,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -184,6 +186,7 @@ const V1: ProtocolConfig = ProtocolConfig {
     checkouts_change_plans: false,
     exchanges_need_budget: false,
     officers_end_tariffs: false,
+    keys_can_be_dated: false,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -263,7 +266,7 @@ const V6: ProtocolConfig = ProtocolConfig {
 };
 
 /// Not released: every new or corrected rule belongs here.
-const V7: ProtocolConfig = ProtocolConfig { version: 7, ..V6 };
+const V7: ProtocolConfig = ProtocolConfig { version: 7, keys_can_be_dated: true, ..V6 };
 
 const NEWEST: ProtocolConfig = V7;
 

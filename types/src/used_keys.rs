@@ -5,9 +5,11 @@
 //! - That digest is LtHash, a multiset hash, with 1,024 lanes of 16 bits. The keys can be checked against it in any order, and
 //!   a key that is used again after its expiry can be taken out.
 //! - A key is *retained* until the end of that day by chain time. Afterwards it counts as absent, even if it is still stored.
+//! - [Dated keys](crate::dated_keys) have a digest for each date instead, and are retained while that date is in the window.
 
 use crate::account::AccountId;
-use crate::codec::{Bytes, Version};
+use crate::codec::{self, Bytes, Version};
+use crate::dated_keys::KeyDate;
 use crate::families::idempotency;
 use crate::families::payment_order::{DAY_DIGEST_BYTES, Key, State, UsedKeys};
 use crate::hash::{self, Context, Digest};
@@ -22,6 +24,8 @@ const LANES: usize = DAY_DIGEST_BYTES / 2;
 const PAID: u8 = 1;
 const CLAIMED: u8 = 2;
 const DAY: u8 = 3;
+const CLAIMED_ON: u8 = 4;
+const DATE: u8 = 5;
 
 /// The state key of a paid order.
 pub const fn paid(owner: AccountId, slot: Digest) -> StateKey {
@@ -33,7 +37,15 @@ pub const fn claimed(key: idempotency::Key) -> StateKey {
     StateKey::PaymentOrder(Key::Claimed(key.0))
 }
 
-/// Looks up an idempotency key of any protocol version. It may have expired.
+/// The state key that a claim writes from protocol 4 on. `key` is the hash of its owner and its text.
+pub const fn claimed_on(date: Option<KeyDate>, key: idempotency::Key) -> StateKey {
+    match date {
+        Some(date) => StateKey::PaymentOrder(Key::ClaimedOn(date, key.0)),
+        None => claimed(key),
+    }
+}
+
+/// Looks up an undated idempotency key of any protocol version. It may have expired.
 ///
 /// # Errors
 /// Those of `get`.
@@ -42,6 +54,21 @@ pub fn find_claim<E>(
     mut get: impl FnMut(&StateKey) -> Result<Option<StateValue>, E>,
 ) -> Result<Option<StateValue>, E> {
     get(&claimed(key))?.map_or_else(|| get(&StateKey::Idempotency(key)), |found| Ok(Some(found)))
+}
+
+/// The use of a claim's key, if that has not expired at `now`. For a date outside the window, `None` says nothing.
+///
+/// # Errors
+/// Those of `get`.
+pub fn first_use<E>(
+    claim: &idempotency::Instruction,
+    now: Timestamp,
+    mut get: impl FnMut(&StateKey) -> Result<Option<StateValue>, E>,
+) -> Result<Option<idempotency::State>, E> {
+    let key = idempotency::Key::of(claim.owner(), claim.text());
+    let found = if claim.date().is_some() { get(&claimed_on(claim.date(), key))? } else { find_claim(key, get)? };
+    let Some(StateValue::Idempotency(first)) = found else { return Ok(None) };
+    Ok((now < first.until).then_some(*first))
 }
 
 /// The prefix of an account's paid orders.
@@ -54,9 +81,30 @@ pub fn days_prefix() -> KeyPrefix {
     KeyPrefix::PaymentOrder.then(&DAY)
 }
 
+/// The prefix of the dates' digests.
+pub fn dates_prefix() -> KeyPrefix {
+    KeyPrefix::PaymentOrder.then(&DATE)
+}
+
+/// The prefix of the dated keys.
+pub fn dated_prefix() -> KeyPrefix {
+    KeyPrefix::PaymentOrder.then(&CLAIMED_ON)
+}
+
 /// Whether an encoded state key, or every key with this prefix, is a used key.
 pub fn is_used_key(encoded: &[u8]) -> bool {
-    matches!(encoded.strip_prefix(KeyPrefix::PaymentOrder.as_bytes()), Some([PAID | CLAIMED, ..]))
+    matches!(encoded.strip_prefix(KeyPrefix::PaymentOrder.as_bytes()), Some([PAID | CLAIMED | CLAIMED_ON, ..]))
+}
+
+/// Whether an encoded state key is that of a day's or a date's digest.
+pub fn is_digest(encoded: &[u8]) -> bool {
+    matches!(encoded.strip_prefix(KeyPrefix::PaymentOrder.as_bytes()), Some([DAY | DATE, ..]))
+}
+
+/// The date of an encoded state key, if it is a dated key.
+pub fn date_of(encoded: &[u8]) -> Option<KeyDate> {
+    let [CLAIMED_ON, rest @ ..] = encoded.strip_prefix(KeyPrefix::PaymentOrder.as_bytes())? else { return None };
+    codec::decode_trusted::<(KeyDate, Digest)>(rest).ok().map(|(date, _)| date)
 }
 
 /// The day of a time, counted from 1970.
@@ -69,7 +117,7 @@ pub const fn end_of(day: u64) -> Timestamp {
     Timestamp::new(day.saturating_add(1).saturating_mul(DAY_MILLISECONDS))
 }
 
-/// The day on which a used key expires; `None` for the value of another entry.
+/// The day on which an undated key expires; `None` for the value of another entry.
 pub fn last_day(value: &StateValue) -> Option<u64> {
     if let StateValue::Idempotency(claim) = value {
         return Some(day_of(claim.until));
@@ -78,7 +126,7 @@ pub fn last_day(value: &StateValue) -> Option<u64> {
     state.paid().map(|paid| day_of(paid.until))
 }
 
-/// Whether a used key is retained at a time.
+/// Whether an undated key is retained at a time.
 pub fn is_retained(value: &StateValue, now: Timestamp) -> bool {
     last_day(value).is_some_and(|day| day >= day_of(now))
 }
@@ -113,6 +161,12 @@ impl KeySum {
     /// Takes an encoded entry out.
     pub fn remove(&mut self, key: &[u8], value: &[u8]) {
         self.add_entry(key, value, -1);
+    }
+
+    /// Adds all that another sum has.
+    pub fn add_sum(&mut self, other: &Self) {
+        (self.keys, self.bytes) = (self.keys.wrapping_add(other.keys), self.bytes.wrapping_add(other.bytes));
+        self.lanes.iter_mut().zip(other.lanes.iter()).for_each(|(lane, more)| *lane = lane.wrapping_add(*more));
     }
 
     /// Adds all entries of a stored commitment.
@@ -178,11 +232,17 @@ mod tests {
     #[test]
     fn the_prefixes_are_those_of_the_encoded_keys() {
         let (owner, digest) = ("AB42-5002".parse().unwrap(), Digest::ZERO);
-        for key in [Key::Ended(owner, digest), Key::Paid(owner, digest), Key::Claimed(digest), Key::Day(1)] {
+        let (date, undated) = (KeyDate::new(20_823), [Key::Paid(owner, digest), Key::Claimed(digest), Key::Day(1)]);
+        let others = [Key::Ended(owner, digest), Key::ClaimedOn(date, digest), Key::Date(date), Key::Window];
+        for key in undated.into_iter().chain(others) {
             let encoded = encode(&StateKey::PaymentOrder(key));
             assert_eq!(is_used_key(&encoded), !StateKey::PaymentOrder(key).is_in_tree());
             assert_eq!(encoded.starts_with(paid_prefix(owner).as_bytes()), matches!(key, Key::Paid(..)));
             assert_eq!(encoded.starts_with(days_prefix().as_bytes()), matches!(key, Key::Day(_)));
+            assert_eq!(encoded.starts_with(dates_prefix().as_bytes()), matches!(key, Key::Date(_)));
+            assert_eq!(is_digest(&encoded), matches!(key, Key::Day(_) | Key::Date(_)));
+            assert_eq!(date_of(&encoded), encoded.starts_with(dated_prefix().as_bytes()).then_some(date));
+            assert_eq!(date_of(&encoded).is_some(), matches!(key, Key::ClaimedOn(..)));
         }
     }
 }

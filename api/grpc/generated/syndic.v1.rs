@@ -1035,7 +1035,7 @@ pub enum KeyKind {
     StandingOrder = 3,
     /// The reference of a hold. It needs `details` without an end-to-end id.
     Hold = 4,
-    /// An idempotency key. It needs `transaction`.
+    /// An idempotency key. It needs `transaction`. If that claims it with a date, it is that dated key.
     IdempotencyKey = 5,
 }
 impl KeyKind {
@@ -1439,6 +1439,9 @@ pub enum Effect {
     Expired = 5,
     /// Submit the same bytes again.
     Unknown = 6,
+    /// The date of its dated key is outside the ledger's window. This transaction did nothing, but an earlier one may have used the
+    /// key: look in the owner's history before you use another key. Only a transaction with a dated key gets it.
+    KeyOutsideWindow = 7,
 }
 impl Effect {
     /// String value of the enum field names used in the ProtoBuf definition.
@@ -1454,6 +1457,7 @@ impl Effect {
             Self::Refused => "EFFECT_REFUSED",
             Self::Expired => "EFFECT_EXPIRED",
             Self::Unknown => "EFFECT_UNKNOWN",
+            Self::KeyOutsideWindow => "EFFECT_KEY_OUTSIDE_WINDOW",
         }
     }
     /// Creates an enum from field names used in the ProtoBuf definition.
@@ -1466,6 +1470,7 @@ impl Effect {
             "EFFECT_REFUSED" => Some(Self::Refused),
             "EFFECT_EXPIRED" => Some(Self::Expired),
             "EFFECT_UNKNOWN" => Some(Self::Unknown),
+            "EFFECT_KEY_OUTSIDE_WINDOW" => Some(Self::KeyOutsideWindow),
             _ => None,
         }
     }

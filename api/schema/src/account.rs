@@ -149,7 +149,7 @@ extended! {
     struct HistoryEntryView;
 }
 
-with_whole_list!(HistoryEntry, HistoryEntryJson, HistoryEntryView, events, all_events, events_v5);
+with_whole_list!(HistoryEntry, HistoryEntryJson, HistoryEntryView, events, all_events, events_v5 if needs_protocol_5);
 
 /// Accounts whose status is wanted.
 #[json]

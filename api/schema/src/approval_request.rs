@@ -17,7 +17,7 @@ extended! {
         pub terms: ApprovalTerms,
         /// Its status.
         pub status: ApprovalStatus,
-        /// Its instructions, decoded from `terms`. In JSON it is empty if `instructions_v5` or `instructions_v6` is present.
+        /// Its instructions, decoded from `terms`. In JSON it is empty if one of `instructions_v5` to `instructions_v7` is present.
         pub instructions: Vec<InstructionFields>,
         /// Each of its instructions in words.
         pub meaning: Vec<String>,
@@ -45,6 +45,8 @@ extended! {
         instructions_v5: Option<Vec<InstructionFields>>,
         /// The instructions, if one of them needs protocol 6, which clients of release 0.4.0 cannot read.
         instructions_v6: Option<Vec<InstructionFields>>,
+        /// The instructions, if one of them needs protocol 7, which clients of release 0.5.0 cannot read.
+        instructions_v7: Option<Vec<InstructionFields>>,
     }
     struct RequestView;
 }
@@ -52,7 +54,9 @@ extended! {
 impl Serialize for ApprovalRequest {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let (none, mut view) = (Vec::new(), RequestView::of(self));
-        if need_protocol(6, &self.instructions) {
+        if need_protocol(7, &self.instructions) {
+            (view.instructions, view.instructions_v7) = (&none, Some(&self.instructions));
+        } else if need_protocol(6, &self.instructions) {
             (view.instructions, view.instructions_v6) = (&none, Some(&self.instructions));
         } else if need_protocol(5, &self.instructions) {
             (view.instructions, view.instructions_v5) = (&none, Some(&self.instructions));
@@ -63,7 +67,8 @@ impl Serialize for ApprovalRequest {
 
 impl From<RequestJson> for ApprovalRequest {
     fn from(mut json: RequestJson) -> Self {
-        json.instructions = json.instructions_v6.take().or(json.instructions_v5.take()).unwrap_or(json.instructions);
+        let newer = json.instructions_v7.take().or(json.instructions_v6.take()).or(json.instructions_v5.take());
+        json.instructions = newer.unwrap_or(json.instructions);
         json.released()
     }
 }

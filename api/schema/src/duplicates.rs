@@ -16,7 +16,7 @@ pub mod spelling;
 #[cfg(test)]
 mod tests;
 
-use crate::families::idempotency::IdempotencyKeyText;
+use crate::families::idempotency::{IdempotencyKeyText, KeyDateText};
 use crate::number::Whole;
 use crate::payment_check::KnownPayment;
 use crate::payment_record::PaymentRecordKind;
@@ -59,6 +59,8 @@ pub struct IntendedPayment {
     pub order: Option<IdText>,
     /// The payer's idempotency key, for a plain transfer such as the task `pay` makes.
     pub idempotency_key: Option<IdempotencyKeyText>,
+    /// The date of `idempotency_key`, if that is a dated key. Needs protocol 7.
+    pub key_date: Option<KeyDateText>,
     /// The invoice reference: its end-to-end id, or the reference of a hold, request or standing order. At most 256 bytes.
     pub end_to_end_id: Option<String>,
     /// The remittance information.
@@ -89,6 +91,7 @@ impl IntendedPayment {
             run: None,
             order: None,
             idempotency_key: None,
+            key_date: None,
             end_to_end_id: None,
             remittance: None,
             due: None,

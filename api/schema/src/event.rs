@@ -107,7 +107,7 @@ extended! {
     struct EventView;
 }
 
-with_whole_list!(Event, EventMessageJson, EventView, events, all_events, events_v5);
+with_whole_list!(Event, EventMessageJson, EventView, events, all_events, events_v5 if needs_protocol_5);
 
 /// An instruction that concerns an account, with the names of its subject.
 #[json]

@@ -64,9 +64,9 @@ macro_rules! extended {
 pub(crate) use extended;
 
 /// The conversions of an [`extended`] struct with a list whose items have a method `needs_newer_client`. In JSON the list
-/// leaves those items out, and a further field then has all. A second one does the same for `needs_protocol_5`.
+/// leaves those items out, and a further field then has all. A second one does the same for the method after `if`.
 macro_rules! with_whole_list {
-    ($Public:ident, $Json:ident, $View:ident, $list:ident, $whole:ident $(, $newest:ident)?) => {
+    ($Public:ident, $Json:ident, $View:ident, $list:ident, $whole:ident $(, $newest:ident if $is_newest:ident)?) => {
         impl serde::Serialize for $Public {
             fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
                 let view = $View::of(self);
@@ -75,8 +75,8 @@ macro_rules! with_whole_list {
                 }
                 let released: Vec<_> = self.$list.iter().filter(|item| !item.needs_newer_client()).cloned().collect();
                 let view = $View { $list: &released, $whole: Some(&self.$list), ..view };
-                $(if self.$list.iter().any(|item| item.needs_protocol_5()) {
-                    let older: Vec<_> = self.$list.iter().filter(|item| !item.needs_protocol_5()).cloned().collect();
+                $(if self.$list.iter().any(|item| item.$is_newest()) {
+                    let older: Vec<_> = self.$list.iter().filter(|item| !item.$is_newest()).cloned().collect();
                     let view = $View { $whole: Some(&older), $newest: Some(&self.$list), ..view };
                     return serde::Serialize::serialize(&view, serializer);
                 })?

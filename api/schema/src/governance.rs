@@ -21,6 +21,7 @@ use syndic_types::numbers::Weight;
 /// - `set-parameters`: `parameters`.
 /// - `succeed`: `institution`, `successor`.
 /// - `assign-bank-code`: `institution`, `bank_code`.
+/// - `set-key-window`: `days`.
 #[json]
 #[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
@@ -47,6 +48,8 @@ pub enum ChangeKind {
     Succeed,
     /// Assigns `bank_code` to `institution`, even if another institution registered it first. Needs protocol 4.
     AssignBankCode,
+    /// Lets dated keys last through `days` days after their date, at once. Needs protocol 7.
+    SetKeyWindow,
 }
 
 extended! {
@@ -78,6 +81,8 @@ extended! {
         successor: Option<String>,
         /// For `assign-bank-code`: the bank code or BIC.
         bank_code: Option<String>,
+        /// For `set-key-window`: the number of days, from 1 to 90, in decimal digits.
+        days: Option<String>,
     }
     struct ChangeView;
 }
@@ -90,6 +95,7 @@ impl ChangeJson {
         match self.kind {
             ChangeKind::Succeed => &mut self.successor,
             ChangeKind::AssignBankCode => &mut self.bank_code,
+            ChangeKind::SetKeyWindow => &mut self.days,
             _ => &mut self.asset,
         }
     }
@@ -101,6 +107,7 @@ impl Serialize for Change {
         let view = match self.kind {
             ChangeKind::Succeed => ChangeView { asset: &None, successor: code, ..view },
             ChangeKind::AssignBankCode => ChangeView { asset: &None, bank_code: code, ..view },
+            ChangeKind::SetKeyWindow => ChangeView { asset: &None, days: code, ..view },
             _ => view,
         };
         view.serialize(serializer)
@@ -112,7 +119,8 @@ impl TryFrom<ChangeJson> for Change {
 
     fn try_from(mut json: ChangeJson) -> Result<Self, Self::Error> {
         let asset = json.code().take();
-        let has_other = json.asset.is_some() || json.successor.is_some() || json.bank_code.is_some();
+        let has_other =
+            json.asset.is_some() || json.successor.is_some() || json.bank_code.is_some() || json.days.is_some();
         if has_other { Err(UNUSED_FIELD) } else { Ok(Self { asset, ..json.released() }) }
     }
 }
@@ -120,7 +128,12 @@ impl TryFrom<ChangeJson> for Change {
 impl Change {
     /// Whether clients of release 0.2.0 would refuse a whole answer for this change.
     const fn needs_newer_client(&self) -> bool {
-        matches!(self.kind, ChangeKind::Succeed | ChangeKind::AssignBankCode)
+        matches!(self.kind, ChangeKind::Succeed | ChangeKind::AssignBankCode) || self.needs_protocol_7()
+    }
+
+    /// The same for clients of release 0.5.0.
+    const fn needs_protocol_7(&self) -> bool {
+        matches!(self.kind, ChangeKind::SetKeyWindow)
     }
 
     fn new(kind: ChangeKind) -> Self {
@@ -149,6 +162,9 @@ impl From<&types::Change> for Change {
             }
             types::Change::AssignBankCode { code, .. } => {
                 Self { asset: Some(code.to_string()), ..of(ChangeKind::AssignBankCode) }
+            }
+            types::Change::SetKeyWindow { days } => {
+                Self { asset: Some(days.to_string()), ..of(ChangeKind::SetKeyWindow) }
             }
             types::Change::Suspend { .. } => of(ChangeKind::Suspend),
             types::Change::Reinstate { .. } => of(ChangeKind::Reinstate),
@@ -231,6 +247,10 @@ impl TryFrom<&Change> for types::Change {
                 let code = alias::normalised(text)
                     .ok_or_else(|| invalid(format!("bank_code {text:?}: expected a bank code or a BIC")))?;
                 Self::AssignBankCode { code, institution: institution()? }
+            }
+            ChangeKind::SetKeyWindow => {
+                let text = change.asset.as_deref().ok_or_else(|| missing("days"))?;
+                Self::SetKeyWindow { days: text.parse().map_err(|reason| invalid(format!("days {text:?}: {reason}")))? }
             }
         };
         let used = Change::from(&read);
@@ -322,8 +342,8 @@ extended! {
         pub decided: Option<Whole>,
         /// A human-readable description of each change.
         pub differences: Vec<Difference>,
-        /// The changes in structured form. In JSON it leaves out `succeed` and `assign-bank-code`, which clients of release
-        /// 0.2.0 cannot read.
+        /// The changes in structured form. In JSON it leaves out `succeed`, `assign-bank-code` and `set-key-window`, which
+        /// clients of release 0.2.0 cannot read.
         pub changes: Vec<Change>,
         /// The votes, sorted by institution code.
         pub votes: Vec<Ballot>,
@@ -344,13 +364,16 @@ extended! {
         pub warnings: Vec<String>,
     }
     struct ProposalJson = "ProposalJson" {
-        /// All changes in structured form, in the order of `differences`. Present only if `changes` leaves some out.
+        /// All changes in structured form, in the order of `differences`. Present only if `changes` leaves some out. It lacks
+        /// `set-key-window`.
         all_changes: Option<Vec<Change>>,
+        /// All changes, if one of them needs protocol 7, which clients of release 0.5.0 cannot read.
+        changes_v7: Option<Vec<Change>>,
     }
     struct ProposalView;
 }
 
-with_whole_list!(Proposal, ProposalJson, ProposalView, changes, all_changes);
+with_whole_list!(Proposal, ProposalJson, ProposalView, changes, all_changes, changes_v7 if needs_protocol_7);
 
 /// Proposals, newest first.
 #[json]

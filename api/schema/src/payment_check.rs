@@ -126,7 +126,7 @@ pub enum CheckedKeyKind {
     StandingOrder,
     /// The reference of a hold. It needs `details`, without an end-to-end id.
     Hold,
-    /// An idempotency key. It needs `instructions`.
+    /// An idempotency key. It needs `instructions`. If they claim it with a date, it is that dated key.
     IdempotencyKey,
 }
 

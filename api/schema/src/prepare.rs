@@ -1,6 +1,6 @@
 //! What to sign, and what it means, for clients without the codec.
 
-use crate::families::idempotency::IdempotencyKeyText;
+use crate::families::idempotency::{IdempotencyKeyText, KeyDateText};
 use crate::families::payment_return::ReasonCode;
 use crate::instruction::InstructionFields;
 use crate::number::Whole;
@@ -117,6 +117,8 @@ pub struct PrepareReturnRequest {
     pub amount: Option<Whole>,
     /// Names this return among the requests of the payment's payee. The SDKs' task `return_payment` uses the same keys.
     pub idempotency_key: IdempotencyKeyText,
+    /// The date of `idempotency_key`, if that is a dated key. Needs protocol 7.
+    pub key_date: Option<KeyDateText>,
     /// Why, as an ISO 20022 code.
     pub reason_code: Option<ReasonCode>,
     /// Why, in words. They are public; see the finding `public_words`.

@@ -1,6 +1,6 @@
 //! Payments that combine vouchers, gift cards and money, and their refunds.
 
-use crate::families::idempotency::IdempotencyKeyText;
+use crate::families::idempotency::{IdempotencyKeyText, KeyDateText};
 use crate::instruction::InstructionFields;
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, DigestText, PaymentText, PublicKeyText};
@@ -86,12 +86,14 @@ pub struct RefundPlanQuery {
     pub amount: Option<Whole>,
     /// Names this refund, so that it is made once. Without it, the plan has no claims.
     pub idempotency_key: Option<IdempotencyKeyText>,
+    /// The date of `idempotency_key`, if that is a dated key. Needs protocol 7.
+    pub key_date: Option<KeyDateText>,
 }
 
 impl RefundPlanQuery {
     /// The query for a refund of all that is left.
     pub const fn new(account: AccountText, payment: PaymentText) -> Self {
-        Self { account, payment, amount: None, idempotency_key: None }
+        Self { account, payment, amount: None, idempotency_key: None, key_date: None }
     }
 }
 

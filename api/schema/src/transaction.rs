@@ -137,7 +137,7 @@ extended! {
     struct StatusView;
 }
 
-with_whole_list!(TransactionStatus, StatusJson, StatusView, events, all_events, events_v5);
+with_whole_list!(TransactionStatus, StatusJson, StatusView, events, all_events, events_v5 if needs_protocol_5);
 
 extended! {
     /// The content of a transaction.
@@ -148,7 +148,7 @@ extended! {
         pub valid_until: Whole,
         /// The client's reference, 32 hexadecimal digits.
         pub reference: String,
-        /// The instructions. In JSON it is empty if `all_instructions`, `instructions_v5` or `instructions_v6` is present.
+        /// The instructions. In JSON it is empty if `all_instructions` or one of `instructions_v5` to `instructions_v7` is present.
         pub instructions: Vec<InstructionFields>,
         /// A human-readable description of each instruction.
         pub meaning: Vec<String>,
@@ -160,6 +160,8 @@ extended! {
         instructions_v5: Option<Vec<InstructionFields>>,
         /// The instructions, if one of them needs protocol 6, which clients of release 0.4.0 cannot read.
         instructions_v6: Option<Vec<InstructionFields>>,
+        /// The instructions, if one of them needs protocol 7, which clients of release 0.5.0 cannot read.
+        instructions_v7: Option<Vec<InstructionFields>>,
     }
     struct ContentView;
 }
@@ -176,7 +178,9 @@ impl Serialize for TransactionContent {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let (none, mut view) = (Vec::new(), ContentView::of(self));
         // All or none, so that no index names another instruction.
-        if need_protocol(6, &self.instructions) {
+        if need_protocol(7, &self.instructions) {
+            (view.instructions, view.instructions_v7) = (&none, Some(&self.instructions));
+        } else if need_protocol(6, &self.instructions) {
             (view.instructions, view.instructions_v6) = (&none, Some(&self.instructions));
         } else if need_protocol(5, &self.instructions) {
             (view.instructions, view.instructions_v5) = (&none, Some(&self.instructions));
@@ -189,7 +193,8 @@ impl Serialize for TransactionContent {
 
 impl From<ContentJson> for TransactionContent {
     fn from(mut json: ContentJson) -> Self {
-        let newer = json.instructions_v6.take().or(json.instructions_v5.take()).or(json.all_instructions.take());
+        let newer = json.instructions_v7.take().or(json.instructions_v6.take());
+        let newer = newer.or(json.instructions_v5.take()).or(json.all_instructions.take());
         json.instructions = newer.unwrap_or(json.instructions);
         json.released()
     }

@@ -2,10 +2,11 @@
 
 use super::messages;
 use crate::routes::transactions::answer::StatusAnswer;
+use syndic_api_schema::families::idempotency::is_outside_window;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::refusal::{ORDER_REPEATED, REFERENCE_REUSED, Refusal};
 use syndic_api_schema::transaction::TransactionState;
-use syndic_grpc::{Effect, Outcome, SubmitResult};
+use syndic_grpc::{Effect, Outcome, State, SubmitResult};
 use syndic_service::failure::Failure;
 use syndic_types::transaction::TransactionId;
 
@@ -25,7 +26,12 @@ pub(super) fn of_status(answer: StatusAnswer) -> SubmitResult {
 
 /// The result of a transaction that this node did not queue.
 pub(super) fn of_rejection(id: Option<TransactionId>, failure: Failure) -> SubmitResult {
-    let effect = match failure.0.code {
+    let (effect, refusal) = (effect_of(&failure), failure.0.refusal.clone());
+    result(effect, messages::rejection(id, failure), refusal)
+}
+
+pub(super) fn effect_of(failure: &Failure) -> Effect {
+    match failure.0.code {
         ProblemKind::RefusedDryRun
         | ProblemKind::Malformed
         | ProblemKind::TooFarAhead
@@ -33,9 +39,37 @@ pub(super) fn of_rejection(id: Option<TransactionId>, failure: Failure) -> Submi
         | ProblemKind::NotFound => Effect::Refused,
         ProblemKind::Expired => Effect::Expired,
         ProblemKind::Duplicate | ProblemKind::TryLater | ProblemKind::NotReady | ProblemKind::Failed => Effect::Unknown,
+    }
+}
+
+/// Whether an effect tells the caller that its key is free.
+pub(super) const fn says_free(effect: Effect) -> bool {
+    matches!(effect, Effect::Refused | Effect::Expired)
+}
+
+pub(super) fn is_about_window(failure: &Failure) -> bool {
+    failure.0.refusal.as_ref().is_some_and(|refusal| is_outside_window(&refusal.code))
+}
+
+/// Corrects a result that calls a dated key free by the check of the key's date. Clients of `Ledger` get only the outcome, so
+/// that changes too.
+pub(super) fn check_window(result: &mut SubmitResult, checked: Result<(), Failure>) {
+    let Err(failure) = checked else { return };
+    let outcome = result.outcome.get_or_insert_default();
+    let effect = if is_about_window(&failure) {
+        if outcome.state() == State::Expired {
+            outcome.set_state(State::Rejected);
+        }
+        outcome.error = messages::rejection(None, failure).error;
+        Effect::KeyOutsideWindow
+    } else if failure.0.refusal.is_none() {
+        outcome.set_state(State::Unknown);
+        Effect::Unknown
+    } else {
+        // No dated key was ever used before protocol 7.
+        return;
     };
-    let refusal = failure.0.refusal.clone();
-    result(effect, messages::rejection(id, failure), refusal)
+    result.set_effect(effect);
 }
 
 fn result(effect: Effect, mut outcome: Outcome, refusal: Option<Refusal>) -> SubmitResult {
@@ -53,6 +87,7 @@ fn result(effect: Effect, mut outcome: Outcome, refusal: Option<Refusal>) -> Sub
         "idempotency_key_repeated" => Effect::AlreadyDone,
         ORDER_REPEATED if differs.is_empty() => Effect::AlreadyDone,
         "idempotency_key_conflict" | ORDER_REPEATED | REFERENCE_REUSED => Effect::KeyConflict,
+        code if is_outside_window(code) => Effect::KeyOutsideWindow,
         _ => effect,
     };
     // Clients of `Ledger` get only the outcome, so its message says it too.

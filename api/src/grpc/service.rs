@@ -16,7 +16,6 @@ use std::time::Duration;
 use syndic_api_schema::booking::BookingsQuery;
 use syndic_api_schema::event::{CHAIN_HEADER, CURSOR_HEADER, EventsQuery};
 use syndic_api_schema::page::AfterQuery;
-use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::text::AccountText;
 use syndic_api_schema::transaction::BATCH_SUBMIT_MAX;
 use syndic_grpc::ledger_server::Ledger;
@@ -26,7 +25,7 @@ use syndic_grpc::{
     StreamEventsRequest, SubmitRequest, SubmitResult,
 };
 use syndic_service::access::caller::{Caller, forbidden, unauthenticated};
-use syndic_service::failure::{Failure, parsed};
+use syndic_service::failure::parsed;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
 use tokio::task::JoinSet;
@@ -94,19 +93,7 @@ impl Submissions for Service {
 
     async fn submit(&self, request: Request<SubmitRequest>) -> Result<Response<SubmitResult>, Status> {
         let caller: Caller = admitted(&request)?;
-        let submitted =
-            match submit::submit(&self.0, &caller, vec![request.into_inner()]).await.map_err(status_of)?.pop() {
-                Some(Err((_, failure))) if failure.0.code != ProblemKind::RefusedDryRun => {
-                    return Err(status_of(failure));
-                }
-                submitted => Vec::from_iter(submitted),
-            };
-        let outcome = submit::outcomes(&self.0, &caller, submitted).await.map_err(status_of)?.pop();
-        Ok(Response::new(
-            outcome
-                .ok_or_else(|| Failure::failed("the submission produced no result: send it again"))
-                .map_err(status_of)?,
-        ))
+        submit::submit_one(&self.0, &caller, request.into_inner()).await.map(Response::new).map_err(status_of)
     }
 
     /// Whatever has arrived is submitted as one group, so a slow sender gets low latency and a fast one large batches.
@@ -128,7 +115,9 @@ impl Submissions for Service {
             async move {
                 let caller = lease.renew().await.map_err(status_of)?;
                 let submitted = submit::submit(&api, &caller, requests).await.map_err(status_of)?;
-                Ok(async move { submit::outcomes(&api, &caller, submitted).await.map_err(status_of) })
+                Ok(async move {
+                    submit::outcomes(&api, &caller, submitted, submit::OUTCOME_WAIT.into()).await.map_err(status_of)
+                })
             }
         });
         // Tasks do the work: a client that reads no outcomes must not suspend a group while it holds a shared place.

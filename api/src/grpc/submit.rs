@@ -5,6 +5,7 @@ use crate::context::Api;
 use crate::routes::transactions::answer::StatusAnswer;
 use std::sync::Arc;
 use std::time::Duration;
+use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::transaction::{TransactionState, TransactionStatus};
 use syndic_grpc::{SubmitRequest, SubmitResult};
 use syndic_ledger::SkipReason;
@@ -17,14 +18,19 @@ use syndic_service::failure::Failure;
 use syndic_service::history::bookings::BookingReader;
 use syndic_service::history::outcome::Postings;
 use syndic_service::history::outcome::{Asked, Found};
+use syndic_service::limits::waiting::Wait;
+use syndic_types::dated_keys::KeyDate;
 use syndic_types::numbers::Height;
 use syndic_types::transaction::{SignedTransaction, TransactionId};
 
 /// How long a call waits for an outcome before it answers `unknown`.
-const OUTCOME_WAIT: Duration = Duration::from_secs(30);
+pub(super) const OUTCOME_WAIT: Duration = Duration::from_secs(30);
 
-/// A transaction that has an outcome or may get one; or why it was not queued.
-pub(super) type Submitted = Result<Asked, (Option<TransactionId>, Failure)>;
+pub(super) struct Submitted {
+    /// A transaction that has an outcome or may get one; or why it was not queued.
+    queued: Result<Asked, (Option<TransactionId>, Failure)>,
+    key_date: Option<KeyDate>,
+}
 
 /// Submits transactions in their order.
 pub(super) async fn submit(
@@ -39,12 +45,15 @@ pub(super) async fn submit(
     let check = move || {
         let (mut results, mut accepted, mut orders) = (Vec::new(), Vec::new(), Vec::new());
         for request in requests {
-            let checked = check(&checker, &checked_for, &request.transaction);
-            results.push(checked.map(|(asked, signed)| {
+            let undecodable = |error| (None, Failure::malformed(format!("cannot decode the transaction: {error}")));
+            let decoded = SignedTransaction::decode(&request.transaction).map_err(undecodable);
+            let key_date = decoded.as_ref().ok().and_then(|signed| signed.content.key_date());
+            let queued = decoded.and_then(|signed| check(&checker, &checked_for, signed)).map(|(asked, signed)| {
                 orders.push(Orders::signed(&signed.content));
                 accepted.push(Ok(signed));
                 asked
-            }));
+            });
+            results.push(Submitted { queued, key_date });
         }
         (results, accepted, orders, place)
     };
@@ -57,7 +66,7 @@ pub(super) async fn submit(
         }
         _ => api.shared.submitter.submit_all(accepted, place).await,
     };
-    let places = results.iter().enumerate().filter_map(|(place, result)| Some((place, *result.as_ref().ok()?)));
+    let places = results.iter().enumerate().filter_map(|(place, result)| Some((place, *result.queued.as_ref().ok()?)));
     let errors: Vec<_> =
         places.zip(orders).zip(verdicts).filter_map(|(asked, verdict)| Some((asked, verdict.err()?))).collect();
     if errors.is_empty() {
@@ -71,7 +80,7 @@ pub(super) async fn submit(
                 let error = api.explain_authority(&scope, error, &orders);
                 let mut failure = api.rejection(scope.refusal(error)).with_instance(asked.0);
                 reader.explain_problem(&scope, &mut failure.0, &orders);
-                *result = Err((Some(asked.0), failure));
+                result.queued = Err((Some(asked.0), failure));
             }
         }
         Ok(results)
@@ -79,13 +88,35 @@ pub(super) async fn submit(
     .await
 }
 
+/// Submits one transaction and waits for its outcome. A failure before the dry run is an error, unless the key is outside the window.
+pub(super) async fn submit_one(
+    api: &Arc<Api>,
+    caller: &Caller,
+    request: SubmitRequest,
+) -> Result<SubmitResult, Failure> {
+    let wait = api.reserve_wait(OUTCOME_WAIT)?;
+    let submitted = match submit(api, caller, vec![request]).await?.pop() {
+        Some(Submitted { queued: Err((id, failure)), key_date }) if failure.0.code != ProblemKind::RefusedDryRun => {
+            let Some(date) = key_date.filter(|_| results::says_free(results::effect_of(&failure))) else {
+                return Err(failure);
+            };
+            return match api.long_read(move |api| api.key_window(Some(date))).await {
+                Err(outside) if results::is_about_window(&outside) => Ok(results::of_rejection(id, outside)),
+                Err(unchecked) if unchecked.0.refusal.is_none() => Err(unchecked),
+                _ => Err(failure),
+            };
+        }
+        submitted => Vec::from_iter(submitted),
+    };
+    let outcome = outcomes(api, caller, submitted, wait).await?.pop();
+    outcome.ok_or_else(|| Failure::failed("the submission produced no result: send it again"))
+}
+
 fn check(
     api: &Api,
     caller: &Caller,
-    bytes: &[u8],
+    signed: SignedTransaction,
 ) -> Result<(Asked, SignedTransaction), (Option<TransactionId>, Failure)> {
-    let undecodable = |error| (None, Failure::malformed(format!("cannot decode the transaction: {error}")));
-    let signed = SignedTransaction::decode(bytes).map_err(undecodable)?;
     let (id, valid_until) = (signed.content.id(), signed.content.valid_until);
     api.admit(caller, Candidate::Signed(&signed)).map_err(|refusal| (Some(id), refusal.into()))?;
     api.note_validity(id, &signed.content);
@@ -124,9 +155,10 @@ pub(super) async fn outcomes(
     api: &Arc<Api>,
     caller: &Caller,
     submitted: Vec<Submitted>,
+    wait: Wait,
 ) -> Result<Vec<SubmitResult>, Failure> {
-    let asked: Vec<Asked> = submitted.iter().flatten().copied().collect();
-    let mut statuses = api.await_outcomes(&caller.scope, asked.clone(), OUTCOME_WAIT, Postings::Omitted).await?;
+    let asked: Vec<Asked> = submitted.iter().flat_map(|each| &each.queued).copied().collect();
+    let mut statuses = api.await_outcomes(&caller.scope, asked.clone(), wait, Postings::Omitted).await?;
     // An answer with very many postings leaves the later outcomes unknown.
     loop {
         let is_unknown = |(status, _): &(&mut TransactionStatus, _)| status.state == TransactionState::Unknown;
@@ -147,9 +179,27 @@ pub(super) async fn outcomes(
         statuses = api.long_read(move |api| explain_repeats(api, &scope, &mut statuses).map(|()| statuses)).await?;
     }
     let mut statuses = statuses.into_iter();
-    let result = |submitted: Submitted| match submitted {
-        Ok(asked) => statuses.next().map(|status| StatusAnswer::of(api, asked, status).map(results::of_status)),
-        Err((id, failure)) => Some(Ok(results::of_rejection(id, failure))),
-    };
-    submitted.into_iter().filter_map(result).collect()
+    let (mut all, mut dated) = (Vec::with_capacity(submitted.len()), Vec::new());
+    for Submitted { queued, key_date } in submitted {
+        let result = match queued {
+            Ok(asked) => {
+                let Some(status) = statuses.next() else { continue };
+                results::of_status(StatusAnswer::of(api, asked, status)?)
+            }
+            Err((id, failure)) => results::of_rejection(id, failure),
+        };
+        dated.extend(key_date.filter(|_| results::says_free(result.effect())).map(|date| (all.len(), date)));
+        all.push(result);
+    }
+    if dated.is_empty() {
+        return Ok(all);
+    }
+    api.long_read(move |api| {
+        for (place, date) in dated {
+            let Some(result) = all.get_mut(place) else { continue };
+            results::check_window(result, api.key_window(Some(date)).map(drop));
+        }
+        Ok(all)
+    })
+    .await
 }

@@ -48,6 +48,8 @@ pub(crate) async fn check_payments(
                 ("order", "an order key needs both `run` and `order`")
             } else if payment.payee.is_none() && (payment.run.is_some() || payment.amount.is_some()) {
                 ("payee", "only a distribution, which has neither an amount nor an order key, has no payee")
+            } else if payment.key_date.is_some() && payment.idempotency_key.is_none() {
+                ("key_date", "it needs `idempotency_key`")
             } else if payment.creditor.is_some() && payment.idempotency_key.is_some() {
                 ("idempotency_key", "name a collection by its order key; for the task `collect`, `run` is `tasks`")
             } else if payment.end_to_end_id.as_ref().is_some_and(|id| id.len() > REFERENCE_BYTES_MAX) {

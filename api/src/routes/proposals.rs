@@ -9,6 +9,7 @@ use axum::extract::{Path, State};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use syndic_api_schema::election::TrialElection;
+use syndic_api_schema::families::idempotency::{self, KeyWindow, KeyWindowQuery};
 use syndic_api_schema::genesis_file::ParametersEntry;
 use syndic_api_schema::governance::{
     Ballot, Change, Difference, Proposal, ProposalList, ProposalStatus, Tally, TrialAnswer, TrialRequest,
@@ -154,6 +155,24 @@ pub(crate) async fn get_parameters(State(api): State<Arc<Api>>) -> Result<Json<P
     api.long_read(|api| Ok(ParametersEntry::from(&parameters(&api.shared)))).await.map(Json)
 }
 
+/// Returns the window of dated keys, and checks a date against it.
+///
+/// A date outside the window gets 422 with the refusal `idempotency_key_too_old` or `idempotency_key_too_new`. Before protocol 7
+/// the refusal is `protocol_not_active`.
+#[cfg_attr(feature = "openapi", utoipa::path(
+    get,
+    path = idempotency::KEY_WINDOW,
+    tag = "institutions",
+    params(KeyWindowQuery),
+    responses((status = 200, description = "The window, which has the date if one was given.", body = KeyWindow), Problems)
+))]
+pub(crate) async fn get_key_window(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<KeyWindowQuery>,
+) -> Result<Json<KeyWindow>, Failure> {
+    api.long_read(move |api| api.key_window(query.date.map(|date| date.0))).await.map(Json)
+}
+
 fn describe(history: &History<'_>, number: ProposalNumber, state: &ProposalState) -> Proposal {
     let now = clock::now();
     let (status, decided) = match state.outcome {
@@ -295,6 +314,9 @@ fn undo(change: &governance::Change, members: &MemberList, now: &Parameters) -> 
         governance::Change::ReserveAssetCode { asset, .. } => {
             return Some(format!("a proposal with --reserve-asset {asset}=CODE or --release-asset {asset}"));
         }
+        governance::Change::SetKeyWindow { .. } => {
+            return Some("a proposal with --key-window DAYS; keys that are forgotten by then stay refused".to_owned());
+        }
         _ => None,
     };
     if let Some((now, parameters)) = sets {
@@ -332,6 +354,7 @@ fn undo(change: &governance::Change, members: &MemberList, now: &Parameters) -> 
         }
         governance::Change::SetParameters(_)
         | governance::Change::UpdateParameters { .. }
+        | governance::Change::SetKeyWindow { .. }
         | governance::Change::ReserveAssetCode { .. } => return None,
     };
     Some(format!("a proposal with {options}"))
@@ -351,6 +374,7 @@ fn present(change: &governance::Change, members: &MemberList) -> Option<String> 
         }
         governance::Change::SetParameters(_)
         | governance::Change::UpdateParameters { .. }
+        | governance::Change::SetKeyWindow { .. }
         | governance::Change::ReserveAssetCode { .. }
         | governance::Change::AssignBankCode { .. } => return None,
         governance::Change::Admit(_)

@@ -1,7 +1,7 @@
 //! The routes of the banking rules: reviews, payees, returns and work lists.
 
 use super::openapi::Problems;
-use super::transactions::{prepare_transaction, read_each, read_signers};
+use super::preparing::{prepare_transaction, read_each, read_signers};
 use crate::access::author::Authored;
 use crate::context::Api;
 use crate::server::extract::{Arguments, JsonBody};

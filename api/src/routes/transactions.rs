@@ -1,4 +1,4 @@
-//! The routes that submit transactions, query their outcomes, and prepare them for clients without the wire codec.
+//! The routes that submit transactions and query their outcomes.
 #![expect(clippy::result_large_err, reason = "the fields of `SubmitError` are public, so its refusal cannot be boxed")]
 
 pub(crate) mod answer;
@@ -10,22 +10,18 @@ use super::description::{EncodedTransaction, EncodedTransactions};
 use super::openapi::Problems;
 use crate::access::allowances::Visitor;
 use crate::context::Api;
+use crate::server::connection_limit::Connection;
 use crate::server::extract::{
     Arguments, BATCH_BODY_BYTES_MAX, BODY_BYTES_MAX, JsonBody, MediaType, Segment, read_body, read_json,
 };
-use axum::Json;
 use axum::extract::{Request, State};
 use axum::http::StatusCode;
+use axum::{Extension, Json};
 use serde::Deserialize;
 use std::sync::Arc;
 use std::time::Duration;
-use syndic_api_schema::instruction::{FieldError, InstructionFields};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::WaitQuery;
-use syndic_api_schema::prepare::{
-    PrepareAnswer, PrepareRequest, ReviewedTransaction, VALID_FOR_SECONDS_DEFAULT, VALID_FOR_SECONDS_MAX,
-};
-use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
 use syndic_api_schema::transaction::{
     BATCH_SUBMIT_MAX, BatchAnswer, BatchItem, BatchRequest, StatusesAnswer, StatusesRequest, SubmitRequest,
@@ -34,7 +30,6 @@ use syndic_api_schema::transaction::{
 use syndic_ledger::SkipReason;
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_node_core::process::host;
-use syndic_node_core::process::{clock, entropy};
 use syndic_service::access::caller::{Caller, Scope};
 use syndic_service::admission::paid_orders::authority::lacks_authority;
 use syndic_service::admission::paid_orders::{OrderReader, Orders};
@@ -43,17 +38,18 @@ use syndic_service::failure::{Failure, parsed};
 use syndic_service::history::content::BatchReader;
 use syndic_service::history::outcome::Postings;
 use syndic_service::history::outcome::{Asked, Found, wait_of};
-use syndic_service::review::{Plan, review_if_possible};
-use syndic_types::codec::{self, DecodeError, List, Version};
-use syndic_types::hash::parse_hex;
-use syndic_types::instruction::Instruction;
+use syndic_service::limits::waiting::Wait;
+use syndic_types::codec::{self, DecodeError};
 use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::scheme::{FullKey, FullSignature};
-use syndic_types::signature::PublicKey;
-use syndic_types::transaction::{SIGNERS_MAX, SignedTransaction, TRANSACTION_BYTES_MAX, Transaction, TransactionId};
+use syndic_types::transaction::{SignedTransaction, TRANSACTION_BYTES_MAX, Transaction, TransactionId};
 
 /// A batch request of at most this size is decoded on the spot.
 const LONE_BYTES_MAX: usize = 1024;
+/// A query of more ids gets no reserved place for its wait, which bounds the memory of those places.
+const RESERVED_IDS_MAX: usize = 4;
+/// Nor does a submission with a longer body.
+const RESERVED_BYTES_MAX: usize = 8 * 1024;
 
 /// Submits one transaction.
 ///
@@ -90,7 +86,9 @@ pub(crate) async fn submit_transaction(
         MediaType::Bytes => SignedTransaction::decode(&body.bytes).map_err(undecodable)?,
         MediaType::Json => read_submission(&read_json(&body.bytes)?)?,
     };
+    let (time, is_small) = (wait_of(query.wait), body.bytes.len() <= RESERVED_BYTES_MAX);
     drop(body);
+    let wait = if is_small { seated(api.reserve_wait(time)?, parts.extensions.get()) } else { time.into() };
     let visitor = parts.extensions.get::<Visitor>().cloned();
     visitor.as_ref().map_or(Ok(()), |visitor| api.limit_payment_codes(visitor, &signed.content))?;
     if needs_history(&signed) {
@@ -110,13 +108,13 @@ pub(crate) async fn submit_transaction(
         api.count_payment_codes(&content);
     }
     let answer = match verdict {
-        Ok(_) => api.await_outcome(&caller.scope, asked, wait_of(query.wait)).await,
+        Ok(_) => api.await_outcome(&caller.scope, asked, wait).await,
         Err(mut error) => {
             if caller.role.is_some() && lacks_authority(&error) {
                 let (scope, orders) = (caller.scope.clone(), Orders::signed(&content));
                 error = api.long_read(move |api| Ok(api.explain_authority(&scope, error, &orders))).await?;
             }
-            api.known_already(&caller.scope, asked, caller.scope.refusal(error), wait_of(query.wait)).await
+            api.known_already(&caller.scope, asked, caller.scope.refusal(error), wait).await
         }
     };
     // Show the first payment only to a caller with a credential, whose scope covers the payer. An anonymous caller
@@ -129,6 +127,11 @@ pub(crate) async fn submit_transaction(
     Ok((if is_known { StatusCode::OK } else { StatusCode::ACCEPTED }, Json(StatusAnswer::of(&api, asked, status)?)))
 }
 
+/// A wait keeps its place only if its connection gets a further seat. Otherwise waits could take all ordinary seats.
+fn seated(wait: Wait, connection: Option<&Connection>) -> Wait {
+    if wait.is_reserved() && connection.is_none_or(Connection::waits) { wait } else { wait.unreserved() }
+}
+
 impl Api {
     /// The response for a transaction that the mempool rejected. If it was executed before, this is a harmless
     /// resubmission, and the original receipt takes precedence over the error. A transaction past its `valid_until` can
@@ -139,14 +142,14 @@ impl Api {
         scope: &Scope,
         asked: Asked,
         error: SubmitError,
-        wait: Duration,
+        wait: Wait,
     ) -> Result<TransactionStatus, Failure> {
         let failure = |error: SubmitError| self.rejection(error).with_instance(asked.0);
         if matches!(error, SubmitError::Malformed(_)) {
             return Err(failure(error));
         }
         let may_be_under_way = matches!(error, SubmitError::Skipped(SkipReason::Duplicate | SkipReason::Expired));
-        let wait = if may_be_under_way { wait } else { Duration::ZERO };
+        let wait = if may_be_under_way { wait } else { Duration::ZERO.into() };
         let Ok(status) = self.await_outcome(scope, asked, wait).await else { return Err(failure(error)) };
         match status.state {
             TransactionState::Applied | TransactionState::Refused => Ok(status),
@@ -402,6 +405,7 @@ pub(crate) struct OutcomesQuery {
 pub(crate) async fn query_transactions(
     State(api): State<Arc<Api>>,
     caller: Caller,
+    connection: Option<Extension<Connection>>,
     Arguments(query): Arguments<OutcomesQuery>,
     JsonBody(request): JsonBody<StatusesRequest>,
 ) -> Result<Json<StatusesAnswer>, Failure> {
@@ -409,7 +413,11 @@ pub(crate) async fn query_transactions(
     let ids: Result<Vec<TransactionId>, Failure> = request.ids.iter().map(|id| parsed("ids", id)).collect();
     let asked: Vec<_> = ids?.into_iter().map(|id| (id, None)).collect();
     let postings = if query.postings == Some(false) { Postings::Omitted } else { Postings::Listed };
-    let transactions = api.await_outcomes(&caller.scope, asked, wait_of(request.wait), postings).await?;
+    let wait = match asked.len() {
+        ..=RESERVED_IDS_MAX => seated(api.reserve_spare_wait(wait_of(request.wait)), connection.as_deref()),
+        _ => wait_of(request.wait).into(),
+    };
+    let transactions = api.await_outcomes(&caller.scope, asked, wait, postings).await?;
     Ok(Json(StatusesAnswer { transactions }))
 }
 
@@ -441,12 +449,14 @@ pub(crate) struct OutcomeQuery {
 pub(crate) async fn get_transaction(
     State(api): State<Arc<Api>>,
     caller: Caller,
+    connection: Option<Extension<Connection>>,
     Segment(id): Segment,
     Arguments(query): Arguments<OutcomeQuery>,
 ) -> Result<Json<StatusAnswer>, Failure> {
     let id: TransactionId = parsed("transaction", &id)?;
     let valid_until = query.valid_until.map(|until| Timestamp::new(until.0));
-    let mut status = api.await_outcome(&caller.scope, (id, valid_until), wait_of(query.wait)).await?;
+    let wait = seated(api.reserve_spare_wait(wait_of(query.wait)), connection.as_deref());
+    let mut status = api.await_outcome(&caller.scope, (id, valid_until), wait).await?;
     if status.height.is_some() {
         let read = move |api: &Api| {
             let Some(location) = api.shared.store.transaction_location(&id)? else { return Ok(None) };
@@ -479,104 +489,6 @@ fn is_in_history(api: &Api, scope: &Scope, height: Height, position: u32) -> Res
         }
     }
     Ok(false)
-}
-
-/// Builds an unsigned transaction from instructions.
-///
-/// For clients that do not implement the wire format: sign `signing_bytes`, then submit `content` with the signatures.
-/// `meaning` is derived from the encoded content, not from the request. To retry safely, send the `reference` and
-/// `valid_until` of the first response. `findings` has the result of the review, as `POST /v1/reviews` gives it.
-#[cfg_attr(feature = "openapi", utoipa::path(
-    post,
-    path = routes::TRANSACTIONS_PREPARE,
-    tag = "transactions",
-    request_body = PrepareRequest,
-    responses((status = 200, description = "The unsigned transaction and the bytes to sign.", body = ReviewedTransaction), Problems)
-))]
-pub(crate) async fn prepare_transaction(
-    State(api): State<Arc<Api>>,
-    caller: Caller,
-    JsonBody(request): JsonBody<PrepareRequest>,
-) -> Result<Json<ReviewedTransaction>, Failure> {
-    let seconds = request.valid_for_seconds.unwrap_or(VALID_FOR_SECONDS_DEFAULT);
-    if !(1..=VALID_FOR_SECONDS_MAX).contains(&seconds) {
-        let detail = format!("valid_for_seconds must be 1 to {VALID_FOR_SECONDS_MAX}, but is {seconds}");
-        return Err(Failure::malformed(detail).with_field("valid_for_seconds"));
-    }
-    if request.valid_until.is_some() && request.valid_for_seconds.is_some() {
-        return Err(Failure::malformed("provide valid_until or valid_for_seconds, not both").with_field("valid_until"));
-    }
-    let from_now = clock::now().saturating_add(u64::from(seconds).saturating_mul(1000));
-    let reference = match &request.reference {
-        Some(text) => parse_hex::<16>(text).ok_or_else(|| {
-            Failure::malformed("the reference must be 32 lower-case hexadecimal digits").with_field("reference")
-        })?,
-        None => entropy::bytes().map_err(|error| Failure::new(ProblemKind::NotReady, error.to_string()))?,
-    };
-    let mut content = Transaction {
-        version: Version,
-        chain: api.shared.chain,
-        valid_until: request.valid_until.map_or(from_now, |until| Timestamp::new(until.0)),
-        reference,
-        signers: read_signers(&request.signers)?,
-        instructions: List::try_from(read_instructions(&request)?)
-            .map_err(|error| Failure::malformed(format!("instructions: {error}")).with_field("instructions"))?,
-    };
-    content.check_protocol(api.shared.epoch().terms.parameters.protocol).map_err(SubmitError::from)?;
-    api.admit(&caller, Candidate::Unsigned(&content))?;
-    if let Some(holder) = api.shared.submitter.references().holder(&content, &api.shared.store)? {
-        content.valid_until = holder.valid_until;
-        if content.id() != holder.id {
-            return Err(SubmitError::ReferenceReused(holder.id).into());
-        }
-    }
-    let bytes = codec::encode(&content);
-    if bytes.len() > TRANSACTION_BYTES_MAX {
-        let detail = format!("the transaction has {} bytes; the limit is {TRANSACTION_BYTES_MAX} bytes", bytes.len());
-        return Err(Failure::malformed(detail).with_field("instructions"));
-    }
-    let id = content.id();
-    let prepared = PrepareAnswer {
-        content: hex::encode(bytes),
-        id: id.to_string(),
-        signing_bytes: hex::encode(id.0.as_bytes()),
-        signers: content.signers.iter().map(ToString::to_string).collect(),
-        meaning: api.meaning_of(&content),
-        reference: hex::encode(reference),
-        valid_until: Whole(content.valid_until.get()),
-    };
-    let plan =
-        Plan { instructions: content.instructions.to_vec(), signers: content.signers.to_vec(), ..Plan::default() };
-    Ok(Json(ReviewedTransaction::new(prepared, review_if_possible(api.service.clone(), caller, plan).await)))
-}
-
-pub(crate) fn read_instructions(request: &PrepareRequest) -> Result<Vec<Instruction>, Failure> {
-    if request.instructions.is_empty() {
-        return Err(Failure::malformed("at least one instruction is required").with_field("instructions"));
-    }
-    read_each(&request.instructions)
-}
-
-pub(super) fn read_each(instructions: &[InstructionFields]) -> Result<Vec<Instruction>, Failure> {
-    let read = |(place, fields)| {
-        Instruction::try_from(fields).map_err(|error: FieldError| {
-            let field = format!("instructions[{place}].{}", error.field());
-            Failure::malformed(format!("instruction {place}: {error}")).with_field(field)
-        })
-    };
-    instructions.iter().enumerate().map(read).collect()
-}
-
-/// Parses the signers' keys, sorted and without duplicates.
-pub(crate) fn read_signers(texts: &[String]) -> Result<List<PublicKey, SIGNERS_MAX>, Failure> {
-    let fault = |detail: String| Failure::malformed(detail).with_field("signers");
-    let keys: Result<std::collections::BTreeSet<PublicKey>, Failure> =
-        texts.iter().map(|text| parsed("signers", text)).collect();
-    let keys: Vec<PublicKey> = keys?.into_iter().collect();
-    if keys.is_empty() {
-        return Err(fault("at least one signer is required".to_owned()));
-    }
-    List::try_from(keys).map_err(|error| fault(format!("signers: {error}")))
 }
 
 #[cfg(test)]

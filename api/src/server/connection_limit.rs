@@ -4,6 +4,8 @@
 //!   listener does not use TLS.
 //! - When all seats are taken, the connection that has kept the node waiting longest for a request, or for the rest of
 //!   one, is evicted. Idle and slow connections therefore cannot lock out active ones.
+//! - A connection on which a request has waited for an outcome moves to one of the further seats, which listeners share. It is never
+//!   evicted from there, so a client with thousands of payments in flight keeps its connections between them.
 //! - At most [`DOORWAY_MAX`] connections wait for a seat or for their refusal. Further ones are closed without a
 //!   response, so that a connection flood cannot use up the file descriptors that the stores need.
 //! - A client that does not read its response is disconnected too.
@@ -59,7 +61,7 @@ const DOORWAY_MAX: u64 = 128;
 /// An allowance for sockets that the listener has accepted but whose tasks have not run yet. The listener accepts at
 /// most 128 per poll, and under load it can be polled two or three times first; 180 have been observed.
 const ACCEPTED_AT_ONCE_MAX: u64 = 384;
-/// The most file descriptors that client connections use, with or without a seat.
+/// The most file descriptors that client connections use, with or without a seat, besides those that wait for outcomes.
 pub const HANDLES_MAX: u64 = CONNECTIONS_MAX + DOORWAY_MAX + ACCEPTED_AT_ONCE_MAX;
 
 /// How long a new connection waits for an evicted one to give up its seat.
@@ -70,6 +72,7 @@ const SEAT_WAIT: Duration = Duration::from_secs(1);
 pub(crate) struct ConnectionLimit {
     bounds: Bounds,
     free: Arc<Semaphore>,
+    further: Arc<Semaphore>,
     doorway: Arc<Semaphore>,
     /// The eviction candidates: connections on which the node is waiting for the client, oldest first.
     waited_for: Places,
@@ -95,6 +98,18 @@ impl Connection {
         }
     }
 
+    /// Moves it to one of the further seats, if one is free. Returns whether it leaves the ordinary seats to others.
+    pub(crate) fn waits(&self) -> bool {
+        let Some(seat) = self.0.upgrade() else { return true };
+        let Ok(mut permit) = seat.permit.lock() else { return false };
+        if !Arc::ptr_eq(permit.semaphore(), &seat.further) {
+            let Ok(further) = Arc::clone(&seat.further).try_acquire_owned() else { return false };
+            *permit = further;
+            seat.keep();
+        }
+        true
+    }
+
     pub(crate) fn is_open(&self) -> bool {
         self.0.strong_count() > 0
     }
@@ -105,10 +120,10 @@ impl Connection {
 }
 
 impl ConnectionLimit {
-    pub(crate) fn new(bounds: Bounds, board: Arc<StatusBoard>, is_plain: bool) -> Self {
+    pub(crate) fn new(bounds: Bounds, further: Arc<Semaphore>, board: Arc<StatusBoard>, is_plain: bool) -> Self {
         let free = Arc::new(Semaphore::new(bounds.connections));
         let doorway = Arc::new(Semaphore::new(DOORWAY_MAX as usize));
-        Self { bounds, free, doorway, waited_for: Places::default(), board, is_plain }
+        Self { bounds, free, further, doorway, waited_for: Places::default(), board, is_plain }
     }
 
     /// Gets a seat for a connection, by eviction if necessary, or refuses the connection.
@@ -145,7 +160,8 @@ impl ConnectionLimit {
             place: Mutex::new(None),
             closed: CancellationToken::new(),
             is_kept: AtomicBool::new(false),
-            _permit: permit,
+            permit: Mutex::new(permit),
+            further: Arc::clone(&self.further),
         };
         seat.is_waited_for();
         Arc::new(seat)
@@ -158,7 +174,8 @@ pub(crate) struct Seat {
     place: Mutex<Option<Place>>,
     closed: CancellationToken,
     is_kept: AtomicBool,
-    _permit: OwnedSemaphorePermit,
+    permit: Mutex<OwnedSemaphorePermit>,
+    further: Arc<Semaphore>,
 }
 
 impl Seat {

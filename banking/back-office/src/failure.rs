@@ -35,6 +35,8 @@ pub enum Exit {
     Unknown = 4,
     /// Expired without being executed. Final.
     Expired = 5,
+    /// The date of a dated key is outside the window, so the outcome of an earlier attempt is unknown. Repeating does not help.
+    OutsideWindow = 6,
 }
 
 /// Why a command did not do its work.
@@ -103,6 +105,13 @@ impl Failure {
     /// Wrong usage.
     pub fn usage(error: impl fmt::Display) -> Self {
         Self::new(Exit::Usage, error)
+    }
+
+    /// The refusal of a dated key that is outside the window.
+    pub fn outside_window(code: &str, message: impl fmt::Display) -> Self {
+        let hint = "this command executed nothing, but an earlier one may have. `syndic history ACCOUNT` lists an account's \
+                    transactions, and `syndic tx ID` shows the key of each";
+        Self::new(Exit::OutsideWindow, message).hint(hint).code(code)
     }
 
     /// Everything was printed already.
@@ -240,6 +249,12 @@ impl From<SubmitError> for Failure {
         match error {
             SubmitError::Build(_) | SubmitError::Sign(_) => Self::usage(text),
             SubmitError::Unreachable(error) => Self { error: text, ..Self::from(error) },
+            SubmitError::RefusedBeforeSending(ref problem) if error.is_key_outside_window() => {
+                Self::outside_window(problem.refusal.as_ref().map_or("", |refusal| &refusal.code), text)
+            }
+            SubmitError::Refused(ref status) if error.is_key_outside_window() => {
+                Self::outside_window(status.refusal.as_ref().map_or("", |refusal| &refusal.code), text)
+            }
             SubmitError::RefusedBeforeSending(problem) => {
                 let refusal = problem.refusal.as_ref();
                 let code = refusal.map_or(problem.code.code(), |refusal| refusal.code.as_str());

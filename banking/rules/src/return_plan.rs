@@ -81,7 +81,8 @@ pub async fn plan(
         Instruction::from(payment_return::Instruction { original: original.clone(), action, code, reason })
     };
     let by = Actor::Account(original.payee);
-    let key = idempotency::Instruction::Claim { by, key: request.idempotency_key.0.clone() };
+    let date = request.key_date.as_ref().map(|date| date.0);
+    let key = idempotency::Instruction::new(by, date, request.idempotency_key.0.clone());
     // Fingerprints are stored, and have never had the end-to-end id.
     let timeless = build(&Original { end_to_end_id: None, ..original.clone() }, stated.unwrap_or(Amount::ZERO), 0);
     let digest = idempotency::fingerprint(vec![Instruction::from(key.clone()), timeless]).to_string();
@@ -102,7 +103,7 @@ pub async fn plan(
         },
         is_resent: refund.is_some(),
         failures: attempts.filter_map(failure).collect(),
-        fingerprint: idempotency::Instruction::Claim { by, key: digest },
+        fingerprint: idempotency::Instruction::new(by, date, digest),
         original,
         rest,
         key,

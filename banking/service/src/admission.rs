@@ -63,7 +63,8 @@ impl Service {
         if caller.scope.is_all() {
             return Ok(());
         }
-        let actors = self.shared.store.with_state(|state| syndic_ledger::actors(state, clock::now(), content));
+        let state = self.shared.store.snapshot().map_err(|_| syndic_ledger::Unreadable);
+        let actors = state.and_then(|state| syndic_ledger::actors(&state, clock::now(), content));
         let checked = caller.check_transaction(content, &actors.map_err(SubmitError::from)?);
         checked.map_err(|failure| failure.with_instance(content.id()))
     }

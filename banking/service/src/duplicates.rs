@@ -1,6 +1,7 @@
 //! The duplicate check, and the keys under which payments were made.
 
 pub mod checks;
+mod claims;
 pub(crate) mod debtors;
 mod former_payees;
 pub(crate) mod gathering;

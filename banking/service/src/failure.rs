@@ -3,6 +3,7 @@
 use http::StatusCode;
 use std::fmt::Display;
 use std::str::FromStr;
+use syndic_api_schema::families::idempotency::is_outside_window;
 use syndic_api_schema::problem::{Problem, ProblemKind};
 use syndic_api_schema::refusal::REFERENCE_REUSED;
 use syndic_api_schema::transaction::Refusal;
@@ -79,7 +80,7 @@ impl From<StorageError> for Failure {
     }
 }
 
-fn not_active(instruction: u8, needed: u32, detail: String) -> Failure {
+pub(crate) fn not_active(instruction: u8, needed: u32, detail: String) -> Failure {
     let refusal = receipt::Refusal { instruction, reason: RefusalReason::NotActive(needed) };
     let hint = format!(
         "nothing was queued; once all nodes are upgraded, the members activate it with \
@@ -104,6 +105,9 @@ impl From<SubmitError> for Failure {
                     // Transient for a node that is behind, but also refused for a deadline by this node's clock.
                     RefusalReason::AuctionOver(_) => {
                         "nothing was queued; if you sent this transaction before, query its outcome until it is final"
+                    }
+                    reason if is_outside_window(reason.code()) => {
+                        "nothing was queued, but an earlier transaction may have used the key: do not take it for free"
                     }
                     RefusalReason::OrderRepeated(_) => {
                         "nothing was queued: the order is already paid, do not pay it again"

@@ -65,6 +65,8 @@ pub struct Service {
     pub singles: Arc<Semaphore>,
     pub(crate) backlog: singles::Backlog,
     pub waits: eviction::Places,
+    /// None for the public listener.
+    pub(crate) wait_places: Option<Arc<Semaphore>>,
     /// For requests that wait until the node is current.
     pub recovery_waits: Semaphore,
     pub validities: outcome::Validities,
@@ -99,9 +101,10 @@ impl Service {
             scans: ReadQueue::new(processors_shared()),
             work_lists: Semaphore::new(processors_shared()),
             batches: Arc::new(Semaphore::new(processors_shared())),
-            singles: Arc::new(Semaphore::new(SINGLES_MAX)),
+            singles: Arc::new(Semaphore::new(SINGLES_MAX * processors_shared())),
             backlog: singles::Backlog::default(),
             waits: eviction::Places::default(),
+            wait_places: Some(Arc::new(Semaphore::new(limits::waiting::PLACES))),
             recovery_waits: Semaphore::new(crate::limits::recovery::WAITS_MAX),
             validities: outcome::Validities::default(),
             executed: block_cache::ExecutedBlocks::default(),
@@ -121,9 +124,10 @@ impl Service {
         }
     }
 
-    /// A service for another listener, with queues and caches of its own.
+    /// A service for the public listener, with queues and caches of its own.
     pub fn with_own_queues(&self) -> Self {
         Self {
+            wait_places: None,
             catalogue: self.catalogue.clone(),
             search: self.search.clone(),
             unsealer: self.unsealer.clone(),

@@ -26,8 +26,8 @@ use syndic_rules::return_plan::{self, PlanError, ReturnPlan};
 pub use syndic_rules::review::Plan;
 use syndic_rules::{findings, recourse};
 use syndic_types::account::AccountId;
+use syndic_types::families::direct;
 use syndic_types::families::mandate::guarantee_account;
-use syndic_types::families::{direct, idempotency};
 use syndic_types::instruction::{Actor, Instruction, PaymentId};
 use syndic_types::transaction::{INSTRUCTIONS_MAX, TransactionId};
 
@@ -130,9 +130,9 @@ async fn key_is_used(
     plan: &ReturnPlan,
     first: TransactionId,
 ) -> Result<Failure, Failure> {
-    let idempotency::Instruction::Claim { by, key } = &plan.key;
+    let (by, key) = (plan.key.owner(), plan.key.text());
     let instructions = plan.instructions().iter().map(InstructionFields::from).collect();
-    let key = KeyToCheck::IdempotencyKey { by: (*by).into(), key: IdempotencyKeyText(key.clone()), instructions };
+    let key = KeyToCheck::IdempotencyKey { by: by.into(), key: IdempotencyKeyText(key.clone()), instructions };
     let request = KeyChecksRequest { keys: vec![key.into()], with_spellings: false };
     // The command line claims no fingerprint, so its return is compared by its instruction.
     let is_repeat = service.first_use(&plan.fingerprint)? == Some(first)

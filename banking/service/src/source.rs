@@ -219,8 +219,7 @@ impl Source for NodeSource {
     }
 
     async fn first_use(&self, claim: &idempotency::Instruction) -> Result<Option<TransactionId>> {
-        let idempotency::Instruction::Claim { by, .. } = claim;
-        self.caller.scope.check(*by)?;
+        self.caller.scope.check(claim.owner())?;
         Ok(self.service.first_use(claim)?)
     }
 

@@ -7,7 +7,7 @@ mod measuring;
 
 use crate::context::GlobalArguments;
 use crate::signing::key_file;
-use clap::Args;
+use clap::{Args, ValueEnum};
 use futures::StreamExt;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -26,9 +26,11 @@ use syndic_client::submission::{build, fresh_reference};
 use syndic_types::account::{AccountId, KeySet, Label};
 use syndic_types::asset::{AssetCode, AssetKind, AssetName, Power, Powers};
 use syndic_types::codec;
+use syndic_types::dated_keys::KeyDate;
+use syndic_types::families::idempotency;
 use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
+use syndic_types::instruction::{Actor, Instruction, Transfer, TransferAmount};
 use syndic_types::numbers::Amount;
 use syndic_types::signature::SecretKey;
 
@@ -58,6 +60,9 @@ pub(crate) struct Bench {
     /// Number of transfers to send
     #[arg(long, default_value_t = 10_000, value_parser = clap::value_parser!(u32).range(1..=10_000_000))]
     transfers: u32,
+    /// Idempotency key of each transfer, as long as a UUID. Real payments have one. Dated keys need protocol 7
+    #[arg(long, value_enum, default_value_t = Keys::None)]
+    keys: Keys,
     /// Transfers per HTTP request
     #[arg(long, default_value_t = 250, value_parser = clap::value_parser!(u32).range(1..=1000))]
     batch: u32,
@@ -72,11 +77,23 @@ pub(crate) struct Bench {
     timeout: u64,
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, Serialize)]
+#[serde(rename_all = "kebab-case")]
+enum Keys {
+    /// No key
+    None,
+    /// Keys without a date, which stay on every node for the network's order_retention
+    Plain,
+    /// Keys with today's date, which stay for the key window
+    Dated,
+}
+
 /// What was measured.
 #[derive(Debug, Serialize)]
 struct Report {
     nodes: usize,
     transfers: u64,
+    keys: Keys,
     /// Taken by a node.
     accepted: u64,
     /// Applied.
@@ -113,9 +130,14 @@ pub(crate) async fn run(global: &GlobalArguments, bench: &Bench) -> Result<(), F
     let operator = key_file::load_all(&[&bench.operator_key])?.into_iter().next();
     let operator = operator.ok_or_else(|| Failure::usage("--operator-key contains no key"))?;
     let institution: InstitutionCode = syndic_back_office::failure::parse("--institution", &bench.institution)?;
+    let date = match bench.keys {
+        // The ledger's own day, so that the measurement does not depend on this machine's clock.
+        Keys::Dated => Some(KeyDate::new(client.key_window().await?.newest.0.get().saturating_sub(1))),
+        Keys::None | Keys::Plain => None,
+    };
     let asset = prepare_asset(&client, institution, &operator).await?;
     let accounts = bench.prepare_accounts(&client, institution, asset, &operator).await?;
-    let transfers = bench.sign_transfers(chain, asset, &accounts)?;
+    let transfers = bench.sign_transfers(chain, asset, &accounts, date)?;
     let report = bench.measure(&client, &transfers).await?;
     global.answer(&report, || measuring::text(&report));
     if report.is_balanced {
@@ -202,12 +224,13 @@ impl Bench {
         chain: ChainId,
         asset: AssetCode,
         accounts: &[(AccountId, SecretKey)],
+        date: Option<KeyDate>,
     ) -> Result<Vec<(String, Vec<u8>)>, Failure> {
         let progress = Progress::start(u64::from(self.transfers), "transfers signed");
         let valid_until = valid_for(VALIDITY);
         let pairs = accounts.iter().cycle().zip(accounts.iter().cycle().skip(1));
         let mut transfers = Vec::new();
-        for (((from, key), (to, _)), _) in pairs.zip(0..self.transfers) {
+        for (((from, key), (to, _)), number) in pairs.zip(0..self.transfers) {
             let transfer = Instruction::Transfer(Transfer {
                 from: *from,
                 to: *to,
@@ -218,7 +241,12 @@ impl Bench {
                 remittance: None,
                 refundable_until: None,
             });
-            let content = build(chain, vec![transfer], &[key.public()], fresh_reference(valid_until), valid_until);
+            // The accounts are new, so no earlier measurement has used their keys.
+            let text = format!("{number:036}").parse().map_err(Failure::usage)?;
+            let claim =
+                (self.keys != Keys::None).then(|| idempotency::Instruction::new(Actor::Account(*from), date, text));
+            let instructions = claim.map(Instruction::from).into_iter().chain([transfer]).collect();
+            let content = build(chain, instructions, &[key.public()], fresh_reference(valid_until), valid_until);
             let signed = sign(content.map_err(Failure::usage)?, &[key]).map_err(Failure::usage)?;
             transfers.push((signed.content.id().to_string(), codec::encode(&signed)));
             progress.advance(1);

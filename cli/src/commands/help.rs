@@ -22,8 +22,8 @@ const GROUPS: [(&str, &str); 8] = [
 const FOOTER: &str = "-h shows the common options, and --help shows all.";
 
 /// What `-h` leaves out of every command, besides the connection options.
-const SIGNING_OPTIONS: &str =
-    "unsigned for-approval approval-owner approval-within reference idempotency-key allow-similar timeout valid-for";
+const SIGNING_OPTIONS: &str = "unsigned for-approval approval-owner approval-within reference idempotency-key key-date \
+    allow-similar timeout valid-for";
 
 const FILE_OPTIONS: &str = "delimiter sheet ignore-column ignore-titles book-separately check-payees \
     open-accounts operator-key accept-changes revive only-new early result status-report in-flight \
@@ -42,7 +42,10 @@ const RARE_OPTIONS: &[(&str, &str)] = &[
     ("syndic asset create", "kyc-level trust expire-after expiry-period redeemable-at redeemable-from"),
     ("syndic auction create", "extension deposit reveal second-price"),
     ("syndic mandate grant", "anchored timezone notice min-interval dormant-after kyc-level"),
-    ("syndic proposal create", "successor assign-bank-code operator-threshold reserve-asset release-asset force"),
+    (
+        "syndic proposal create",
+        "successor assign-bank-code key-window operator-threshold reserve-asset release-asset force",
+    ),
     ("syndic reconcile", "ignore-column sheet decimal date-order invert timezone date-tolerance amount-tolerance"),
     ("syndic standing-order create", "skip reschedule calendar roll"),
     ("syndic statement", "no-evidence no-bank-names sequence name-providers"),

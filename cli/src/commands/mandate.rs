@@ -278,7 +278,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &MandateCommand) -> R
                 return pulling::collect(global, (&client, &book), &name.signing, &route, (&name.id()?, &collect))
                     .await;
             }
-            if let Some(claim) = &name.signing.idempotency_key {
+            if let Some(claim) = &name.signing.claim() {
                 collect.order = order_of_command(&client, claim, &name.id()?, &collect).await?;
             }
             (name, Action::Collect(collect))

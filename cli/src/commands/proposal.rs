@@ -19,6 +19,7 @@ use syndic_client::genesis_file::InstitutionEntry;
 use syndic_client::time_text;
 use syndic_types::account::{KeySet, WeightedKey};
 use syndic_types::codec::List;
+use syndic_types::dated_keys::WINDOW_DAYS_MAX;
 use syndic_types::families::alias::normalised;
 use syndic_types::genesis::Parameters;
 use syndic_types::governance::{Change, ProposalNumber};
@@ -73,6 +74,9 @@ pub(crate) struct New {
     /// Assign a bank code or BIC to an institution, whoever registered it first, such as 37040044=CD. Needs protocol 4
     #[arg(long, value_name = "CODE=INSTITUTION")]
     assign_bank_code: Vec<String>,
+    /// Let dated keys last through this many days after their date; 7 at first. Needs protocol 7
+    #[arg(long, value_name = "DAYS", value_parser = clap::value_parser!(u16).range(1..=i64::from(WINDOW_DAYS_MAX)))]
+    key_window: Option<u16>,
     /// Replace an institution's node key
     #[arg(long, value_name = "CODE=KEY")]
     node_key: Vec<String>,
@@ -365,6 +369,7 @@ async fn changes(client: &Client, new: &New) -> Result<Vec<Change>, Failure> {
         let institution = parse("--assign-bank-code", institution)?;
         changes.push(Change::AssignBankCode { code: normalised(given).ok_or_else(fault)?, institution });
     }
+    changes.extend(new.key_window.map(|days| Change::SetKeyWindow { days }));
     changes.extend(stakes.into_iter().map(|(institution, stake)| Change::SetStake { institution, stake }));
     for text in &new.node_key {
         let (institution, key) = pair("--node-key", text)?;

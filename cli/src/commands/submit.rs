@@ -2,6 +2,7 @@
 
 use crate::context::GlobalArguments;
 use crate::submission::acting::SigningArguments;
+use crate::submission::retrying::within_window;
 use crate::submission::{sending, unsigned};
 use clap::Args;
 use std::path::PathBuf;
@@ -40,7 +41,9 @@ pub(crate) async fn run(global: &GlobalArguments, submit: &Submit) -> Result<(),
         proxies.open(&client, Duration::from_secs(submit.timeout)).await?;
         sending::submit(global, &client, (&signing, None), &assets, (&signed, proxies)).await
     };
-    submitted.await.map(drop).map_err(|failure| match failure.exit {
+    let Err(failure) = submitted.await else { return Ok(()) };
+    let failure = within_window(global, signed.content.key_date(), failure).await;
+    Err(match failure.exit {
         Exit::Usage if failure.code.as_deref() == Some(ProblemKind::Malformed.code()) => failure.hint(format!(
             "the node refuses this file until the cause is corrected. The file stays valid until {}: if anybody has \
              submitted it before, check `syndic tx {}` before you write a new one",

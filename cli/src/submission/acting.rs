@@ -27,6 +27,7 @@ use syndic_client::client::Client;
 use syndic_client::signer::Signer;
 use syndic_client::submission::{SubmitError, build, valid_until_of};
 use syndic_client::tasks::keys::attach;
+use syndic_types::dated_keys::KeyDate;
 use syndic_types::families::idempotency;
 use syndic_types::hash::{self, parse_hex};
 use syndic_types::instruction::{Instruction, Transfer};
@@ -68,6 +69,11 @@ pub(crate) struct SigningArguments {
     /// one transaction with this key, from any machine and at any later time within its retention. Needs protocol 3
     #[arg(long, value_name = "OWNER/KEY", value_parser = idempotency_key)]
     pub(crate) idempotency_key: Option<idempotency::Instruction>,
+
+    /// Date of the idempotency key, such as 2027-01-05. The ledger then remembers the key for a few days only, and refuses it
+    /// afterwards. The date is part of the key: repeat it in every retry. Needs protocol 7
+    #[arg(long, value_name = "DATE", requires = "idempotency_key")]
+    pub(crate) key_date: Option<KeyDate>,
 
     /// Go on even if a payment looks like another one, or if the node cannot check that
     #[arg(long)]
@@ -176,7 +182,7 @@ pub(crate) async fn act_signed(
     } else {
         similar::check(global, client, assets, signing, &instructions).await.map(|()| None)?
     };
-    if let Some(key) = signing.idempotency_key.clone() {
+    if let Some(key) = signing.claim() {
         attach(&mut instructions, key);
     }
     instructions.extend(identity);
@@ -295,6 +301,12 @@ pub(super) fn note_new(reference: &str) {
 }
 
 impl SigningArguments {
+    /// The claim of the idempotency key, with its date.
+    pub(crate) fn claim(&self) -> Option<idempotency::Instruction> {
+        let undated = self.idempotency_key.as_ref()?;
+        Some(idempotency::Instruction::new(undated.owner(), self.key_date, undated.text().clone()))
+    }
+
     /// The same options, without the duplicate check if it is waived or the ledger itself tells a repeat.
     pub(crate) fn unchecked_if(&self, is_skipped: bool) -> Self {
         Self { allow_similar: self.allow_similar || is_skipped, ..self.clone() }
@@ -322,7 +334,7 @@ impl SigningArguments {
 
     /// The same options, with the times and secrets of the transaction that has used their idempotency key.
     pub(crate) async fn resumed(&self, client: &Client) -> Result<Self, Failure> {
-        let first_reference = first_reference(client, self.idempotency_key.as_ref()).await?;
+        let first_reference = first_reference(client, self.claim().as_ref()).await?;
         Ok(Self { first_reference, ..self.clone() })
     }
 

@@ -1,15 +1,18 @@
 //! What the ledger knows about the idempotency key or the order key of a command that may have run before.
 
+use crate::context::GlobalArguments;
 use crate::submission::acting::SigningArguments;
+use clap::ArgMatches;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use syndic_back_office::failure::parse;
-use syndic_back_office::failure::{Failure, Unsaid};
+use syndic_back_office::failure::{Exit, Failure, Unsaid};
 use syndic_back_office::sending::instructions_of;
 use syndic_client::api::families::idempotency::CONFLICT;
 use syndic_client::client::Client;
 use syndic_client::submission::valid_until_of;
-use syndic_client::tasks::keys;
+use syndic_client::tasks::{TaskError, keys};
+use syndic_types::dated_keys::KeyDate;
 use syndic_types::families::idempotency;
 use syndic_types::hash::parse_hex;
 use syndic_types::instruction::Instruction;
@@ -22,6 +25,33 @@ static WAS_FREE: AtomicBool = AtomicBool::new(false);
 /// secrets, times or amounts. Only a second run, which takes those from that transaction, can tell a repeat from a conflict.
 pub(crate) fn was_overtaken(failure: &Failure) -> bool {
     failure.has_code(CONFLICT) && failure.unsaid == Unsaid::Everything && WAS_FREE.load(Ordering::Relaxed)
+}
+
+/// The `--key-date` of a command line.
+pub(crate) fn key_date_in(matches: &ArgMatches) -> Option<KeyDate> {
+    let own = matches.try_get_one("key_date").ok().flatten().copied();
+    own.or_else(|| key_date_in(matches.subcommand()?.1))
+}
+
+/// A command's failure. One that says that a dated key is free stands only if the ledger still remembers the key's date.
+pub(crate) async fn within_window(global: &GlobalArguments, date: Option<KeyDate>, failure: Failure) -> Failure {
+    let says_free = matches!(failure.exit, Exit::Refused | Exit::Usage | Exit::Expired);
+    let (Some(date), Ok(client)) = (date.filter(|_| says_free), global.client()) else { return failure };
+    let instead = match client.check_key_date(date).await {
+        Ok(()) => return failure,
+        Err(TaskError::KeyOutsideWindow { code, message, .. }) => Failure::outside_window(&code, message),
+        Err(TaskError::Input { reason, .. }) => Failure::usage(format!("{reason}; nothing was sent"))
+            .hint("use a key without a date until the members activate protocol 7")
+            .code("protocol_not_active"),
+        // The command has not reached a node either.
+        Err(_) if failure.exit == Exit::Usage && failure.code.is_none() => return failure,
+        Err(error) => {
+            Failure::new(Exit::Unknown, format!("{}; the key's date could not be checked: {error}", failure.error))
+                .hint("run the same command again, which is idempotent")
+        }
+    };
+    // There is never a second object for programs.
+    if matches!(failure.unsaid, Unsaid::Words | Unsaid::Nothing) { instead.answered() } else { instead }
 }
 
 /// The transaction that has used the command's idempotency key, as far as the node can tell.
@@ -37,7 +67,7 @@ pub(crate) async fn first_use(
 
 /// The instructions that used the command's idempotency key; none if it is free.
 pub(crate) async fn first_request(client: &Client, signing: &SigningArguments) -> Result<Vec<Instruction>, Failure> {
-    let Some(first) = first_use(client, signing.idempotency_key.as_ref()).await? else { return Ok(Vec::new()) };
+    let Some(first) = first_use(client, signing.claim().as_ref()).await? else { return Ok(Vec::new()) };
     let mut instructions = instructions_of(client, first).await?;
     instructions.retain(|each| !matches!(each, Instruction::Idempotency(_)));
     Ok(instructions)

@@ -17,7 +17,7 @@ pub(crate) async fn check(
     signers: Vec<PublicKey>,
 ) -> Result<(), Failure> {
     let mut plan = Plan { instructions: instructions.to_vec(), signers, ..Plan::default() };
-    plan.instructions.extend(signing.idempotency_key.clone().map(Instruction::from));
+    plan.instructions.extend(signing.claim().map(Instruction::from));
     plan.overrides.extend(signing.confirmed.map(str::to_owned));
     // A repeat may have reached a node that is further ahead, or have closed the account, so only its outcome can tell.
     plan.overrides.extend(signing.is_repeat().then(|| ALLOW_UNPAID.to_owned()));

@@ -201,9 +201,7 @@ pub(super) async fn is_retry(
     sender: AccountId,
     instructions: &[Instruction],
 ) -> Result<bool, Failure> {
-    if first_use(client, signing.idempotency_key.as_ref()).await?.is_some()
-        || is_submitted(client, sender, signing).await?
-    {
+    if first_use(client, signing.claim().as_ref()).await?.is_some() || is_submitted(client, sender, signing).await? {
         return Ok(true);
     }
     let Some(Instruction::Transfer(transfer)) = instructions.first() else { return Ok(false) };
@@ -242,7 +240,7 @@ async fn is_first_attempt(
     }
     let Some(transaction) = other.payment.as_ref().map(|id| id.0.transaction) else { return Ok(false) };
     // A node of an older release cannot look an idempotency key up, and a copy of the command may just have used it.
-    if let Some(key) = signing.idempotency_key.clone() {
+    if let Some(key) = signing.claim() {
         return Ok(instructions_of(client, transaction).await?.contains(&Instruction::from(key)));
     }
     let Some(given) = signing.reference.as_deref().filter(|_| signing.is_repeat()) else { return Ok(false) };

@@ -5,7 +5,6 @@ use super::requests::Request;
 use super::result::{TaskOutcome, TaskResult};
 use super::run::{Call, Moment};
 use super::values::{milliseconds, optional, required};
-use crate::client::deadline::within;
 use crate::client::{Client, ClientError};
 use std::str::FromStr;
 use std::time::Duration;
@@ -82,7 +81,7 @@ impl Client {
     /// Nothing was sent; see [`TaskError`].
     pub async fn request_payment(&self, request: Request<'_>, call: Call<'_>) -> Result<RequestResult, TaskError> {
         let kind = if request.accept_vouchers == Some(true) { Kind::WithVouchers } else { Kind::Payment };
-        within(call.timeout, self.ask_customer(request, kind, &call)).await
+        self.ask_once(request, kind, call).await
     }
 
     /// Asks for a hold, which lasts for `hold_for` after the request's deadline; 7 days by default.
@@ -96,7 +95,7 @@ impl Client {
         call: Call<'_>,
     ) -> Result<RequestResult, TaskError> {
         let kind = Kind::Hold { lasts: milliseconds("hold_for", hold_for.unwrap_or(HOLD_FOR))? };
-        within(call.timeout, self.ask_customer(request, kind, &call)).await
+        self.ask_once(request, kind, call).await
     }
 
     /// Asks for a mandate of at most the amount in each `period`; a month by default.
@@ -110,7 +109,13 @@ impl Client {
         call: Call<'_>,
     ) -> Result<RequestResult, TaskError> {
         let kind = Kind::Mandate { period: period.unwrap_or(Period::Month) };
-        within(call.timeout, self.ask_customer(request, kind, &call)).await
+        self.ask_once(request, kind, call).await
+    }
+
+    async fn ask_once(&self, request: Request<'_>, kind: Kind, call: Call<'_>) -> Result<RequestResult, TaskError> {
+        // An order's link does not use the caller's key.
+        let call = Call { key_date: call.key_date.filter(|_| request.order.is_none()), ..call };
+        self.task(&call, self.ask_customer(request, kind, &call)).await
     }
 
     /// Cancels an open request. Its payee signs.
@@ -123,7 +128,7 @@ impl Client {
         request: PaymentId,
         call: Call<'_>,
     ) -> Result<TaskResult, TaskError> {
-        within(call.timeout, self.run_fixed(&call, Actor::Account(payee), Instruction::RequestCancel { request })).await
+        self.task(&call, self.run_fixed(&call, Actor::Account(payee), Instruction::RequestCancel { request })).await
     }
 
     /// Reads what became of a request.

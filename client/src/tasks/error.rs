@@ -32,6 +32,16 @@ pub enum TaskError {
         /// The height of the last missing block.
         through: u64,
     },
+    /// The date of a dated key is outside the ledger's window. This call did nothing, but **an earlier one may have been done**:
+    /// look in the account's history before you use another key.
+    #[error("{message}")]
+    #[non_exhaustive]
+    KeyOutsideWindow {
+        /// `idempotency_key_too_old` or `idempotency_key_too_new`.
+        code: String,
+        /// What happened, and what to do.
+        message: String,
+    },
     /// The outcome is neither done nor already done.
     #[error("{}: {}", .0.outcome, .0.message)]
     NotDone(Box<TaskResult>),

@@ -13,7 +13,7 @@ use std::ops::ControlFlow;
 use syndic_api_schema::duplicates::{
     IntendedPayment, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status, PaymentChecksRequest,
 };
-use syndic_api_schema::families::idempotency::IdempotencyKeyText;
+use syndic_api_schema::families::idempotency::{IdempotencyKeyText, KeyDateText};
 use syndic_types::instruction::{Instruction, Transfer};
 
 /// The refusal code of a payment whose identity another payment has claimed.
@@ -77,6 +77,7 @@ impl Client {
             (row.invoice, row.supplier) = (request.invoice.map(str::to_owned), request.supplier.map(str::to_owned));
             (row.part, row.idempotency_key) =
                 (request.part, Some(IdempotencyKeyText(required("idempotency_key", call.idempotency_key)?)));
+            row.key_date = call.key_date.map(KeyDateText);
             if let Some((argument, reason)) = row.declaration_fault() {
                 return Err(TaskError::input(argument, reason));
             }

@@ -5,7 +5,7 @@ use super::result::{TaskOutcome, TaskResult};
 use crate::client::{Client, ClientError};
 use crate::submission::SubmitError;
 use std::time::Duration;
-use syndic_api_schema::families::idempotency::{CONFLICT, IdempotencyKeyText, REPEATED};
+use syndic_api_schema::families::idempotency::{CONFLICT, IdempotencyKeyText, REPEATED, TOO_NEW, TOO_OLD};
 use syndic_api_schema::families::mandate::COLLECTIONS_QUERY;
 use syndic_api_schema::instruction::InstructionFields;
 use syndic_api_schema::number::Whole;
@@ -70,9 +70,8 @@ pub fn order_key(line: Line, creditor: Option<AccountId>) -> KeyToCheck {
 }
 
 fn key_of(claim: &idempotency::Instruction, instructions: &[Instruction]) -> KeyToCheck {
-    let idempotency::Instruction::Claim { by, key } = claim;
     let instructions = instructions.iter().map(InstructionFields::from).collect();
-    KeyToCheck::IdempotencyKey { by: (*by).into(), key: IdempotencyKeyText(key.clone()), instructions }
+    KeyToCheck::IdempotencyKey { by: claim.owner().into(), key: IdempotencyKeyText(claim.text().clone()), instructions }
 }
 
 /// The transaction that has used an idempotency key, as far as the node can tell.
@@ -108,7 +107,7 @@ pub async fn order_of_command(
     mandate: &MandateId,
     collect: &Collect,
 ) -> Result<Order, ClientError> {
-    let idempotency::Instruction::Claim { by, key } = claim;
+    let idempotency::Instruction::Claim { by, key } = claim else { return Ok(collect.order.clone()) };
     let order = task_order(key);
     let details = OrderDetails {
         counterparty: AccountText(mandate.payer),
@@ -125,7 +124,7 @@ pub async fn order_of_command(
 
 /// The order key of a task's collection: that of a command which has collected under its idempotency key, or else its own.
 pub(super) async fn order_of_task(client: &Client, claim: &idempotency::Instruction) -> Result<Order, TaskError> {
-    let idempotency::Instruction::Claim { key, .. } = claim;
+    let key = claim.text();
     let Some(first) = first_use(client, claim).await? else { return Ok(task_order(key)) };
     let status = client.transaction(first, None, Duration::ZERO).await?;
     if status.content.is_none() {
@@ -172,12 +171,12 @@ pub async fn submit(
 
 /// The refusal for the last used key of a transaction that was refused for another reason.
 async fn hidden_key(client: &Client, instructions: &[Instruction], refusal: Option<&Refusal>) -> Option<Refusal> {
-    if matches!(refusal?.code.as_str(), REPEATED | CONFLICT | ORDER_REPEATED) {
+    if matches!(refusal?.code.as_str(), REPEATED | CONFLICT | ORDER_REPEATED | TOO_OLD | TOO_NEW) {
         return None;
     }
     for (place, instruction) in instructions.iter().enumerate().rev() {
         let Instruction::Idempotency(claim) = instruction else { continue };
-        let Some(check) = used(client, key_of(claim, instructions)).await.ok()? else { continue };
+        let Ok(Some(check)) = used(client, key_of(claim, instructions)).await else { continue };
         let first = TransactionId(check.transaction?.0);
         let reason = RefusalReason::Idempotency(match check.status {
             KeyStatus::Same => idempotency::Refusal::Repeated(first),

@@ -9,7 +9,6 @@ use super::result::{CALL_AGAIN, TaskOutcome, TaskResult};
 use super::run::{Call, Moment};
 use super::values::{milliseconds, optional, required};
 use crate::client::Client;
-use crate::client::deadline::within;
 use crate::interbank::Reason;
 use crate::routing::Route;
 use crate::submission::{SubmitError, VALIDITY_DEFAULT};
@@ -77,7 +76,7 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn grant_mandate(&self, request: GrantMandate<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        within(call.timeout, async {
+        self.task(&call, async {
             let GrantMandate { payer, creditor, asset, .. } = request;
             let id = MandateName::new(payer, creditor, request.reference).id()?;
             let valid_for = request.valid_for.map(|valid_for| milliseconds("valid_for", valid_for)).transpose()?;
@@ -119,7 +118,8 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn collect(&self, request: Collect<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        within(call.timeout, async {
+        call.check_undated()?;
+        self.task(&call, async {
             let Collect { payer, creditor, asset, .. } = request;
             let id = MandateName::new(payer, creditor, request.reference).id()?;
             let claim = idempotency::Instruction::Claim {
@@ -232,7 +232,7 @@ impl Client {
     /// Nothing was sent; see [`TaskError`].
     pub async fn revoke_mandate(&self, name: MandateName<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
         let end = mandate::Instruction::Mandate(name.id()?, mandate::Action::Revoke);
-        within(call.timeout, self.run_fixed(&call, Actor::Account(name.payer), end.into())).await
+        self.task(&call, self.run_fixed(&call, Actor::Account(name.payer), end.into())).await
     }
 
     /// Ends a mandate. The creditor signs.
@@ -241,7 +241,7 @@ impl Client {
     /// Nothing was sent; see [`TaskError`].
     pub async fn surrender_mandate(&self, name: MandateName<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
         let end = mandate::Instruction::Mandate(name.id()?, mandate::Action::Surrender);
-        within(call.timeout, self.run_fixed(&call, Actor::Account(name.creditor), end.into())).await
+        self.task(&call, self.run_fixed(&call, Actor::Account(name.creditor), end.into())).await
     }
 
     /// Fails if the node finds that this ledger could not have the mandate, so that its absence says nothing.

@@ -7,12 +7,11 @@ use super::result::{TaskOutcome, TaskResult};
 use super::run::Call;
 use super::values::required;
 use crate::client::Client;
-use crate::client::deadline::within;
 use syndic_api_schema::families::checkout::orders::{
     CHECKOUT_PLAN, CheckoutPlan, CheckoutPlanQuery, SHOP_ORDER, ShopOrder, ShopOrderQuery, ShopOrderStatus,
 };
 use syndic_api_schema::families::checkout::{Checkout, CheckoutKind, CheckoutStatus};
-use syndic_api_schema::families::idempotency::IdempotencyKeyText;
+use syndic_api_schema::families::idempotency::{IdempotencyKeyText, KeyDateText};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::tenders::{REFUND_PLAN, RefundPlan, RefundPlanQuery, RefundPlanStatus};
 use syndic_api_schema::text::{AccountText, PaymentText};
@@ -126,7 +125,7 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn refund_order(&self, request: RefundOrder<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        within(call.timeout, async {
+        self.task(&call, async {
             let payee = AccountText(request.payee);
             let order: ShopOrder =
                 self.fetch(SHOP_ORDER, &ShopOrderQuery::new(payee.clone(), request.order.to_owned())).await?;
@@ -136,6 +135,7 @@ impl Client {
             };
             let mut query = RefundPlanQuery::new(payee, PaymentText(self.answered_id(&payment)?));
             query.idempotency_key = Some(IdempotencyKeyText(required("idempotency_key", call.idempotency_key)?));
+            query.key_date = call.key_date.map(KeyDateText);
             if let Some(amount) = request.amount {
                 let asset = self.answered_id(&checkout.asset)?;
                 query.amount = Some(Whole(self.amount_of("amount", amount, asset).await?.get()));

@@ -8,7 +8,6 @@ use super::result::{TaskOutcome, TaskResult};
 use super::run::{Call, Moment};
 use super::values::{milliseconds, optional, required};
 use crate::client::Client;
-use crate::client::deadline::within;
 use crate::interbank::words;
 use crate::routing::Route;
 use std::ops::ControlFlow;
@@ -47,7 +46,7 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn open_account(&self, request: OpenAccount<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        within(call.timeout, async {
+        self.task(&call, async {
             let OpenAccount { account, public_key, label } = request;
             let label: Label = optional("label", label)?.unwrap_or_default();
             let open = Instruction::AccountOpen { account, keys: KeySet::single(public_key), label };
@@ -61,7 +60,7 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn pay(&self, request: Pay<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        within(call.timeout, async {
+        self.task(&call, async {
             let request = Pay { remittance: request.remittance.or(request.invoice), ..request };
             let (Pay { payer, payee, asset, .. }, transfer) = (request, self.transfer_of(request).await?);
             let (mut instructions, mut details) = (vec![call.claim(Actor::Account(payer))?], PaymentDetails::default());
@@ -121,7 +120,7 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn split(&self, request: Split<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        within(call.timeout, async {
+        self.task(&call, async {
             let Split { payer, asset, parts, remittance, end_to_end_id, to_bank } = request;
             if !(1..=PARTS_MAX).contains(&parts.len()) {
                 return Err(TaskError::input("parts", format!("expected 1 to {PARTS_MAX}, got {}", parts.len())));
@@ -158,7 +157,7 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn hold(&self, request: Hold<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        within(call.timeout, async {
+        self.task(&call, async {
             let id = hold_id(request.payer, request.payee, request.reference)?;
             let valid_for = milliseconds("valid_for", request.valid_for.unwrap_or(HOLD_VALIDITY))?;
             let terms = hold::Terms {
@@ -185,7 +184,7 @@ impl Client {
     /// # Errors
     /// Nothing was sent, for example because there is no such hold; see [`TaskError`].
     pub async fn capture(&self, request: Capture<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        within(call.timeout, async {
+        self.task(&call, async {
             let id = hold_id(request.payer, request.payee, request.reference)?;
             let found = self.find_hold(&id).await?.hold;
             let asset =
@@ -202,7 +201,7 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn release(&self, request: Release<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        within(call.timeout, async {
+        self.task(&call, async {
             let id = hold_id(request.payer, request.payee, request.reference)?;
             let action = hold::Action::Release { by: hold::Party::Payee };
             let release = hold::Instruction { hold: id.clone(), action };
@@ -234,7 +233,7 @@ impl Client {
     /// # Errors
     /// Nothing was sent, for example because there is no such payment; see [`TaskError`].
     pub async fn return_payment(&self, request: ReturnPayment<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        within(call.timeout, async {
+        self.task(&call, async {
             let code: Text<REASON_CODE_BYTES_MAX> = optional("reason_code", request.reason_code)?.unwrap_or_default();
             let reason: Text<REASON_BYTES_MAX> = optional("reason", request.reason)?.unwrap_or_default();
             let record = self.returnable(request.payee, request.payment).await?;

@@ -204,6 +204,7 @@ impl Client {
     /// # Errors
     /// Nothing was paid; see [`TaskError`].
     pub async fn pay_out(&self, request: PayOut<'_>, call: Call<'_>) -> Result<PayoutResult, TaskError> {
+        call.check_undated()?;
         each_step_within(call.timeout, async {
             let payees = request.lines.iter().map(|line| (line.payee, request.asset)).collect();
             let routes = self.routes(payees).await?;

@@ -200,7 +200,7 @@ fn actions_of_kinds(kinds: &[String]) -> Vec<AccountAction> {
         action.kind.clone_from(kind);
         action
     };
-    kinds.iter().filter(|kind| *kind != "idempotency-key").map(action).collect()
+    kinds.iter().filter(|kind| !kind.starts_with("idempotency-")).map(action).collect()
 }
 
 fn is_transient(error: &ClientError) -> bool {

@@ -13,6 +13,7 @@ use crate::submission::{SubmitError, VALIDITY_DEFAULT, fresh_reference};
 use std::time::{Duration, Instant};
 use syndic_api_schema::transaction::TransactionStatus;
 use syndic_types::codec::Text;
+use syndic_types::dated_keys::KeyDate;
 use syndic_types::families::idempotency::{self, IDEMPOTENCY_KEY_BYTES_MAX};
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
@@ -25,6 +26,8 @@ const TIMEOUT_DEFAULT: Duration = Duration::from_secs(30);
 pub struct Call<'a> {
     /// Names the request, such as an invoice number: 1 to 64 bytes. Use the same key whenever you repeat the call.
     pub idempotency_key: &'a str,
+    /// The date of a dated key; see [`Self::dated`].
+    pub key_date: Option<KeyDate>,
     /// The keys that sign.
     pub signers: &'a [&'a dyn Signer],
     /// How long the task may take, without signing; for a list, each of its steps. 30 seconds by default.
@@ -34,7 +37,7 @@ pub struct Call<'a> {
 impl<'a> Call<'a> {
     /// A call with the default timeout.
     pub const fn new(idempotency_key: &'a str, signers: &'a [&'a dyn Signer]) -> Self {
-        Self { idempotency_key, signers, timeout: TIMEOUT_DEFAULT }
+        Self { idempotency_key, key_date: None, signers, timeout: TIMEOUT_DEFAULT }
     }
 
     /// A call without an idempotency key, for a [`Request`](super::Request) that names an `order`. Every other task rejects it.
@@ -48,13 +51,28 @@ impl<'a> Call<'a> {
         Self { timeout, ..self }
     }
 
+    /// The same with a dated key, which the ledger remembers only for a few days. It needs protocol 7.
+    ///
+    /// The date is part of the key: store both with the request, and never read the clock for a retry. Outside the window, a task
+    /// fails with [`TaskError::KeyOutsideWindow`]. `pay_out` and `collect` take no date.
+    #[must_use]
+    pub const fn dated(self, date: KeyDate) -> Self {
+        Self { key_date: Some(date), ..self }
+    }
+
+    /// Refuses a date for a task whose key becomes an order key.
+    pub(super) fn check_undated(&self) -> Result<(), TaskError> {
+        let reason = "this task makes order keys, which have no date: use a key without one";
+        self.key_date.map_or(Ok(()), |_| Err(TaskError::input("key_date", reason)))
+    }
+
     /// The time until the timeout.
     pub(super) fn left(&self) -> Duration {
         deadline::left().unwrap_or(self.timeout)
     }
 
     pub(super) fn claim(&self, by: Actor) -> Result<Instruction, TaskError> {
-        Ok(idempotency::Instruction::Claim { by, key: required("idempotency_key", self.idempotency_key)? }.into())
+        Ok(idempotency::Instruction::new(by, self.key_date, required("idempotency_key", self.idempotency_key)?).into())
     }
 
     /// The key as a run label or an order id: itself if it fits a run label, and otherwise its hash.
@@ -68,7 +86,7 @@ impl<'a> Call<'a> {
         let claim = self.claim(by)?;
         let request: Vec<Instruction> = std::iter::once(claim.clone()).chain(at_zero).collect();
         let fingerprint = idempotency::fingerprint(request).to_string();
-        Ok(vec![claim, idempotency::Instruction::Claim { by, key: text("idempotency_key", &fingerprint)? }.into()])
+        Ok(vec![claim, idempotency::Instruction::new(by, self.key_date, text("idempotency_key", &fingerprint)?).into()])
     }
 }
 

@@ -47,7 +47,11 @@ fn keys_are_derived_as_in_the_other_sdks() {
     let by = Actor::Account(payer);
     let expected = ["order-7", "e544eec3e6767e0f0474fb0f8fb64ee531e17ec2ee8d91086690214acf2a3af7"]
         .map(|key| Instruction::from(idempotency::Instruction::Claim { by, key: key.parse().unwrap() }));
-    assert_eq!(Call::new("order-7", &[]).claims(by, vec![reserve.into()]).unwrap(), expected);
+    assert_eq!(Call::new("order-7", &[]).claims(by, vec![reserve.clone().into()]).unwrap(), expected);
+    let date = "2027-01-05".parse().unwrap();
+    let expected = ["order-7", "4cc6df494de05c79dcd81289ff4524cf84a24cdb7826e69052b1e8e126e539ea"]
+        .map(|key| Instruction::from(idempotency::Instruction::new(by, Some(date), key.parse().unwrap())));
+    assert_eq!(Call::new("order-7", &[]).dated(date).claims(by, vec![reserve.into()]).unwrap(), expected);
 }
 
 #[test]

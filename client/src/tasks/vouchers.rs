@@ -6,7 +6,6 @@ use super::result::TaskResult;
 use super::run::{Call, Moment};
 use super::values::{milliseconds, optional, required};
 use crate::client::Client;
-use crate::client::deadline::within;
 use crate::signer::Signer;
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -47,7 +46,7 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn issue_voucher(&self, request: IssueVoucher<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        within(call.timeout, async {
+        self.task(&call, async {
             let IssueVoucher { issuer, voucher: asset, currency, fund, .. } = request;
             if request.count == 0 {
                 return Err(TaskError::input("count", "must be at least 1"));
@@ -104,7 +103,7 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn present_voucher(&self, request: PresentVoucher<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        within(call.timeout, async {
+        self.task(&call, async {
             let (from, asset, code) = (request.holder, request.voucher, key_of(request.code)?.public());
             let valid_for = milliseconds("valid_for", request.valid_for.unwrap_or(CODE_VALIDITY))?;
             let at = |moment: Moment| {
@@ -121,7 +120,7 @@ impl Client {
     /// # Errors
     /// Nothing was sent, for example because no voucher has the code; see [`TaskError`].
     pub async fn redeem_voucher(&self, request: RedeemVoucher<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        within(call.timeout, async {
+        self.task(&call, async {
             let key = key_of(request.code)?;
             let sale: Text<SALE_BYTES_MAX> = optional("sale", request.sale)?.unwrap_or_default();
             let (code, by) = (key.public(), request.merchant);
@@ -132,7 +131,7 @@ impl Client {
             let spend = self.amount_of("purchase", request.purchase, currency).await?;
             let mut signers: Vec<&dyn Signer> = call.signers.to_vec();
             signers.push(&key);
-            let call = Call::new(call.idempotency_key, &signers).timeout(call.timeout);
+            let call = Call { signers: &signers, ..call };
             self.run_fixed(&call, Actor::Account(by), Instruction::VoucherAccept { code, by, spend, sale }).await
         })
         .await

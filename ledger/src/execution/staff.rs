@@ -13,7 +13,7 @@ use crate::state::{Overlay, Unreadable};
 use syndic_types::account::{AccountId, FreezeGrade, KeySet};
 use syndic_types::families::restricted_key::{self, Key, Permission, Terms};
 use syndic_types::families::staff::{OFFICER_PREFIX, OFFICERS_NEEDED, is_cash, is_internal, shop_prefix};
-use syndic_types::families::{approvals, hold, idempotency, key_recovery, rights, settlement};
+use syndic_types::families::{approvals, hold, key_recovery, rights, settlement};
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
 use syndic_types::protocol::ProtocolConfig;
@@ -155,10 +155,7 @@ impl Signers<'_, '_> {
         let (is_teller, is_officer) = (has(Permission::Teller), has(Permission::Officer));
         let Some(instruction) = self.present().filter(|_| is_teller || is_officer) else { return Ok(false) };
         Ok(match instruction {
-            Instruction::Idempotency(claim) => {
-                let idempotency::Instruction::Claim { key: name, .. } = &**claim;
-                is_officer || !self.is_officers_name(name.as_str())
-            }
+            Instruction::Idempotency(claim) => is_officer || !self.is_officers_name(claim.text().as_str()),
             // This needs no reference and no room in the state, so there is nothing that a third key could use up.
             _ if is_officer && self.config.staff_roles_are_enforced && is_revocation(instruction) => {
                 officers_among(self.overlay, key.owner, self.keys, self.now, self.config)?.len() >= OFFICERS_NEEDED

@@ -8,6 +8,7 @@
 mod checks;
 mod history;
 
+use super::idempotency::has_dated_key;
 use super::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::checks::Rule;
 use crate::execution::authority::{keys_digest, own_keys};
@@ -20,6 +21,7 @@ use crate::state::{Overlay, Unreadable};
 use syndic_types::account::{AccountId, AccountNumber, KEYS_MAX};
 use syndic_types::codec::{List, Version};
 use syndic_types::families::approvals::{Instruction, Key, Refusal, State, Status, Terms};
+use syndic_types::families::idempotency;
 use syndic_types::families::restricted_key::Permission;
 use syndic_types::families::staff::OFFICERS_NEEDED;
 use syndic_types::instruction::{Actor, Instruction as AnyInstruction};
@@ -244,6 +246,9 @@ fn submit(execution: &mut Execution<'_, '_>, terms: &Terms, by: PublicKey) -> Re
     let is_valid = terms.decoded().is_some_and(|all| all.iter().all(|instruction| instruction.since() <= protocol));
     if terms.reference.as_str().is_empty() || !is_valid {
         return Err(refused(Refusal::Malformed));
+    }
+    if terms.decoded().is_some_and(|all| has_dated_key(&all)) {
+        return Err(RefusalReason::Idempotency(idempotency::Refusal::DatedKeyCannotWait).into());
     }
     execution.check_deadline(terms.expires)?;
     check_may_act(execution, terms)?;

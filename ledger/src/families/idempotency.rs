@@ -3,8 +3,11 @@
 //! A transaction that is refused claims nothing, so it can be corrected and sent again with the same key. From protocol 4
 //! on, a key keeps the digest of its instructions' details, so a repeat may take another route or limit.
 
+mod dated;
 mod history;
 mod identity;
+
+pub(crate) use dated::{has_dated_key, window};
 
 use super::{Class, Expiry, Family, HoldingKey, Nothing, Profile};
 use crate::checks::{Rule, TransactionChange};
@@ -15,6 +18,7 @@ use crate::execution::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::{List, Version};
+use syndic_types::dated_keys::KeyDate;
 use syndic_types::families::idempotency::{
     DECISION_PREFIX, Instruction, Key, Refusal, State, TASK_RUN, short_key, task_order,
 };
@@ -56,8 +60,8 @@ impl Family for Rules {
     }
 
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
-        let Instruction::Claim { by, key } = instruction;
-        if let Actor::Account(account) = *by
+        let by = instruction.owner();
+        if let Actor::Account(account) = by
             && signers.config.one_key_can_record_decisions
             && is_decision(instruction)
             && signers.has_too_few_keys_of(account)?
@@ -65,15 +69,24 @@ impl Family for Rules {
             signers.any_key_of(account)?;
         } else {
             signers.further_rule = Some(may_claim);
-            signers.actor(*by)?;
+            signers.actor(by)?;
             signers.further_rule = None;
         }
         if signers.config.payments_have_identities && Identity::of_claim(instruction).is_some() {
             return Ok(());
         }
+        if signers.missing.as_ref().is_some_and(dated::is_about_date) {
+            return Ok(());
+        }
+        if let Some(refusal) = dated::refusal(instruction, signers)? {
+            // Any other refusal would say that the key is free.
+            signers.missing = None;
+            return signers.refuse(RefusalReason::Idempotency(refusal));
+        }
         // Here, so that a repeat is recognised before any instruction can be refused for what the first one did.
-        let conflict = conflict(signers.overlay, Key::of(*by, key), signers.instructions, signers.now, signers.config)?;
-        if conflict.is_some() && signers.has_signed(*by) {
+        let key = (instruction.date(), Key::of(by, instruction.text()));
+        let conflict = conflict(signers.overlay, key, signers.instructions, signers.now, signers.config)?;
+        if conflict.is_some() && signers.has_signed(by) {
             // It also comes before the faults of earlier instructions, which the first transaction may have caused.
             signers.missing = None;
         }
@@ -86,20 +99,21 @@ impl Family for Rules {
         {
             return execution.claim_identity(owner, identity);
         }
-        let Instruction::Claim { by, key } = instruction;
-        let text = key;
-        let (is_empty, key, now) = (key.as_str().is_empty(), Key::of(*by, key), execution.now);
+        let (by, date, text) = (instruction.owner(), instruction.date(), instruction.text());
+        let (is_empty, key, now) = (text.as_str().is_empty(), Key::of(by, text), execution.now);
         // Only an earlier instruction of this transaction can have claimed it by now.
-        if is_empty || conflict(execution.overlay, key, execution.instructions, now, execution.config)?.is_some() {
+        if is_empty
+            || conflict(execution.overlay, (date, key), execution.instructions, now, execution.config)?.is_some()
+        {
             return Err(RefusalReason::Idempotency(Refusal::Malformed).into());
         }
-        if let Actor::Account(account) = *by
+        if let Actor::Account(account) = by
             && execution.config.one_key_can_record_decisions
             && is_decision(instruction)
         {
             execution.concerned.push(account);
         }
-        let collects = execution.instructions.iter().any(|each| is_collection_of(*by, each));
+        let collects = date.is_none() && execution.instructions.iter().any(|each| is_collection_of(by, each));
         let compared = compared(execution.instructions, execution.config);
         let instructions = if collects && execution.config.collections_share_idempotency_keys {
             collection_digest(compared)
@@ -108,20 +122,24 @@ impl Family for Rules {
         } else {
             hash::hash_of(Context::Instructions, &execution.instructions)
         };
-        let until = now.saturating_add(execution.parameters.order_retention);
+        let until =
+            if date.is_some() { Timestamp::MAX } else { now.saturating_add(execution.parameters.order_retention) };
         let state = State { version: Version, transaction: execution.transaction, instructions, until };
         // A task's order key has only the hash of a long key, so the claim must be found under that hash too.
         if collects
             && execution.config.collections_share_idempotency_keys
             && let Some(short) =
-                short_key(text).parse().ok().map(|short| Key::of(*by, &short)).filter(|short| *short != key)
-            && conflict(execution.overlay, short, execution.instructions, now, execution.config)?.is_none()
+                short_key(text).parse().ok().map(|short| Key::of(by, &short)).filter(|short| *short != key)
+            && conflict(execution.overlay, (None, short), execution.instructions, now, execution.config)?.is_none()
         {
             let alias = StateValue::Idempotency(Box::new(State { instructions: ALIAS_DIGEST, ..state }));
             execution.overlay.remove(StateKey::Idempotency(short))?;
             execution.overlay.set(used_keys::claimed(short), Some(alias))?;
         }
         let (in_tree, value) = (StateKey::Idempotency(key), Some(StateValue::Idempotency(Box::new(state))));
+        if date.is_some() {
+            return Ok(execution.overlay.set(used_keys::claimed_on(date, key), value)?);
+        }
         if execution.config.used_keys_are_outside_tree {
             // An expired claim of protocol 3 goes, so that a key has one entry at most.
             execution.overlay.remove(in_tree)?;
@@ -161,13 +179,14 @@ fn compared<'a>(instructions: &'a [AnyInstruction], config: &ProtocolConfig) -> 
 /// Why a key can't be claimed for some instructions, if it is remembered.
 fn conflict(
     overlay: &mut Overlay<'_>,
-    key: Key,
+    (date, key): (Option<KeyDate>, Key),
     instructions: &[AnyInstruction],
     now: Timestamp,
     config: &ProtocolConfig,
 ) -> Result<Option<Refusal>, Unreadable> {
-    let first = stored(overlay, used_keys::claimed(key))?.or(stored(overlay, StateKey::Idempotency(key))?);
-    let first = first.filter(|first| !is_over(first.until, now));
+    let in_tree = if date.is_none() { stored(overlay, StateKey::Idempotency(key))? } else { None };
+    let first =
+        stored(overlay, used_keys::claimed_on(date, key))?.or(in_tree).filter(|first| !is_over(first.until, now));
     let instructions = compared(instructions, config);
     let is_moved =
         |first: &State| config.idempotency_keys_ignore_position && is_repeat_with_moved_key(first, instructions);
@@ -221,8 +240,8 @@ fn may_claim(signers: &mut Signers<'_, '_>, owner: Actor, terms: &restricted_key
     Ok(false)
 }
 
-fn is_decision(Instruction::Claim { key, .. }: &Instruction) -> bool {
-    key.as_str().starts_with(DECISION_PREFIX)
+fn is_decision(claim: &Instruction) -> bool {
+    claim.undated_text().is_some_and(|key| key.as_str().starts_with(DECISION_PREFIX))
 }
 
 fn is_collection_of(creditor: Actor, instruction: &AnyInstruction) -> bool {
@@ -255,8 +274,9 @@ impl Execution<'_, '_> {
         }
         for instruction in instructions {
             let AnyInstruction::Idempotency(claim) = instruction else { continue };
-            let Instruction::Claim { by, key } = &**claim;
-            if *by == owner {
+            if let Instruction::Claim { by, key } = &**claim
+                && *by == owner
+            {
                 let of_task = task_order(key);
                 match self.check_order(self.order_key(OrderKind::Collection, creditor, &of_task)) {
                     Err(Stop::Refused(RefusalReason::OrderRepeated(first))) => earlier.push(first.transaction),

@@ -59,6 +59,7 @@ pub(super) fn change_of(text: &str) -> Change {
         ["assign", code, owner] => {
             Change::AssignBankCode { code: code.parse().unwrap(), institution: institution(owner) }
         }
+        ["window", days] => Change::SetKeyWindow { days: days.parse().unwrap() },
         ["bare", code] => {
             let Change::Admit(admission) = change_of(&format!("admit:{code}:0")) else { unreachable!() };
             Change::Admit(Box::new(Admission { node_key: None, candidate: None, ..*admission }))

@@ -37,7 +37,7 @@ pub fn execute(config: Config) -> Result<(), RunError> {
 
 fn runtime(name: &str) -> Result<Runtime, RunError> {
     // One processor is left to the threads that agree, execute and write: more workers would only take turns with them.
-    let processors = std::thread::available_parallelism().map_or(1, usize::from);
+    let processors = syndic_storage::cores();
     tokio::runtime::Builder::new_multi_thread()
         .worker_threads(processors.saturating_sub(1).max(1))
         .enable_all()

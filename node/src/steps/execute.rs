@@ -207,7 +207,7 @@ impl Executor {
                     None => self.execute(&block, &batches)?,
                 };
                 let commit = Commit { block: &block, finalization: finalization.as_ref(), effects: &executed.0 };
-                self.commit_and_execute_next(&commit, &executed, inputs.next_block(queue))?;
+                self.commit_and_execute_next(&commit, &executed, inputs.look_ahead(queue))?;
             }
         }
         Ok(Progress::Made)

@@ -31,9 +31,6 @@ use syndic_types::validator_set::{ValidatorIndex, ValidatorSet};
 use syndic_types::vote::{Attestation, AttestationVote, Vote};
 use tokio::sync::{Semaphore, mpsc};
 
-/// The most concurrent batch verifications, sized to the CPU cores that can be spared. Each peer gets one at a time, so
-/// that other peers wait for at most one of its batches.
-const VERIFICATIONS_MAX: usize = 2;
 /// The minimum interval between sending one peer the certificate that ended its epoch, in milliseconds.
 const TELL_END_EVERY: u64 = 100;
 /// A vote up to this many views behind the finalized view may merely be late, and is not rate-limited as a replay.
@@ -236,9 +233,14 @@ fn tell_end(shared: &NodeContext, told: &mut BTreeMap<PublicKey, Timestamp>, to:
     }
 }
 
+/// How many batches are verified at a time. A quarter of the cores is left to agreement and execution.
+fn verifications_max() -> usize {
+    (syndic_storage::cores() * 3 / 4).max(2)
+}
+
 /// Verifies gossiped batches until the network shuts down.
 pub async fn batches(shared: Arc<NodeContext>, mut incoming: mpsc::Receiver<InboundBatch>, keep: mpsc::Sender<Keep>) {
-    let permits = Arc::new(Semaphore::new(VERIFICATIONS_MAX));
+    let permits = Arc::new(Semaphore::new(verifications_max()));
     // One lane per peer. The network bounds how many batches from each peer are in progress.
     let mut lanes: BTreeMap<PublicKey, Lane> = BTreeMap::new();
     while let Some(InboundBatch { token, from, bytes }) = incoming.recv().await {
@@ -251,7 +253,7 @@ pub async fn batches(shared: Arc<NodeContext>, mut incoming: mpsc::Receiver<Inbo
     }
 }
 
-/// Per-peer limits: one batch being decoded and one being verified at a time.
+/// Per-peer limits: one batch is decoded at a time, and a peer gets at most half of the verifications.
 #[derive(Clone)]
 struct Lane {
     looking: Arc<Semaphore>,
@@ -260,7 +262,7 @@ struct Lane {
 
 impl Default for Lane {
     fn default() -> Self {
-        Self { looking: Arc::new(Semaphore::new(1)), verifying: Arc::new(Semaphore::new(1)) }
+        Self { looking: Arc::new(Semaphore::new(1)), verifying: Arc::new(Semaphore::new(verifications_max() / 2)) }
     }
 }
 

@@ -186,7 +186,11 @@ impl Sizes {
 
 /// About how large a snapshot is. On an old chain, the used keys are far more than the state.
 fn snapshot_bytes(tables: &[TableUsage]) -> u64 {
-    tables.iter().filter(|table| ["state", "used_keys"].contains(&table.name)).map(|table| table.bytes).sum()
+    tables
+        .iter()
+        .filter(|table| ["state", "used_keys", "dated_keys"].contains(&table.name))
+        .map(|table| table.bytes)
+        .sum()
 }
 
 /// Some blocks, and their bytes with their batches.

@@ -7217,6 +7217,19 @@ func decodeGovernanceChangeAssignBankCode(d *decoder) (v GovernanceChangeAssignB
 func (GovernanceChangeAssignBankCode) isGovernanceChange() {
 }
 
+func (v GovernanceChangeSetKeyWindow) encode(e *encoder) {
+	putUint[uint32](12, e)
+	put(e, "Days", v.Days, putUint[uint16])
+}
+
+func decodeGovernanceChangeSetKeyWindow(d *decoder) (v GovernanceChangeSetKeyWindow) {
+	v.Days = getUint[uint16](d)
+	return v
+}
+
+func (GovernanceChangeSetKeyWindow) isGovernanceChange() {
+}
+
 func decodeGovernanceChange(d *decoder) GovernanceChange {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -7244,6 +7257,8 @@ func decodeGovernanceChange(d *decoder) GovernanceChange {
 		return decodeGovernanceChangeSucceed(d)
 	case 11:
 		return decodeGovernanceChangeAssignBankCode(d)
+	case 12:
+		return decodeGovernanceChangeSetKeyWindow(d)
 	default:
 		d.fail(checkTag("GovernanceChange", tag))
 		return nil
@@ -8006,11 +8021,30 @@ func decodeIdempotencyInstructionClaim(d *decoder) (v IdempotencyInstructionClai
 func (IdempotencyInstructionClaim) isIdempotencyInstruction() {
 }
 
+func (v IdempotencyInstructionClaimDated) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "By", v.By, putVariant[Actor])
+	put(e, "Date", v.Date, KeyDate.encode)
+	put(e, "Key", v.Key, putText(64))
+}
+
+func decodeIdempotencyInstructionClaimDated(d *decoder) (v IdempotencyInstructionClaimDated) {
+	v.By = decodeActor(d)
+	v.Date = decodeKeyDate(d)
+	v.Key = getText(64)(d)
+	return v
+}
+
+func (IdempotencyInstructionClaimDated) isIdempotencyInstruction() {
+}
+
 func decodeIdempotencyInstruction(d *decoder) IdempotencyInstruction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
 	case 0:
 		return decodeIdempotencyInstructionClaim(d)
+	case 1:
+		return decodeIdempotencyInstructionClaimDated(d)
 	default:
 		d.fail(checkTag("IdempotencyInstruction", tag))
 		return nil
@@ -8083,6 +8117,41 @@ func decodeIdempotencyRefusalIdentityMalformed(d *decoder) (v IdempotencyRefusal
 func (IdempotencyRefusalIdentityMalformed) isIdempotencyRefusal() {
 }
 
+func (v IdempotencyRefusalTooOld) encode(e *encoder) {
+	putUint[uint32](5, e)
+	KeyDate.encode(KeyDate(v), e)
+}
+
+func decodeIdempotencyRefusalTooOld(d *decoder) (v IdempotencyRefusalTooOld) {
+	return IdempotencyRefusalTooOld(decodeKeyDate(d))
+}
+
+func (IdempotencyRefusalTooOld) isIdempotencyRefusal() {
+}
+
+func (v IdempotencyRefusalTooNew) encode(e *encoder) {
+	putUint[uint32](6, e)
+	KeyDate.encode(KeyDate(v), e)
+}
+
+func decodeIdempotencyRefusalTooNew(d *decoder) (v IdempotencyRefusalTooNew) {
+	return IdempotencyRefusalTooNew(decodeKeyDate(d))
+}
+
+func (IdempotencyRefusalTooNew) isIdempotencyRefusal() {
+}
+
+func (v IdempotencyRefusalDatedKeyCannotWait) encode(e *encoder) {
+	putUint[uint32](7, e)
+}
+
+func decodeIdempotencyRefusalDatedKeyCannotWait(d *decoder) (v IdempotencyRefusalDatedKeyCannotWait) {
+	return v
+}
+
+func (IdempotencyRefusalDatedKeyCannotWait) isIdempotencyRefusal() {
+}
+
 func decodeIdempotencyRefusal(d *decoder) IdempotencyRefusal {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -8096,6 +8165,12 @@ func decodeIdempotencyRefusal(d *decoder) IdempotencyRefusal {
 		return decodeIdempotencyRefusalIdentityPaid(d)
 	case 4:
 		return decodeIdempotencyRefusalIdentityMalformed(d)
+	case 5:
+		return decodeIdempotencyRefusalTooOld(d)
+	case 6:
+		return decodeIdempotencyRefusalTooNew(d)
+	case 7:
+		return decodeIdempotencyRefusalDatedKeyCannotWait(d)
 	default:
 		d.fail(checkTag("IdempotencyRefusal", tag))
 		return nil
@@ -10068,6 +10143,14 @@ func decodeInvariant(d *decoder) (v Invariant) {
 	return v
 }
 
+func (v KeyDate) encode(e *encoder) {
+	putUint[uint16](uint16(v), e)
+}
+
+func decodeKeyDate(d *decoder) (v KeyDate) {
+	return KeyDate(getUint[uint16](d))
+}
+
 func (v KeyFault) encode(e *encoder) {
 	e.fail(checkTag("KeyFault", v, 0, 1, 2, 3, 4))
 	putUint(v, e)
@@ -10270,6 +10353,19 @@ func (v KeySet) encode(e *encoder) {
 func decodeKeySet(d *decoder) (v KeySet) {
 	v.Threshold = getUint[uint32](d)
 	v.Keys = getList(16, decodeWeightedKey)(d)
+	return v
+}
+
+func (v KeyWindow) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Days", v.Days, putUint[uint16])
+	put(e, "Floor", v.Floor, KeyDate.encode)
+}
+
+func decodeKeyWindow(d *decoder) (v KeyWindow) {
+	d.version(1)
+	v.Days = getUint[uint16](d)
+	v.Floor = decodeKeyDate(d)
 	return v
 }
 
@@ -12272,6 +12368,44 @@ func decodePaymentOrderKeyDay(d *decoder) (v PaymentOrderKeyDay) {
 func (PaymentOrderKeyDay) isPaymentOrderKey() {
 }
 
+func (v PaymentOrderKeyClaimedOn) encode(e *encoder) {
+	putUint[uint32](4, e)
+	put(e, "KeyDate", v.KeyDate, KeyDate.encode)
+	put(e, "Digest", v.Digest, Digest.encode)
+}
+
+func decodePaymentOrderKeyClaimedOn(d *decoder) (v PaymentOrderKeyClaimedOn) {
+	v.KeyDate = decodeKeyDate(d)
+	v.Digest = decodeDigest(d)
+	return v
+}
+
+func (PaymentOrderKeyClaimedOn) isPaymentOrderKey() {
+}
+
+func (v PaymentOrderKeyDate) encode(e *encoder) {
+	putUint[uint32](5, e)
+	KeyDate.encode(KeyDate(v), e)
+}
+
+func decodePaymentOrderKeyDate(d *decoder) (v PaymentOrderKeyDate) {
+	return PaymentOrderKeyDate(decodeKeyDate(d))
+}
+
+func (PaymentOrderKeyDate) isPaymentOrderKey() {
+}
+
+func (v PaymentOrderKeyWindow) encode(e *encoder) {
+	putUint[uint32](6, e)
+}
+
+func decodePaymentOrderKeyWindow(d *decoder) (v PaymentOrderKeyWindow) {
+	return v
+}
+
+func (PaymentOrderKeyWindow) isPaymentOrderKey() {
+}
+
 func decodePaymentOrderKey(d *decoder) PaymentOrderKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -12283,6 +12417,12 @@ func decodePaymentOrderKey(d *decoder) PaymentOrderKey {
 		return decodePaymentOrderKeyClaimed(d)
 	case 3:
 		return decodePaymentOrderKeyDay(d)
+	case 4:
+		return decodePaymentOrderKeyClaimedOn(d)
+	case 5:
+		return decodePaymentOrderKeyDate(d)
+	case 6:
+		return decodePaymentOrderKeyWindow(d)
 	default:
 		d.fail(checkTag("PaymentOrderKey", tag))
 		return nil
@@ -12421,6 +12561,18 @@ func decodePaymentOrderStateIdentified(d *decoder) (v PaymentOrderStateIdentifie
 func (PaymentOrderStateIdentified) isPaymentOrderState() {
 }
 
+func (v PaymentOrderStateWindow) encode(e *encoder) {
+	putUint[uint32](5, e)
+	KeyWindow.encode(KeyWindow(v), e)
+}
+
+func decodePaymentOrderStateWindow(d *decoder) (v PaymentOrderStateWindow) {
+	return PaymentOrderStateWindow(decodeKeyWindow(d))
+}
+
+func (PaymentOrderStateWindow) isPaymentOrderState() {
+}
+
 func decodePaymentOrderState(d *decoder) PaymentOrderState {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -12434,6 +12586,8 @@ func decodePaymentOrderState(d *decoder) PaymentOrderState {
 		return decodePaymentOrderStateDay(d)
 	case 4:
 		return decodePaymentOrderStateIdentified(d)
+	case 5:
+		return decodePaymentOrderStateWindow(d)
 	default:
 		d.fail(checkTag("PaymentOrderState", tag))
 		return nil
@@ -18098,6 +18252,17 @@ func decodeSettingBankCode(d *decoder) (v SettingBankCode) {
 func (SettingBankCode) isSetting() {
 }
 
+func (v SettingKeyWindow) encode(e *encoder) {
+	putUint[uint32](8, e)
+}
+
+func decodeSettingKeyWindow(d *decoder) (v SettingKeyWindow) {
+	return v
+}
+
+func (SettingKeyWindow) isSetting() {
+}
+
 func decodeSetting(d *decoder) Setting {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -18117,6 +18282,8 @@ func decodeSetting(d *decoder) Setting {
 		return decodeSettingSuccessor(d)
 	case 7:
 		return decodeSettingBankCode(d)
+	case 8:
+		return decodeSettingKeyWindow(d)
 	default:
 		d.fail(checkTag("Setting", tag))
 		return nil
@@ -22486,6 +22653,8 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeKYCRefusal(d)
 	case *KYCState:
 		*target = decodeKYCState(d)
+	case *KeyDate:
+		*target = decodeKeyDate(d)
 	case *KeyFault:
 		*target = decodeKeyFault(d)
 	case *KeyRecoveryAction:
@@ -22502,6 +22671,8 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeKeyRecoveryState(d)
 	case *KeySet:
 		*target = decodeKeySet(d)
+	case *KeyWindow:
+		*target = decodeKeyWindow(d)
 	case *LastChangeState:
 		*target = decodeLastChangeState(d)
 	case *Leg:

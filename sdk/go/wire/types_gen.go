@@ -3306,7 +3306,8 @@ type GiftState struct {
 // end. It is one of [GovernanceChangeAdmit], [GovernanceChangeSuspend], [GovernanceChangeReinstate],
 // [GovernanceChangeRemove], [GovernanceChangeSetStake], [GovernanceChangeSetNodeKey],
 // [GovernanceChangeSetOperatorKeys], [GovernanceChangeSetParameters], [GovernanceChangeUpdateParameters],
-// [GovernanceChangeReserveAssetCode], [GovernanceChangeSucceed], [GovernanceChangeAssignBankCode].
+// [GovernanceChangeReserveAssetCode], [GovernanceChangeSucceed], [GovernanceChangeAssignBankCode],
+// [GovernanceChangeSetKeyWindow].
 type GovernanceChange interface {
 	Value
 	isGovernanceChange()
@@ -3394,6 +3395,12 @@ type GovernanceChangeAssignBankCode struct {
 	Code string
 	// The institution.
 	Institution Institution
+}
+
+// GovernanceChangeSetKeyWindow: Dated keys last for another number of days after their date, at once.
+type GovernanceChangeSetKeyWindow struct {
+	// From 1 to 90.
+	Days uint16
 }
 
 // Height: How many blocks lie below a block; the genesis is height 0, the first block height 1.
@@ -3742,7 +3749,8 @@ type IdempotencyEvent interface {
 	isIdempotencyEvent()
 }
 
-// IdempotencyInstruction: The instructions. It is one of [IdempotencyInstructionClaim].
+// IdempotencyInstruction: The instructions. It is one of [IdempotencyInstructionClaim],
+// [IdempotencyInstructionClaimDated].
 type IdempotencyInstruction interface {
 	Value
 	isIdempotencyInstruction()
@@ -3754,6 +3762,17 @@ type IdempotencyInstructionClaim struct {
 	// The key's owner; its keys sign.
 	By Actor
 	// The key.
+	Key string
+}
+
+// IdempotencyInstructionClaimDated: The same for a [dated key](crate::dated_keys). The same text with another
+// date, or with none, is another key.
+type IdempotencyInstructionClaimDated struct {
+	// The key's owner; its keys sign.
+	By Actor
+	// The key's date.
+	Date KeyDate
+	// The key's text.
 	Key string
 }
 
@@ -3777,7 +3796,8 @@ func (v *IdempotencyKey) UnmarshalText(text []byte) error {
 
 // IdempotencyRefusal: Why a key can't be claimed. It is one of [IdempotencyRefusalRepeated],
 // [IdempotencyRefusalConflict], [IdempotencyRefusalMalformed], [IdempotencyRefusalIdentityPaid],
-// [IdempotencyRefusalIdentityMalformed].
+// [IdempotencyRefusalIdentityMalformed], [IdempotencyRefusalTooOld], [IdempotencyRefusalTooNew],
+// [IdempotencyRefusalDatedKeyCannotWait].
 type IdempotencyRefusal interface {
 	Value
 	isIdempotencyRefusal()
@@ -3799,13 +3819,23 @@ type IdempotencyRefusalIdentityPaid TransactionID
 // make exactly one payment.
 type IdempotencyRefusalIdentityMalformed struct{}
 
+// IdempotencyRefusalTooOld: The key's date has left the window, so the ledger no longer knows whether the key was
+// used.
+type IdempotencyRefusalTooOld KeyDate
+
+// IdempotencyRefusalTooNew: The key's date is more than one day ahead.
+type IdempotencyRefusalTooNew KeyDate
+
+// IdempotencyRefusalDatedKeyCannotWait: An approval request or a payment file has a dated key.
+type IdempotencyRefusalDatedKeyCannotWait struct{}
+
 // IdempotencyState: A key that was claimed.
 type IdempotencyState struct {
 	// The transaction that claimed it.
 	Transaction TransactionID
 	// The hash of that transaction's instructions.
 	Instructions Digest
-	// Until when it is remembered (exclusive).
+	// Until when it is remembered (exclusive). For a dated key it is the end of time, because the window decides.
 	Until Timestamp
 }
 
@@ -4738,6 +4768,9 @@ const (
 	InvariantFamilyRulesHold Invariant = 14
 )
 
+// KeyDate: The date of a key, in days since 1970 (UTC). It is written as `2027-01-05`.
+type KeyDate uint16
+
 // KeyFault: What is wrong with keys, without the keys themselves.
 type KeyFault uint32
 
@@ -4834,6 +4867,14 @@ type KeySet struct {
 	Threshold uint32
 	// The keys; each once.
 	Keys []WeightedKey
+}
+
+// KeyWindow: The dates whose keys the ledger takes and remembers. Governance sets it.
+type KeyWindow struct {
+	// A key lasts through so many days after its date.
+	Days uint16
+	// The oldest date at the last change of `days`. Earlier keys are forgotten, however wide the window becomes.
+	Floor KeyDate
 }
 
 // KYCCheck: A check.
@@ -5762,7 +5803,8 @@ type PaymentOrderInstructionCreateDated struct {
 }
 
 // PaymentOrderKey: The state keys. It is one of [PaymentOrderKeyEnded], [PaymentOrderKeyPaid],
-// [PaymentOrderKeyClaimed], [PaymentOrderKeyDay].
+// [PaymentOrderKeyClaimed], [PaymentOrderKeyDay], [PaymentOrderKeyClaimedOn], [PaymentOrderKeyDate],
+// [PaymentOrderKeyWindow].
 type PaymentOrderKey interface {
 	Value
 	isPaymentOrderKey()
@@ -5788,6 +5830,19 @@ type PaymentOrderKeyClaimed Digest
 type PaymentOrderKeyDay struct {
 	Value uint64
 }
+
+// PaymentOrderKeyClaimedOn: A claimed dated key, whose value is that of an idempotency key. It is not in the state
+// tree.
+type PaymentOrderKeyClaimedOn struct {
+	KeyDate KeyDate
+	Digest  Digest
+}
+
+// PaymentOrderKeyDate: The dated keys of one date. It is there only while that date is in the window.
+type PaymentOrderKeyDate KeyDate
+
+// PaymentOrderKeyWindow: The window of dated keys, once governance has changed it.
+type PaymentOrderKeyWindow struct{}
 
 // PaymentOrderPaid: An order key that was used.
 type PaymentOrderPaid struct {
@@ -5820,7 +5875,8 @@ type PaymentOrderRefusalRepeated Timestamp
 type PaymentOrderRefusalConflict Timestamp
 
 // PaymentOrderState: The state values. A later format is a further variant. It is one of [PaymentOrderStatePaid],
-// [PaymentOrderStateDated], [PaymentOrderStateEnded], [PaymentOrderStateDay], [PaymentOrderStateIdentified].
+// [PaymentOrderStateDated], [PaymentOrderStateEnded], [PaymentOrderStateDay], [PaymentOrderStateIdentified],
+// [PaymentOrderStateWindow].
 type PaymentOrderState interface {
 	Value
 	isPaymentOrderState()
@@ -5835,7 +5891,7 @@ type PaymentOrderStateDated PaymentOrderDated
 // PaymentOrderStateEnded: A standing order that ended after paying.
 type PaymentOrderStateEnded PaymentOrderEnded
 
-// PaymentOrderStateDay: The commitment to the keys of a day.
+// PaymentOrderStateDay: The commitment to the keys of a day or of a date.
 type PaymentOrderStateDay PaymentOrderUsedKeys
 
 // PaymentOrderStateIdentified: A payment with an identity. It is stored under the identity's slot, and under that
@@ -5845,8 +5901,11 @@ type PaymentOrderStateIdentified struct {
 	Identity Identity
 }
 
+// PaymentOrderStateWindow: The window of dated keys.
+type PaymentOrderStateWindow KeyWindow
+
 // PaymentOrderUsedKeys: The state tree's commitment to the paid orders and claimed keys whose retention ends on
-// one day.
+// one day, or to the dated keys of one date.
 type PaymentOrderUsedKeys struct {
 	// Their number.
 	Keys uint64
@@ -8325,7 +8384,7 @@ type SealedState struct {
 
 // Setting: Something that proposals change, other than the parameters. It is one of [SettingStatus],
 // [SettingStake], [SettingNodeKey], [SettingOperatorKeys], [SettingAssetCode], [SettingOffence],
-// [SettingSuccessor], [SettingBankCode].
+// [SettingSuccessor], [SettingBankCode], [SettingKeyWindow].
 type Setting interface {
 	Value
 	isSetting()
@@ -8368,6 +8427,9 @@ type SettingSuccessor struct {
 
 // SettingBankCode: The owner of the bank code with this hash.
 type SettingBankCode Digest
+
+// SettingKeyWindow: The window of dated keys.
+type SettingKeyWindow struct{}
 
 // SettlementBilateral: A member's position and limits towards another.
 type SettlementBilateral struct {

@@ -42,16 +42,18 @@ fn table(ages: &[u64], figures: &[Figures]) -> String {
 }
 
 fn main() -> std::process::ExitCode {
-    let numbers: Result<Vec<u64>, _> = std::env::args().skip(1).map(|text| text.parse()).collect();
+    let is_dated = std::env::args().nth(1).is_some_and(|first| first == "--dated");
+    let numbers: Result<Vec<u64>, _> =
+        std::env::args().skip(1 + usize::from(is_dated)).map(|text| text.parse()).collect();
     let Ok(&[divisor @ 1..=1_000_000, buffer_divisor @ 1..=1024, ref ages @ ..]) = numbers.as_deref() else {
-        eprintln!("usage: age DIVISOR BUFFER_DIVISOR DAY...");
+        eprintln!("usage: age [--dated] DIVISOR BUFFER_DIVISOR DAY...");
         return 2.into();
     };
     if ages.first().is_none_or(|first| *first < measure::AGE_MIN) || !ages.is_sorted_by(|one, next| one * 2 <= *next) {
         eprintln!("error: the first day must be at least {}, and each at least twice the one before", measure::AGE_MIN);
         return 2.into();
     }
-    print!("{}", table(ages, &run(Size { divisor, buffer_divisor }, ages)));
+    print!("{}", table(ages, &run(Size { divisor, buffer_divisor, is_dated }, ages)));
     std::process::ExitCode::SUCCESS
 }
 
@@ -59,7 +61,7 @@ fn main() -> std::process::ExitCode {
 #[test]
 fn with_thirty_times_the_history_the_counts_stay_flat() {
     let ages = [10, 300];
-    let figures = run(Size { divisor: 1_000_000, buffer_divisor: 256 }, &ages);
+    let figures = run(Size { divisor: 1_000_000, buffer_divisor: 256, is_dated: false }, &ages);
     let (old, table) = (figures.last().unwrap(), table(&ages, &figures));
     // The young store is too small for steady figures. It writes about 3,000 bytes for each payment.
     assert!(old.written_bytes <= 2.5 * 3_000.0, "{table}");

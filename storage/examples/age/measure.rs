@@ -12,6 +12,8 @@ use syndic_storage::{check_table_file, inspect_backup};
 pub(crate) const AGE_MIN: u64 = 10;
 const STORES: [&str; 3] = ["chain", "batches", "search"];
 const RETENTION_DAYS: u64 = 400;
+/// A date and the seven days after it.
+const WINDOW_DAYS: u64 = 8;
 const LOOKUPS: u64 = 200;
 
 /// Unless a row says otherwise, a figure is for each payment.
@@ -25,6 +27,7 @@ pub(crate) struct Figures {
     pub(crate) search_bytes: f64,
     /// For each retained key.
     pub(crate) key_bytes: f64,
+    pub(crate) all_key_bytes: f64,
     pub(crate) stored_bytes: f64,
     /// For each of [`STORES`].
     pub(crate) files: [f64; 3],
@@ -40,7 +43,7 @@ pub(crate) struct Figures {
 
 type Row = (&'static str, fn(&Figures) -> f64);
 
-pub(crate) const ROWS: [Row; 19] = [
+pub(crate) const ROWS: [Row; 20] = [
     ("CPU time for each payment, µs", |all| all.cpu_microseconds),
     ("reads by the execution of each payment", |all| all.execution_reads),
     ("the same with the default `key_cache`", |all| all.uncached_reads),
@@ -48,6 +51,7 @@ pub(crate) const ROWS: [Row; 19] = [
     ("bytes of history for each payment", |all| all.history_bytes),
     ("bytes of the search index for each payment", |all| all.search_bytes),
     ("bytes for each retained key", |all| all.key_bytes),
+    ("tables of used keys, MB", |all| all.all_key_bytes / 1e6),
     ("table files, MB", |all| all.stored_bytes / 1e6),
     ("table files of the chain", |Figures { files: [chain, ..], .. }| *chain),
     ("table files of the batches", |Figures { files: [_, batches, _], .. }| *batches),
@@ -100,11 +104,12 @@ fn payments(node: &Node, age: u64, figures: &mut Figures) {
 fn sizes(node: &Node, search_bytes: u64, figures: &mut Figures) {
     let tables = node.chain.disk_usage().unwrap().tables;
     let bytes_of = |name: &str| tables.iter().find(|table| table.name == name).unwrap().bytes as f64;
-    let (keys, daily) = (bytes_of("used_keys"), node.size.daily_payments());
+    let (keys, daily) = (bytes_of("used_keys") + bytes_of("dated_keys"), node.size.daily_payments());
     let payments = (node.age() * daily) as f64;
     figures.search_bytes = search_bytes as f64 / payments;
     figures.history_bytes = (figures.stored_bytes - keys - bytes_of("state") - search_bytes as f64) / payments;
-    figures.key_bytes = keys / (node.age().min(RETENTION_DAYS) * daily) as f64;
+    let days = if node.size.is_dated { WINDOW_DAYS } else { RETENTION_DAYS };
+    (figures.all_key_bytes, figures.key_bytes) = (keys, keys / (node.age().min(days) * daily) as f64);
 }
 
 fn lookups(node: &Node, figures: &mut Figures) {

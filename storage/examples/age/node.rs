@@ -8,9 +8,11 @@ use syndic_storage::{BatchStore, ChainStore, STATE_CACHE_BYTES, SearchIndex, Sto
 use syndic_types::batch::BatchContent;
 use syndic_types::calendar::DAY;
 use syndic_types::codec::{Encode, List, Version};
+use syndic_types::dated_keys::KeyDate;
+use syndic_types::families::idempotency;
 use syndic_types::genesis::{ChainId, Genesis};
 use syndic_types::hash::{Context, hash_of};
-use syndic_types::instruction::{Instruction, Order};
+use syndic_types::instruction::{Actor, Instruction, Order};
 use syndic_types::numbers::{Epoch, Height, Timestamp};
 use syndic_types::receipt::Outcome;
 use syndic_types::transaction::{Transaction, TransactionId};
@@ -34,6 +36,8 @@ const MERGING_BLOCKS: u64 = 120;
 pub(crate) struct Size {
     pub(crate) divisor: u64,
     pub(crate) buffer_divisor: u64,
+    /// Whether the payments have dated keys instead of order keys.
+    pub(crate) is_dated: bool,
 }
 
 impl Size {
@@ -115,7 +119,10 @@ impl Node {
         let ((payer, payee), time) = (self.parties(number), self.time_of(number / self.size.block_payments() + 1));
         let mut content = fixture::unsigned_transfer(self.id, payer, payee, time, number);
         let mut instructions = content.instructions.into_vec();
-        if let [Instruction::Transfer(transfer)] = instructions.as_mut_slice() {
+        if self.size.is_dated {
+            let (by, key) = (Actor::Account(account(payer)), number.to_string().parse().unwrap());
+            instructions.push(idempotency::Instruction::ClaimDated { by, date: KeyDate::of(time), key }.into());
+        } else if let [Instruction::Transfer(transfer)] = instructions.as_mut_slice() {
             transfer.order = Some(Order { run: "age".parse().unwrap(), id: number.to_string().parse().unwrap() });
         }
         content.instructions = List::try_from(instructions).unwrap();

@@ -14,6 +14,7 @@ use crate::engine::error::StorageError;
 use crate::engine::metadata::{HEAD, Metadata};
 use crate::engine::sorted_run::Run;
 use crate::engine::table::Table;
+use crate::readers;
 use crate::state::tree::{Change, Kept};
 use crate::tables::block_heights::BlockHeights;
 use crate::tables::blocks::Blocks;
@@ -34,6 +35,9 @@ use syndic_types::hash::{self, Context, Digest};
 use syndic_types::numbers::Height;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
+
+/// Waking the readers costs more than it saves for fewer changes.
+const PARALLEL_CHANGES_MIN: usize = 256;
 
 /// A final block that was executed.
 #[derive(Debug, Clone, Copy)]
@@ -67,7 +71,13 @@ impl ChainStore {
             return Err(StorageError::defect("a block was committed after the store was closed"));
         }
         let (block, effects) = (commit.block, commit.effects);
-        let run = Arc::new(run_of(effects, block.height, &effects.changes, self.has_indexes()));
+        let is_parallel = readers::has_spare_cores() && effects.changes.len() >= PARALLEL_CHANGES_MIN;
+        let ids = ids_by_minute(effects);
+        let (run, writes) = readers::join(
+            is_parallel,
+            || Arc::new(run_of(effects, block.height, &effects.changes, self.has_indexes())),
+            || self.write_batch(commit, &ids),
+        );
         // The run begins with the encoded changes, in the same order.
         let (in_tree, used_keys): (Vec<_>, Vec<_>) =
             effects.changes.iter().zip(run.as_put()).partition(|((key, _), _)| key.is_in_tree());
@@ -76,17 +86,19 @@ impl ChainStore {
             assert_eq!(Some(block.height), published.head.height.next(), "blocks are committed in order of height");
             assert_eq!(block.parent, published.head.block, "a block is committed on its parent");
             let decoded = published.decoded();
-            let changes = Vec::from_iter(in_tree.iter().map(|((key, _), (encoded, value))| Change {
-                key: decoded.position(key).unwrap_or_else(|| hash::hash(Context::StateKey, encoded)),
-                value: value.map(Kept::of),
-            }));
+            let known: Vec<_> = in_tree.iter().map(|((key, _), encoded)| (decoded.position(key), *encoded)).collect();
             drop(decoded);
+            let changes = readers::map(is_parallel, &known, |(position, (encoded, value))| Change {
+                key: position.unwrap_or_else(|| hash::hash(Context::StateKey, encoded)),
+                value: value.map(Kept::of),
+            });
             let positions: Vec<_> = changes.iter().map(|change| change.key).collect();
             (published.state.tree.update_in(&published.state.pages, changes)?, positions)
         };
         let head = Head::after(block, update.root(), effects.receipts_root);
-        let ids = ids_by_minute(effects);
-        let mut writes = self.write_batch(commit, &head, &ids)?;
+        let mut writes = writes?;
+        writes.put::<Roots>(&self.database, &head.height, &(head.state_root, head.receipts_root))?;
+        writes.put::<Metadata>(&self.database, &HEAD, &encode_head(&head))?;
         writes.put_raw::<Runs>(&self.database, &Runs::encode_key(&block.height), run.bytes())?;
         let is_full = {
             let published = self.read_published();
@@ -135,20 +147,19 @@ impl ChainStore {
         Ok(Committed { state_root: head.state_root })
     }
 
+    /// The writes that do not depend on the state root.
     fn write_batch(
         &self,
         commit: &Commit<'_>,
-        head: &Head,
         ids: &BTreeMap<u64, Vec<TransactionId>>,
     ) -> Result<Writes, StorageError> {
-        let (database, height, effects) = (&self.database, head.height, commit.effects);
+        let (database, height, effects) = (&self.database, commit.block.height, commit.effects);
         let mut writes = Writes::default();
         writes.put::<Blocks>(database, &height, commit.block)?;
-        writes.put::<BlockHeights>(database, &head.block, &height)?;
+        writes.put::<BlockHeights>(database, &commit.block.digest(), &height)?;
         if let Some(finalization) = commit.finalization {
             writes.put::<Finalizations>(database, &height, finalization)?;
         }
-        writes.put::<Roots>(database, &height, &(head.state_root, head.receipts_root))?;
         let receipts = BlockReceipts::new(&effects.receipts);
         let receipts = receipts.ok_or_else(|| StorageError::defect("the receipts of a block exceed 4 GiB"))?;
         writes.put::<Receipts>(database, &height, &receipts)?;
@@ -159,7 +170,6 @@ impl ChainStore {
             let (from, to) = (first_key_of(*minute), first_key_of(minute.saturating_add(1)));
             writes.delete_range::<ExecutedIds>(database, &from, &to)?;
         }
-        writes.put::<Metadata>(database, &HEAD, &encode_head(head))?;
         Ok(writes)
     }
 }

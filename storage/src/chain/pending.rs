@@ -1,15 +1,19 @@
 //! The state after a block that is still being committed, on which the next block executes meanwhile.
 //!
 //! Whatever the block changes is read from its effects. Everything else is the same before and after its commit, so each read
-//! takes the store's lock by itself, and the commit never waits for the execution.
+//! takes the store's lock by itself, and the commit waits for one read at most.
 
 use crate::chain::store::ChainStore;
+use crate::readers;
 use foldhash::fast::RandomState;
 use std::collections::{HashMap, HashSet};
 use syndic_ledger::{Effects, KeyGroup, StateRead, Unreadable};
 use syndic_types::numbers::Timestamp;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
+
+/// The most keys that are read under one hold of the store's lock. It is enough work for all readers.
+const LOCKED_KEYS_MAX: usize = 4096;
 
 /// Internal: a store's state with the effects of its next block. No later block may be committed while it is in use.
 #[doc(hidden)]
@@ -44,13 +48,23 @@ impl StateRead for PendingState<'_> {
         mut take: impl FnMut(StateKey, Option<StateValue>),
     ) -> Result<(), Unreadable> {
         let mut values: Vec<_> = keys.iter().map(|key| self.changes.get(key).copied().cloned()).collect();
-        self.store.with_state(|state| state.read_unknown(keys, &mut values))?;
+        for (keys, values) in keys.chunks(LOCKED_KEYS_MAX).zip(values.chunks_mut(LOCKED_KEYS_MAX)) {
+            self.store.with_state(|state| state.read_unknown(keys, values))?;
+        }
         keys.iter().zip(values).for_each(|(key, value)| take(*key, value.flatten()));
         Ok(())
     }
 
     fn may_have(&self, group: KeyGroup) -> bool {
         self.groups.contains(&group) || self.store.with_state(|state| state.may_have(group))
+    }
+
+    fn is_parallel(&self) -> bool {
+        readers::has_spare_cores()
+    }
+
+    fn run_jobs(&self, jobs: usize, job: &(dyn Fn(usize) + Sync)) {
+        readers::run_jobs(jobs, job);
     }
 
     fn entries(&self) -> u64 {

@@ -45,7 +45,7 @@ impl<'a> Recount<'a> {
     /// The disk fails.
     pub fn new(snapshot: &'a StateSnapshot<'a>, scratch: &Path) -> Result<Self, StorageError> {
         let tree = Self::without_used_keys(snapshot, scratch)?;
-        Ok(Self { entries: Box::new(tree.entries.chain(snapshot.used_keys(&used_keys::all()))), ..tree })
+        Ok(Self { entries: Box::new(tree.entries.chain(snapshot.used_keys(&used_keys::all())?)), ..tree })
     }
 
     /// The same over the state tree alone. [`Recounted::keys_match`] then means nothing.

@@ -3,9 +3,10 @@
 //! - A block's keys are in its run, and so in its atomic write. From the runs they move to the newest generation.
 //! - A generation takes keys for half of their retention, so a lookup meets three or four of them at any age of the chain.
 //! - Chain time alone decides whether a key is retained. A generation is dropped only after a later day is durable.
+//! - Dated keys move to a table for their date instead. The window in the state decides whether they are retained.
 
 use crate::chain::store::ChainStore;
-use crate::engine::database::{Database, Db, Generation, KeyRange, RawEntry};
+use crate::engine::database::{Database, Db, Generation, Handle, KeyRange, RawEntry};
 use crate::engine::error::StorageError;
 use crate::engine::options::Reads;
 use crate::engine::sorted_run::{Change, Scattered};
@@ -14,6 +15,7 @@ use crate::tables::state::State;
 use rocksdb::{IteratorMode, SnapshotWithThreadMode};
 use std::collections::BTreeMap;
 use syndic_types::codec;
+use syndic_types::dated_keys::{KeyDate, KeyWindow, WINDOW_DAYS_MAX};
 use syndic_types::families::payment_order::Key;
 use syndic_types::numbers::Timestamp;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
@@ -69,49 +71,91 @@ pub(crate) fn all() -> KeyRange {
     KeyRange { is_read_once: true, ..KeyRange::prefix(KeyPrefix::PaymentOrder.as_bytes()) }
 }
 
-/// Decodes a stored value; `None` if its key is not retained at `now`.
-pub(crate) fn retained(database: &Database, value: &[u8], now: Timestamp) -> Result<Option<StateValue>, StorageError> {
-    let value = database.decode::<UsedKeys>(value)?;
-    Ok((last_day(database, &value)? >= used_keys::day_of(now)).then_some(value))
+/// Which keys the state after a block retains.
+#[derive(Clone, Copy)]
+pub(crate) struct Retention {
+    today: u64,
+    oldest: KeyDate,
+}
+
+impl Retention {
+    /// Takes the block's time, and the value of [`WINDOW`](syndic_types::dated_keys::WINDOW) after it.
+    pub(crate) fn at(database: &Database, now: Timestamp, window: Option<&StateValue>) -> Result<Self, StorageError> {
+        let window = KeyWindow::stored(window).ok_or_else(|| database.damaged("the key window is of another kind"))?;
+        Ok(Self { today: used_keys::day_of(now), oldest: window.oldest(now) })
+    }
+
+    /// Decodes the stored value of an encoded key; `None` if that is not retained.
+    pub(crate) fn value(
+        self,
+        database: &Database,
+        key: &[u8],
+        value: &[u8],
+    ) -> Result<Option<StateValue>, StorageError> {
+        let value = database.decode::<UsedKeys>(value)?;
+        let is_retained = match used_keys::date_of(key) {
+            Some(date) => date >= self.oldest,
+            None => last_day(database, &value)? >= self.today,
+        };
+        Ok(is_retained.then_some(value))
+    }
 }
 
 fn last_day(database: &Database, value: &StateValue) -> Result<u64, StorageError> {
     used_keys::last_day(value).ok_or_else(|| database.damaged("a used key has a value of another kind"))
 }
 
-/// Stores the keys of some runs, and drops the generations that have ended. The block of time `now` must be durable.
-pub(crate) fn write(database: &Database, keys: &[Change<'_>], now: Timestamp) -> Result<(), StorageError> {
-    let (today, mut last) = (used_keys::day_of(now), None);
-    for (_, value) in keys {
-        last = last.max(Some(last_day(database, &database.decode::<UsedKeys>(value.unwrap_or_default())?)?));
-    }
-    let _frozen = database.freeze_generations();
-    if let Some(last) = last {
+/// Ascending keys, in groups: the undated ones, and those of each date.
+pub(crate) fn by_date<'a, 'k>(keys: &'a [Change<'k>]) -> impl Iterator<Item = (Option<KeyDate>, &'a [Change<'k>])> {
+    let groups = keys.chunk_by(|one, next| used_keys::date_of(one.0) == used_keys::date_of(next.0));
+    groups.map(|group| (group.first().and_then(|(key, _)| used_keys::date_of(key)), group))
+}
+
+/// Stores the keys of some runs, and drops the tables that have ended. The block that `retention` is of must be durable.
+pub(crate) fn write(database: &Database, keys: &[Change<'_>], retention: Retention) -> Result<(), StorageError> {
+    let (Retention { today, oldest }, _frozen) = (retention, database.freeze_generations());
+    for (date, keys) in by_date(keys) {
         // Under universal compaction, RocksDB 7 can place an ingested file that does not overlap a level behind older values
         // of its keys (facebook/rocksdb#12257). A lowest and a highest key make all files overlap.
         let [low, high]: [Change<'_>; 2] = [(&[u8::MIN], Some(&[])), (&[u8::MAX], Some(&[]))];
-        database.add_expiring(&[&[low], keys, &[high]].concat(), last, last.saturating_sub(today) / 2)?;
+        let file = [&[low], keys, &[high]].concat();
+        if let Some(date) = date {
+            database.add_dated(date, &file)?;
+            continue;
+        }
+        let mut last = 0;
+        for (_, value) in keys {
+            last = last.max(last_day(database, &database.decode::<UsedKeys>(value.unwrap_or_default())?)?);
+        }
+        database.add_expiring(&file, last, last.saturating_sub(today) / 2)?;
     }
+    database.drop_dates_before(oldest)?;
     database.drop_generations_before(today)
 }
 
-/// Sets each value that is `None` to the newest one that the generations have for its key.
+/// Sets each value that is `None` to the newest one that the tables have for its key.
 pub(crate) fn find_each(
     database: &Database,
     keys: &[impl AsRef<[u8]>],
     values: &mut [Option<Vec<u8>>],
 ) -> Result<(), StorageError> {
-    // Before RocksDB 9, MultiGet can answer a repeated key wrongly (facebook/rocksdb#12295).
     let mut asked: Vec<(&[u8], _)> = keys.iter().map(AsRef::as_ref).zip(values).collect();
     asked.sort_unstable_by_key(|(key, _)| *key);
-    let mut distinct: Vec<&[u8]> = asked.iter().map(|(key, _)| *key).collect();
-    distinct.dedup();
-    for Generation { family, .. } in database.generations()? {
-        let answers = database.library().batched_multi_get_cf(&family, &distinct, true);
-        for (same, found) in asked.chunk_by_mut(|one, next| one.0 == next.0).zip(answers) {
-            if let Some(found) = found.map_err(|error| database.error(&error))? {
-                for (_, value) in same {
-                    value.get_or_insert_with(|| found.to_vec());
+    for group in asked.chunk_by_mut(|one, next| used_keys::date_of(one.0) == used_keys::date_of(next.0)) {
+        let families = match group.first().and_then(|(key, _)| used_keys::date_of(key)) {
+            Some(date) => Vec::from_iter(database.family_of_date(date)?),
+            None => database.generations()?.into_iter().map(|generation| generation.family).collect(),
+        };
+        // Before RocksDB 9, MultiGet can answer a repeated key wrongly (facebook/rocksdb#12295).
+        let mut distinct: Vec<&[u8]> = group.iter().map(|(key, _)| *key).collect();
+        distinct.dedup();
+        for family in families {
+            let answers = database.library().batched_multi_get_cf(&family, &distinct, true);
+            for (same, found) in group.chunk_by_mut(|one, next| one.0 == next.0).zip(answers) {
+                if let Some(found) = found.map_err(|error| database.error(&error))? {
+                    for (_, value) in same {
+                        value.get_or_insert_with(|| found.to_vec());
+                    }
                 }
             }
         }
@@ -119,16 +163,43 @@ pub(crate) fn find_each(
     Ok(())
 }
 
-/// The entries of a range in some generations, ascending, each key with its newest value.
+/// The tables of used keys at one moment. Holding them keeps their files.
+pub(crate) struct KeyTables<'a> {
+    /// Newest first.
+    generations: Vec<Generation<'a>>,
+    dated: Vec<(KeyDate, Handle<'a>)>,
+}
+
+impl<'a> KeyTables<'a> {
+    pub(crate) fn of(database: &'a Database) -> Result<Self, StorageError> {
+        Ok(Self { generations: database.generations()?, dated: database.dated_families()? })
+    }
+
+    /// Those that can have an encoded key, newest first.
+    pub(crate) fn of_key(&self, key: &[u8]) -> Vec<&Handle<'a>> {
+        match used_keys::date_of(key) {
+            Some(date) => self.dated.iter().filter(|(own, _)| *own == date).map(|(_, family)| family).collect(),
+            None => self.generations.iter().map(|each| &each.family).collect(),
+        }
+    }
+
+    /// The same for the keys of a range.
+    pub(crate) fn of_range(&self, range: &KeyRange) -> Vec<&Handle<'a>> {
+        let has_dated = range.to.as_deref().is_none_or(|to| to > used_keys::dated_prefix().as_bytes());
+        let dated = self.dated.iter().filter(|_| has_dated).map(|(_, family)| family);
+        self.generations.iter().map(|each| &each.family).chain(dated).collect()
+    }
+}
+
+/// The entries of a range in some tables, ascending, each key with its newest value.
 pub(crate) fn scan<'a>(
     database: &'a Database,
     snapshot: &'a SnapshotWithThreadMode<'_, Db>,
-    generations: &[Generation<'_>],
+    tables: Vec<&Handle<'_>>,
     range: &KeyRange,
 ) -> impl Iterator<Item = Result<RawEntry, StorageError>> + use<'a> {
-    let open =
-        |each: &Generation<'_>| snapshot.iterator_cf_opt(&each.family, range.read_options(), IteratorMode::Start);
-    let mut sources: Vec<_> = generations.iter().map(|each| open(each).peekable()).collect();
+    let open = |family: &Handle<'_>| snapshot.iterator_cf_opt(family, range.read_options(), IteratorMode::Start);
+    let mut sources: Vec<_> = tables.into_iter().map(|family| open(family).peekable()).collect();
     std::iter::from_fn(move || {
         // An error sorts before any key.
         let heads = sources.iter_mut().enumerate();
@@ -192,32 +263,41 @@ impl RecentKeys {
 /// Compares used keys with the digests in the state tree, which must come first.
 pub(crate) struct KeyCheck {
     today: u64,
-    /// Each day's digest, less the keys that were seen.
-    unseen: BTreeMap<u64, KeySum>,
-    prefix: KeyPrefix,
+    /// Each day's and each date's digest, less the keys that were seen.
+    unseen: BTreeMap<Key, KeySum>,
 }
 
 impl KeyCheck {
-    pub(crate) fn at(now: Timestamp) -> Self {
-        Self { today: used_keys::day_of(now), unseen: BTreeMap::new(), prefix: used_keys::days_prefix() }
+    pub(crate) const fn at(now: Timestamp) -> Self {
+        Self { today: used_keys::day_of(now), unseen: BTreeMap::new() }
+    }
+
+    /// Whether a digest's keys can be retained. This also bounds the tables that a peer can have made for dates.
+    fn is_current(&self, digest: Key) -> bool {
+        match digest {
+            Key::Day(day) => day >= self.today,
+            Key::Date(date) => self.today.abs_diff(date.get().into()) <= WINDOW_DAYS_MAX.into(),
+            _ => false,
+        }
     }
 
     /// Takes any encoded entry of the state tree.
     pub(crate) fn expect(&mut self, key: &[u8], value: &[u8]) {
-        if key.starts_with(self.prefix.as_bytes())
-            && let Some(StateKey::PaymentOrder(Key::Day(day))) = State::decode_key(key)
-            && day >= self.today
+        if used_keys::is_digest(key)
+            && let Some(StateKey::PaymentOrder(key)) = State::decode_key(key)
+            && self.is_current(key)
             && self.unseen.len() < DAYS_MAX
             && let Some(digest) = State::decode_value(value).ok().as_ref().and_then(used_keys::key_day)
         {
-            self.unseen.entry(day).or_default().add_day(digest);
+            self.unseen.entry(key).or_default().add_day(digest);
         }
     }
 
     /// Takes an encoded used key. Returns false if no digest can cover it.
     pub(crate) fn take(&mut self, key: &[u8], value: &[u8]) -> bool {
-        let day = UsedKeys::decode_value(value).ok().as_ref().and_then(used_keys::last_day);
-        day.and_then(|day| self.unseen.get_mut(&day)).map(|unseen| unseen.remove(key, value)).is_some()
+        let day = || UsedKeys::decode_value(value).ok().as_ref().and_then(used_keys::last_day).map(Key::Day);
+        let digest = used_keys::date_of(key).map(Key::Date).or_else(day);
+        digest.and_then(|digest| self.unseen.get_mut(&digest)).map(|unseen| unseen.remove(key, value)).is_some()
     }
 
     /// How many keys the digests count, less those that were taken.
@@ -225,9 +305,13 @@ impl KeyCheck {
         self.unseen.values().filter_map(|sum| used_keys::key_day(&sum.to_value()).map(|day| day.keys)).sum()
     }
 
-    /// The last day on which a key expires.
+    /// The last day on which an undated key expires.
     pub(crate) fn last_day(&self) -> u64 {
-        self.unseen.last_key_value().map_or(self.today, |(day, _)| *day)
+        self.unseen
+            .keys()
+            .rev()
+            .find_map(|key| if let Key::Day(day) = key { Some(*day) } else { None })
+            .unwrap_or(self.today)
     }
 
     /// Whether the keys were exactly those of the digests.

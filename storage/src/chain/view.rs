@@ -8,13 +8,14 @@
 //! Why a view is never torn: tree and runs change while no view is open, and the tables get only what runs said before.
 
 use crate::chain::store::{ChainStore, Head, Published};
-use crate::chain::used_keys::{self, UsedKeys};
+use crate::chain::used_keys::{self, KeyTables, Retention, UsedKeys};
 use crate::chain::write_buffer::Runs;
-use crate::engine::database::{Database, Db, Generation, KeyRange, RawEntry, confirmed};
+use crate::engine::database::{Database, Db, KeyRange, RawEntry, confirmed};
 use crate::engine::error::StorageError;
 use crate::engine::table::Table;
-use crate::state::stored::StoredTree;
-use crate::state::tree::{Kept, Source};
+use crate::readers;
+use crate::state::stored::{InCache, StoredTree};
+use crate::state::tree::Kept;
 use crate::tables;
 use crate::tables::state::State;
 use crate::tables::transactions::Transactions;
@@ -22,6 +23,7 @@ use rocksdb::{IteratorMode, SnapshotWithThreadMode};
 use syndic_ledger::{KeyGroup, StateRead, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, Encodings};
+use syndic_types::dated_keys::WINDOW;
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::numbers::Timestamp;
 use syndic_types::proof::{bucket_of, key_digest, value_digest};
@@ -32,6 +34,9 @@ use syndic_types::used_keys::is_used_key;
 
 /// What a decoded value takes in memory beside twice its encoding.
 const DECODED_BYTES: usize = 300;
+/// So many keys are one job of a reader: few in a tree on the disk, where each may wait for pages, and more in memory.
+const JOB_KEYS_ON_DISK: usize = 8;
+const JOB_KEYS: usize = 128;
 
 /// The state as one block left it, for short reads.
 pub struct StateView<'a> {
@@ -88,22 +93,31 @@ impl<'a> StateView<'a> {
             }
         }
         drop(decoded);
-        let found = self.used_keys(&Encodings::of(used.iter().map(|(key, _)| key)).slices());
-        used.into_iter()
-            .zip(found.map_err(|error| self.note(error))?)
-            .for_each(|((_, value), found)| *value = Some(found));
+        let jobs: Vec<_> = used.chunks(JOB_KEYS).collect();
+        let found = readers::map(readers::has_spare_cores(), &jobs, |job| {
+            self.used_keys(&Encodings::of(job.iter().map(|(key, _)| key)).slices())
+        });
+        for (job, found) in used.chunks_mut(JOB_KEYS).zip(found) {
+            job.iter_mut()
+                .zip(found.map_err(|error| self.note(error))?)
+                .for_each(|((_, value), found)| **value = Some(found));
+        }
 
-        let (keys, values): (Vec<_>, Vec<_>) = in_tree.into_iter().unzip();
-        let (positions, state) = (hash::hash_of_each(Context::StateKey, &keys), &self.published.state);
-        state.tree.prefetch(positions.iter().map(bucket_of));
-        let tasks: Vec<_> = keys.into_iter().zip(positions).collect();
-        let read =
-            |(key, position): &(&StateKey, Digest)| self.read_tree(key, *position).map_err(|error| self.note(error));
-        let found =
-            if state.is_on_disk() { state.pages.run_each(&tasks, read) } else { tasks.iter().map(read).collect() };
-        let mut decoded = self.published.decoded();
-        for (((key, position), value), found) in tasks.into_iter().zip(values).zip(found) {
-            decoded.set(key, position, value.insert(found?).as_ref());
+        let state = &self.published.state;
+        let length = if state.is_on_disk() { JOB_KEYS_ON_DISK } else { JOB_KEYS };
+        let jobs: Vec<_> = in_tree.chunks(length).collect();
+        let found = readers::map(state.is_on_disk() || readers::has_spare_cores(), &jobs, |job| {
+            let positions = hash::hash_of_each(Context::StateKey, job.iter().map(|(key, _)| key));
+            state.tree.prefetch(positions.iter().map(bucket_of));
+            let read =
+                job.iter().zip(positions).map(|((key, _), position)| Ok((position, self.read_tree(key, position)?)));
+            read.collect::<Result<Vec<_>, StorageError>>()
+        });
+        for (job, found) in in_tree.chunks_mut(length).zip(found) {
+            let (found, mut decoded) = (found.map_err(|error| self.note(error))?, self.published.decoded());
+            for ((key, value), (position, found)) in job.iter_mut().zip(found) {
+                decoded.set(key, position, value.insert(found).as_ref());
+            }
         }
         Ok(())
     }
@@ -118,14 +132,11 @@ impl<'a> StateView<'a> {
             |key: &&[u8]| recent_keys.may_contain(key).then(|| runs.get::<UsedKeys>(key))??.map(<[u8]>::to_vec);
         let mut values: Vec<_> = keys.iter().map(in_runs).collect();
         used_keys::find_each(database, keys, &mut values)?;
-        let mut retained = Vec::with_capacity(keys.len());
-        for value in values {
-            match value {
-                Some(value) => retained.push(used_keys::retained(database, &value, head.timestamp)?),
-                None => retained.push(None),
-            }
-        }
-        Ok(retained)
+        let retained = |(key, value): (&&[u8], Option<Vec<u8>>)| {
+            let Some(value) = value else { return Ok(None) };
+            Retention::at(database, head.timestamp, self.value(&WINDOW)?.as_ref())?.value(database, key, &value)
+        };
+        keys.iter().zip(values).map(retained).collect()
     }
 
     /// A value of which the tree keeps only the digest.
@@ -177,6 +188,14 @@ impl StateRead for StateView<'_> {
 
     fn may_have(&self, group: KeyGroup) -> bool {
         self.published.groups.may_have(group)
+    }
+
+    fn is_parallel(&self) -> bool {
+        readers::has_spare_cores()
+    }
+
+    fn run_jobs(&self, jobs: usize, job: &(dyn Fn(usize) + Sync)) {
+        readers::run_jobs(jobs, job);
     }
 
     fn entries(&self) -> u64 {
@@ -245,10 +264,12 @@ impl StatePrefix {
 pub struct StateSnapshot<'a> {
     database: &'a Database,
     snapshot: SnapshotWithThreadMode<'a, Db>,
-    generations: Vec<Generation<'a>>,
+    key_tables: KeyTables<'a>,
     /// Until its next commit, the store answers lookups faster, from the state tree and its filters.
     store: Option<&'a ChainStore>,
     head: Head,
+    /// The number of entries of the state tree; zero without a store.
+    entries: u64,
     runs: Runs,
 }
 
@@ -257,15 +278,20 @@ impl<'a> StateSnapshot<'a> {
         Ok(Self {
             database,
             snapshot: database.library().snapshot(),
-            generations: database.generations()?,
+            key_tables: KeyTables::of(database)?,
             store: None,
             head,
+            entries: 0,
             runs,
         })
     }
 
     pub(crate) fn of(store: &'a ChainStore, published: &Published) -> Result<Self, StorageError> {
-        Ok(Self { store: Some(store), ..Self::new(&store.database, published.head, published.runs.clone())? })
+        Ok(Self {
+            store: Some(store),
+            entries: published.state.tree.entries(),
+            ..Self::new(&store.database, published.head, published.runs.clone())?
+        })
     }
 
     /// The block.
@@ -289,20 +315,66 @@ impl<'a> StateSnapshot<'a> {
     pub(crate) fn used_keys<'s>(
         &'s self,
         range: &KeyRange,
+    ) -> Result<impl Iterator<Item = Result<RawEntry, StorageError>> + use<'s, 'a>, StorageError> {
+        Ok(self.used_keys_of(range, self.retention()?))
+    }
+
+    /// The same in a copy that has no state table.
+    pub(crate) fn used_keys_of<'s>(
+        &'s self,
+        range: &KeyRange,
+        retention: Retention,
     ) -> impl Iterator<Item = Result<RawEntry, StorageError>> + use<'s, 'a> {
-        let stored = used_keys::scan(self.database, &self.snapshot, &self.generations, range);
-        let retained =
-            |entry: RawEntry| Ok(used_keys::retained(self.database, &entry.1, self.head.timestamp)?.map(|_| entry));
+        let stored = used_keys::scan(self.database, &self.snapshot, self.key_tables.of_range(range), range);
+        let retained = move |entry: RawEntry| Ok(retention.value(self.database, &entry.0, &entry.1)?.map(|_| entry));
         self.runs.over::<UsedKeys, _>(range, stored).filter_map(move |entry| entry.and_then(retained).transpose())
     }
 
+    fn retention(&self) -> Result<Retention, StorageError> {
+        Retention::at(self.database, self.head.timestamp, self.get(&WINDOW)?.as_ref())
+    }
+
     fn used_key(&self, key: &[u8]) -> Result<Option<StateValue>, StorageError> {
-        let retained = |value: &[u8]| used_keys::retained(self.database, value, self.head.timestamp);
-        if let Some(value) = self.runs.get::<UsedKeys>(key).flatten() {
+        let retained = |value: &[u8]| self.retention()?.value(self.database, key, value);
+        let may_be_recent = self.if_current(|published| published.recent_keys.may_contain(key)).unwrap_or(true);
+        if let Some(value) = may_be_recent.then(|| self.runs.get::<UsedKeys>(key)).flatten().flatten() {
             return retained(value);
         }
-        let found = self.generations.iter().find_map(|each| self.snapshot.get_cf(&each.family, key).transpose());
+        let found =
+            self.key_tables.of_key(key).into_iter().find_map(|family| self.snapshot.get_cf(family, key).transpose());
         found.map_or(Ok(None), |value| retained(&value.map_err(|error| self.database.error(&error))?))
+    }
+
+    /// Looks at what the store has in memory, unless a commit has come or is waiting. `look` must not read the disk.
+    fn if_current<R>(&self, look: impl FnOnce(&Published) -> R) -> Option<R> {
+        let published = self.store?.try_read_published()?;
+        (published.head.height == self.head.height).then(|| look(&published))
+    }
+
+    /// A value from the state tree; `None` after a commit, or if only the table has it. Pages are read without the store's lock.
+    fn in_tree(&self, key: &StateKey) -> Option<Option<StateValue>> {
+        if let Some(value) = self.if_current(|published| published.decoded().get(key))? {
+            return Some(value);
+        }
+        let (position, mut read) = (key_digest(key), Vec::new());
+        loop {
+            let found = self.if_current(|published| {
+                let StoredTree { tree, pages } = &published.state;
+                // It is still the current version, because no commit has come.
+                read.last().into_iter().for_each(|(id, page)| pages.remember(*id, page));
+                let found = tree.read(&InCache { pages, read: &read }, &position, |kept| match kept {
+                    None => Some(None),
+                    Some(Kept::Value(bytes)) => codec::decode_trusted(bytes).ok().map(Some),
+                    Some(Kept::Digest(digest)) => self.store?.cache.get(&digest).map(Some),
+                });
+                found.iter().flatten().for_each(|value| published.decoded().set(key, position, value.as_ref()));
+                found.map_err(|missing| (missing, pages.shared_store()))
+            })?;
+            match found {
+                Ok(value) => return value,
+                Err((missing, pages)) => read.push((missing, pages.get()?.page_if_kept(missing).ok()??)),
+            }
+        }
     }
 
     /// The encoded entries of a table that has no runs, ascending.
@@ -322,16 +394,11 @@ impl<'a> StateSnapshot<'a> {
     /// # Errors
     /// The disk fails.
     pub fn get(&self, key: &StateKey) -> Result<Option<StateValue>, StorageError> {
-        if let Some(store) = self.store
-            && let Some(published) = store.try_read_published()
-        {
-            // Groups are only ever added, so this also holds for the state of an earlier block.
-            if KeyGroup::of(key).is_some_and(|group| !published.groups.may_have(group)) {
-                return Ok(None);
-            }
-            if published.head.height == self.head.height {
-                return StateView::new(store, &published).value(key);
-            }
+        if KeyGroup::of(key).is_some_and(|group| !self.may_have(group)) {
+            return Ok(None);
+        }
+        if let Some(value) = key.is_in_tree().then(|| self.in_tree(key)).flatten() {
+            return Ok(value);
         }
         let key = State::encode_key(key);
         if is_used_key(&key) {
@@ -363,16 +430,57 @@ impl<'a> StateSnapshot<'a> {
             range.from = range.from.max(Some(above));
         }
         let (used, in_tree) = if is_used_key(&prefix) {
-            (Some(self.used_keys(&range)), None)
+            (Some(self.used_keys(&range)?), None)
         } else {
             (None, Some(self.entries(&range)?))
         };
         Ok(used.into_iter().flatten().chain(in_tree.into_iter().flatten()).map(|entry| self.decode(&entry?)))
     }
 
+    fn note(&self, error: &StorageError) -> Unreadable {
+        tracing::error!(%error, "the state could not be read");
+        self.database.note_damage(error);
+        Unreadable
+    }
+
+    /// Internal: whether the store has no later block, as far as that can be told without waiting for a commit.
+    #[doc(hidden)]
+    pub fn is_current(&self) -> bool {
+        self.if_current(|_| ()).is_some()
+    }
+
     pub(crate) fn decode(&self, (key, value): &RawEntry) -> Result<(StateKey, StateValue), StorageError> {
         let key = tables::decode(key).map_err(|cause| self.database.damaged(format!("state key: {cause}")))?;
         Ok((key, self.database.decode::<State>(value)?))
+    }
+}
+
+/// Unlike a [`StateView`], it never keeps a commit waiting for the disk or for a ledger rule.
+impl StateRead for StateSnapshot<'_> {
+    fn get(&self, key: &StateKey) -> Result<Option<StateValue>, Unreadable> {
+        Self::get(self, key).map_err(|error| self.note(&error))
+    }
+
+    fn may_have(&self, group: KeyGroup) -> bool {
+        // Groups are only ever added, so this also holds for the state of an earlier block.
+        self.store.and_then(ChainStore::try_read_published).is_none_or(|published| published.groups.may_have(group))
+    }
+
+    fn entries(&self) -> u64 {
+        self.entries
+    }
+
+    fn is_executed(&self, id: &TransactionId, valid_until: Timestamp) -> Result<bool, Unreadable> {
+        if self.if_current(|published| published.executed.may_contain(id, valid_until)) == Some(false) {
+            return Ok(false);
+        }
+        let key = Transactions::encode_key(id);
+        if let Some(location) = self.runs.get::<Transactions>(&key) {
+            return Ok(location.is_some());
+        }
+        let family = self.database.family::<Transactions>().map_err(|error| self.note(&error))?;
+        let found = self.snapshot.get_cf(&family, key).map_err(|error| self.note(&self.database.error(&error)))?;
+        Ok(found.is_some())
     }
 }
 

@@ -11,7 +11,7 @@
 
 use crate::chain::lean;
 use crate::chain::store::{ChainStore, Head, Writer};
-use crate::chain::used_keys::{self, UsedKeys};
+use crate::chain::used_keys::{self, Retention, UsedKeys};
 use crate::engine::database::{Database, Durability, KeyRange, RawEntry, Writes};
 use crate::engine::error::StorageError;
 use crate::engine::sorted_run::sort_key;
@@ -25,6 +25,7 @@ use std::cmp::Reverse;
 use std::collections::binary_heap::{BinaryHeap, PeekMut};
 use std::sync::Arc;
 use std::thread::JoinHandle;
+use syndic_types::dated_keys::WINDOW;
 use syndic_types::numbers::Height;
 
 /// Unless told otherwise, runs of so many bytes become table files: about 50,000 transfers.
@@ -197,7 +198,8 @@ impl Runs {
         pages.map_or(Ok(()), Leaving::write)?;
         let all = KeyRange::default();
         database.add_file::<State>(&self.range::<State>(&all))?;
-        used_keys::write(database, &self.range::<UsedKeys>(&all), head.timestamp)?;
+        let retention = Retention::at(database, head.timestamp, self.value::<State>(database, &WINDOW)?.as_ref())?;
+        used_keys::write(database, &self.range::<UsedKeys>(&all), retention)?;
         database.add_file::<Histories>(&self.range::<Histories>(&all))?;
         database.add_file::<Transactions>(&self.range::<Transactions>(&all))
     }

@@ -5,6 +5,7 @@
 //!   on with a log that failed. Reading goes on;
 //! - this file, `options.rs`, `lost_table.rs` and the snapshot in `state_view.rs` are the only ones that name the library.
 
+mod dates;
 mod floor;
 mod generations;
 mod lean;
@@ -27,9 +28,11 @@ use rocksdb::{
     BoundColumnFamily, DBPinnableSlice, DBWithThreadMode, Direction, ErrorKind, IngestExternalFileOptions,
     IteratorMode, MultiThreaded, ReadOptions, WriteBatch, WriteOptions,
 };
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicUsize;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, RwLock};
+use syndic_types::dated_keys::KeyDate;
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
 
@@ -76,6 +79,8 @@ pub(crate) struct Database {
     families: Vec<Family>,
     /// The last day and the name of each [`Generation`], oldest first.
     generations: RwLock<Vec<(u64, String)>>,
+    /// The name of each date's family of dated keys.
+    dates: RwLock<BTreeMap<KeyDate, String>>,
     is_lean: bool,
     floor: floor::Floor,
     /// Why the first write failed.
@@ -371,7 +376,8 @@ impl Database {
             self.families
                 .iter()
                 .filter_map(|family| each(family, property))
-                .fold(self.of_generations(property), u64::saturating_add)
+                .chain(self.of_keys(property))
+                .fold(0, u64::saturating_add)
         };
         let cache = self.caches.tables.get_usage() + self.caches.keys.get_usage();
         [
@@ -389,8 +395,9 @@ impl Database {
             let bytes = handle.and_then(|handle| self.db.property_int_value_cf(&handle, property).ok().flatten());
             usage.tables.push(TableUsage { name, bytes: bytes.unwrap_or(0) });
         }
-        let sizes = self.of_generations(rocksdb::properties::TOTAL_SST_FILES_SIZE);
-        usage.tables.push(TableUsage { name: generations::KIND.name, bytes: sizes });
+        let [undated, dated] = self.of_keys(rocksdb::properties::TOTAL_SST_FILES_SIZE);
+        usage.tables.push(TableUsage { name: generations::KIND.name, bytes: undated });
+        usage.tables.push(TableUsage { name: dates::KIND.name, bytes: dated });
         Ok(usage)
     }
 }

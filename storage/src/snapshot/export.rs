@@ -20,6 +20,7 @@ use std::path::{Path, PathBuf};
 use syndic_types::batch::BATCH_WINDOW_MILLISECONDS;
 use syndic_types::block::Block;
 use syndic_types::codec::{self, Bytes, List};
+use syndic_types::dated_keys::WINDOW;
 use syndic_types::epoch::EpochStep;
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::numbers::{Height, Timestamp};
@@ -28,7 +29,7 @@ use syndic_types::snapshot::{
     PART_BLOCKS_MAX, PART_BYTES_MAX, PART_ENTRIES_MAX, PART_IDS_MAX, PART_USED_KEYS, SUBTREES, SnapshotPart, StateEntry,
 };
 use syndic_types::transaction::TransactionId;
-use syndic_types::used_keys::days_prefix;
+use syndic_types::used_keys::{dates_prefix, days_prefix};
 
 /// What of a subtree is kept in memory before it goes to its file, in bytes.
 const BUFFER_BYTES: usize = 8 * 1024;
@@ -278,7 +279,10 @@ impl ChainStore {
                 next += 1;
             }
         }
-        let keys = is_linked.then(|| LinkedKeys::write(directory, &runs, next..next + key_parts)).transpose()?;
+        let window = snapshot.get(&WINDOW)?;
+        let keys = is_linked
+            .then(|| LinkedKeys::write(directory, &runs, window.as_ref(), next..next + key_parts))
+            .transpose()?;
         if is_linked {
             next += key_parts;
         }
@@ -377,7 +381,8 @@ fn state_entry(key: Vec<u8>, value: Vec<u8>) -> Result<StateEntry, StorageError>
 /// How many parts the retained used keys take, by their digests in the state.
 fn count_key_parts(snapshot: &StateSnapshot<'_>) -> Result<u32, StorageError> {
     let mut check = KeyCheck::at(snapshot.head().timestamp);
-    for entry in snapshot.entries(&KeyRange::prefix(days_prefix().as_bytes()))? {
+    let [days, dates] = [days_prefix(), dates_prefix()].map(|prefix| KeyRange::prefix(prefix.as_bytes()));
+    for entry in snapshot.entries(&days)?.chain(snapshot.entries(&dates)?) {
         let (key, value) = entry?;
         check.expect(&key, &value);
     }
@@ -396,7 +401,7 @@ fn write_used_keys(
     snapshot: &StateSnapshot<'_>,
     mut write: impl FnMut(SnapshotPart) -> Result<(), StorageError>,
 ) -> Result<(), StorageError> {
-    let mut entries = snapshot.used_keys(&used_keys::all()).peekable();
+    let mut entries = snapshot.used_keys(&used_keys::all())?.peekable();
     while entries.peek().is_some() {
         write(key_part(entries.by_ref().take(PART_USED_KEYS).collect::<Result<_, _>>()?)?)?;
     }

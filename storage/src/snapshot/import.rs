@@ -5,7 +5,7 @@
 //! - ids and blocks are written as they come: an hour of them can be many times the state.
 
 use crate::chain::store::{ChainStore, Head, encode_head};
-use crate::chain::used_keys::{KEYS_DIFFER, KeyCheck};
+use crate::chain::used_keys::{KEYS_DIFFER, KeyCheck, by_date};
 use crate::engine::database::{Database, Durability, Writes, check_unlocked, disk_error};
 use crate::engine::error::StorageError;
 use crate::engine::metadata::{self, Metadata};
@@ -336,8 +336,11 @@ impl<'a> Adopted<'a> {
             return damaged(self.database, "its state contains a duplicate key");
         }
         let used: Vec<_> = changes.extract_if(.., |(key, _)| is_used_key(key)).collect();
-        if !used.is_empty() {
-            self.database.add_expiring(&used, self.used_keys.last_day(), 0)?;
+        for (date, keys) in by_date(&used) {
+            match date {
+                Some(date) => self.database.add_dated(date, keys)?,
+                None => self.database.add_expiring(keys, self.used_keys.last_day(), 0)?,
+            }
         }
         self.database.add_file::<State>(&changes)
     }

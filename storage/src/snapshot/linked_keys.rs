@@ -5,12 +5,13 @@
 
 use super::export::key_part;
 use crate::chain::store::Head;
-use crate::chain::used_keys::{self, UsedKeys};
+use crate::chain::used_keys::{self, Retention, UsedKeys};
 use crate::chain::view::StateSnapshot;
 use crate::chain::write_buffer::Runs;
 use crate::engine::database::{Database, KeyRange, disk_error, files};
 use crate::engine::error::StorageError;
 use crate::engine::sorted_run::Run;
+use crate::tables::state::State;
 use std::fmt;
 use std::fs::File;
 use std::io::{self, Read, Write};
@@ -18,8 +19,10 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 use syndic_types::codec;
+use syndic_types::dated_keys::WINDOW;
 use syndic_types::hash::{self, Context};
 use syndic_types::snapshot::PART_USED_KEYS;
+use syndic_types::state::StateValue;
 
 /// The checkpoint of the chain in a snapshot's directory.
 pub(super) const DIRECTORY: &str = "keys";
@@ -87,10 +90,17 @@ impl Starts {
 
 impl LinkedKeys {
     /// Completes the checkpoint in a snapshot's directory.
-    pub(super) fn write(snapshot: &Path, runs: &Runs, numbers: Range<u32>) -> Result<Self, StorageError> {
+    pub(super) fn write(
+        snapshot: &Path,
+        runs: &Runs,
+        window: Option<&StateValue>,
+        numbers: Range<u32>,
+    ) -> Result<Self, StorageError> {
         let directory = snapshot.join(DIRECTORY);
         Database::keep_only_generations(&directory)?;
         let mut recent = Run::default();
+        // The checkpoint has no state table, and the window says which dated keys count.
+        window.into_iter().for_each(|window| recent.encode::<State>(&WINDOW, Some(window)));
         for (key, value) in runs.range::<UsedKeys>(&used_keys::all()) {
             recent.put::<UsedKeys>(key, value);
         }
@@ -130,7 +140,9 @@ impl LinkedKeys {
         let wanted = number.saturating_sub(self.numbers.start) as usize;
         let known = wanted.min(starts.known.len().saturating_sub(1));
         let range = KeyRange { from: starts.known.get(known).cloned().flatten(), ..used_keys::all() };
-        let mut keys = snapshot.used_keys(&range);
+        let window = runs.get::<State>(&codec::encode(&WINDOW)).flatten().map(|bytes| database.decode::<State>(bytes));
+        let mut keys =
+            snapshot.used_keys_of(&range, Retention::at(database, head.timestamp, window.transpose()?.as_ref())?);
         for place in (known..=wanted).take(SCANNED_PARTS_MAX) {
             let part = keys.by_ref().take(PART_USED_KEYS).collect::<Result<Vec<_>, _>>()?;
             let (last, _) = part.last().ok_or_else(|| snapshot.database().damaged(used_keys::KEYS_DIFFER))?;

@@ -8,7 +8,7 @@ use indexmap::IndexMap;
 use std::hash::Hash;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::families::policy;
+use syndic_types::families::{payment_order, policy};
 use syndic_types::hash::Digest;
 use syndic_types::state::{AccountState, HoldingState, StateKey, StateValue};
 
@@ -25,6 +25,7 @@ const fn is_shared(key: &StateKey) -> bool {
         key,
         StateKey::Parameters
             | StateKey::Chain
+            | StateKey::PaymentOrder(payment_order::Key::Window)
             | StateKey::Asset(_)
             | StateKey::Policy(policy::Key::Policy(_))
             | StateKey::TransactionIds(_)

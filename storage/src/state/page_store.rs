@@ -182,12 +182,16 @@ impl PageStore {
 
     /// A page that has entries.
     pub(crate) fn page(&self, id: PageId) -> Result<Page, StorageError> {
+        self.page_if_kept(id)?.ok_or_else(|| self.note(damaged(&self.path, "a page of the state tree is missing")))
+    }
+
+    /// The same for a reader without the store's lock, whose page a commit may have emptied meanwhile.
+    pub(crate) fn page_if_kept(&self, id: PageId) -> Result<Option<Page>, StorageError> {
         let index = self.index();
         let found = index.find(id).and_then(|place| Some((place, index.segment_at(place.address)?)));
         drop(index);
-        let found = found.ok_or_else(|| damaged(&self.path, "a page of the state tree is missing"));
-        let page = found.and_then(|(place, segment)| segment.page(id, place.address, place.length));
-        page.map(Page::from).map_err(|error| self.note(error))
+        let page = found.map(|(place, segment)| segment.page(id, place.address, place.length).map(Page::from));
+        page.transpose().map_err(|error| self.note(error))
     }
 
     /// Compares every current page with its checksum. Tells how many were read so far, and gives their number.

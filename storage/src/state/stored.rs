@@ -10,9 +10,8 @@ use super::cache::Cache;
 use super::page_store::{Location, PageStore};
 use super::tree::{BRANCH_BYTES, Change, Node, Page, PageId, PageMap, Source, StateTree, TreeBuilder, weight};
 use crate::engine::error::StorageError;
-use rayon::prelude::*;
-use rayon::{ThreadPool, ThreadPoolBuilder};
-use std::sync::{Arc, LazyLock, OnceLock};
+use crate::readers;
+use std::sync::{Arc, OnceLock};
 use syndic_types::hash::Digest;
 use syndic_types::proof::BUCKET_BITS;
 
@@ -24,14 +23,6 @@ const FILE_BYTES_MIN: usize = 4 * 1024 * 1024;
 
 /// Waking the readers costs more than it saves for fewer tasks, such as the keys of a single payment.
 const PARALLEL_TASKS_MIN: usize = 8;
-const READERS_MAX: usize = 16;
-
-/// The threads that read and hash pages, one per core. With one core, or if the system refuses them, the caller does the work.
-static READERS: LazyLock<Option<ThreadPool>> = LazyLock::new(|| {
-    let threads = std::thread::available_parallelism().map_or(1, usize::from).min(READERS_MAX);
-    (threads > 1)
-        .then(|| ThreadPoolBuilder::new().num_threads(threads).thread_name(|_| "pages".to_owned()).build().ok())?
-});
 
 pub(crate) struct StoredTree {
     pub(crate) tree: StateTree,
@@ -82,8 +73,17 @@ impl Pages {
         self.store.get()
     }
 
+    /// The store, for reading without the lock of the published state.
+    pub(crate) fn shared_store(&self) -> Arc<OnceLock<PageStore>> {
+        Arc::clone(&self.store)
+    }
+
+    fn in_memory(&self, id: PageId) -> Option<Page> {
+        self.leaving.as_ref().and_then(|leaving| leaving.pages.get(&id).cloned()).or_else(|| self.cache.get(&id))
+    }
+
     /// Caches a page. A branch is small and lies on the way to eight leaves, so it saves the most reads for its size.
-    fn remember(&self, id: PageId, page: &Page) {
+    pub(crate) fn remember(&self, id: PageId, page: &Page) {
         if page.len() == BRANCH_BYTES {
             self.cache.pin(id, page.clone(), weight(page));
         } else {
@@ -96,8 +96,7 @@ impl Source for Pages {
     type Error = StorageError;
 
     fn page(&self, id: PageId) -> Result<Page, StorageError> {
-        let leaving = self.leaving.as_ref().and_then(|leaving| leaving.pages.get(&id).cloned());
-        if let Some(page) = leaving.or_else(|| self.cache.get(&id)) {
+        if let Some(page) = self.in_memory(id) {
             return Ok(page);
         }
         let page = self.store().ok_or_else(|| StorageError::defect("a page of the state tree was lost"))?.page(id)?;
@@ -107,11 +106,23 @@ impl Source for Pages {
 
     fn run_each<T: Sync, R: Send>(&self, tasks: &[T], run: impl Fn(&T) -> R + Sync) -> Vec<R> {
         // Two cores are already busy with the pipeline, so sharing them pays only while waiting for the disk.
-        let has_spare_cores = |pool: &&ThreadPool| self.store().is_some() || pool.current_num_threads() > 2;
-        match (tasks.len() >= PARALLEL_TASKS_MIN).then(|| READERS.as_ref()).flatten().filter(has_spare_cores) {
-            Some(pool) => pool.install(|| tasks.par_iter().map(&run).collect()),
-            None => tasks.iter().map(run).collect(),
-        }
+        let pays = self.store().is_some() || readers::has_spare_cores();
+        readers::map(pays && tasks.len() >= PARALLEL_TASKS_MIN, tasks, run)
+    }
+}
+
+/// The pages that are in memory, and some that the caller has read. Its error is a page that must be read from the disk.
+pub(crate) struct InCache<'a> {
+    pub(crate) pages: &'a Pages,
+    pub(crate) read: &'a [(PageId, Page)],
+}
+
+impl Source for InCache<'_> {
+    type Error = PageId;
+
+    fn page(&self, id: PageId) -> Result<Page, PageId> {
+        let read = || self.read.iter().find(|(own, _)| *own == id).map(|(_, page)| page.clone());
+        self.pages.in_memory(id).or_else(read).ok_or(id)
     }
 }
 

@@ -5,6 +5,7 @@ mod backfill;
 mod backups;
 mod batches;
 mod chain;
+mod dated_keys;
 mod fixture;
 mod inspection;
 mod journal;

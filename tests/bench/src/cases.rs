@@ -263,9 +263,14 @@ impl Running {
     /// How long transfers take at a steady rate, ascending, in milliseconds.
     pub fn steady(&mut self, per_second: f64, seconds: u32, offer: Offer) -> Vec<f64> {
         let transfers = self.prepare((per_second * f64::from(seconds)) as u32, Payees::Everybody);
+        self.steady_of(&transfers, per_second, offer)
+    }
+
+    /// The same for given transactions.
+    pub(super) fn steady_of(&self, transfers: &[Prepared], per_second: f64, offer: Offer) -> Vec<f64> {
         let steady = Offer { per_second: Some(per_second), requests: 256, ..offer };
         let used = meters::Used::by_all(self.nodes()).cpu_seconds;
-        let (took, latencies, blocks) = self.offer(&transfers, steady);
+        let (took, latencies, blocks) = self.offer(transfers, steady);
         let cpu = meters::Used::by_all(self.nodes()).cpu_seconds - used;
         eprintln!("  at {per_second:.0} a second: {blocks} blocks, {cpu:.1} CPU s in {:.1} s", took.as_secs_f64());
         latencies

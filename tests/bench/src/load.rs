@@ -13,6 +13,7 @@ use syndic_client::signer::{Signer, sign};
 use syndic_client::submission::{build, fresh_reference, valid_for};
 use syndic_types::account::AccountId;
 use syndic_types::codec;
+use syndic_types::dated_keys::KeyDate;
 use syndic_types::families::idempotency;
 use syndic_types::instruction::{Actor, Instruction, Transfer, TransferAmount};
 use syndic_types::numbers::{Amount, Timestamp};
@@ -75,14 +76,17 @@ pub fn prepare(founded: &Founded, count: u32, payees: Payees, series: u32) -> Ve
 }
 
 /// Signs transfers as the SDKs' task `pay` does: after the claim of an idempotency key, which here is as long as a UUID.
-pub(super) fn prepare_keyed(founded: &Founded, count: u32, series: u32) -> Vec<Prepared> {
+pub(super) fn prepare_keyed(founded: &Founded, count: u32, series: u32, date: Option<KeyDate>) -> Vec<Prepared> {
     let one = |number: u32| {
-        let (from, to) = (founded.accounts.id(number), founded.accounts.id(number + 1));
-        let claim = idempotency::Instruction::Claim {
-            by: Actor::Account(from),
-            key: format!("{series:018}{number:018}").parse().unwrap(),
-        };
-        prepared(founded, vec![claim.into(), transfer(from, to)], &[founded.accounts.key(number)])
+        let turn = u64::from(series) * u64::from(count) + u64::from(number);
+        let payer = u32::try_from(turn * STRIDE % u64::from(founded.accounts.count)).unwrap();
+        let (from, to) = (founded.accounts.id(payer), founded.accounts.id(payer + 1));
+        let claim = idempotency::Instruction::new(
+            Actor::Account(from),
+            date,
+            format!("{series:018}{number:018}").parse().unwrap(),
+        );
+        prepared(founded, vec![claim.into(), transfer(from, to)], &[founded.accounts.key(payer)])
     };
     (0..count).into_par_iter().map(one).collect()
 }

@@ -32,7 +32,7 @@ fn file<T: DeserializeOwned>(world: &World, place: usize, name: &str) -> T {
 /// Has an institution's operator send an instruction through any machine, until it is applied.
 async fn operate(world: &World, by: InstitutionCode, instruction: Instruction) -> Result<(), Failure> {
     let (key, what) = (world.network.operator_key(by.as_str()), format!("{instruction:?} is applied"));
-    let bytes = encode(&sign(world, &key, instruction, world.cluster.now().saturating_add(VALIDITY)));
+    let bytes = encode(&sign(world, &key, vec![instruction], world.cluster.now().saturating_add(VALIDITY)));
     let mut last: Option<Reply> = None;
     let is_executed = async || {
         let place = world.pick(&world.machines_in_service());

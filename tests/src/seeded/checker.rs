@@ -39,6 +39,7 @@ impl Model {
                 let Some(payment) = payments.get(id) else { continue };
                 let is_payable = !model.paid.contains_key(&payment.order)
                     && balances[payment.from] >= payment.amount
+                    && payment.is_in_window(*time)
                     && *time < payment.valid_until.get();
                 if is_payable != *is_applied {
                     return Check::Serial.failed(format!("block {height} says applied = {is_applied} of {payment:?}"));

@@ -9,8 +9,11 @@ use axum::http::Method;
 use std::rc::Rc;
 use std::time::Duration;
 use syndic_types::codec::{Version, encode};
-use syndic_types::instruction::{Instruction, Order, Transfer, TransferAmount};
+use syndic_types::dated_keys::KeyDate;
+use syndic_types::families::idempotency;
+use syndic_types::instruction::{Actor, Instruction, Order, Transfer, TransferAmount};
 use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::signature::SecretKey;
 use syndic_types::transaction::{SignedTransaction, Transaction, signers_of};
 
@@ -18,46 +21,53 @@ use syndic_types::transaction::{SignedTransaction, Transaction, signers_of};
 pub(super) const VALIDITY: u64 = 50 * 60_000;
 const RUN: &str = "run";
 
-/// Signs a transaction with one instruction.
+/// Signs a transaction with some instructions.
 pub(super) fn sign(
     world: &World,
     key: &SecretKey,
-    instruction: Instruction,
+    instructions: Vec<Instruction>,
     valid_until: Timestamp,
 ) -> SignedTransaction {
     let (keys, reference) = (std::slice::from_ref(key), world.random.borrow_mut().bytes()[..16].try_into().unwrap());
-    let (signers, instructions) = (signers_of(keys), vec![instruction].try_into().unwrap());
+    let (signers, instructions) = (signers_of(keys), instructions.try_into().unwrap());
     Transaction { version: Version, chain: world.chain, valid_until, reference, signers, instructions }.sign(keys)
 }
 
-/// Draws a new order of at most `amount_max`.
-fn new_order(world: &World, amount_max: u64) -> Payment {
+/// Draws a new order of at most `amount_max`. On a chain that begins with dated keys, every second order has one, of one of these
+/// days after today.
+fn new_order(world: &World, amount_max: u64, days: &[i16]) -> Payment {
     let (from, step) = (world.draw(0, ACCOUNTS as u64 - 1) as usize, world.draw(1, ACCOUNTS as u64 - 1) as usize);
     let (order, valid_until) = (world.history.borrow().payments.len(), world.cluster.now().saturating_add(VALIDITY));
+    let is_dated = order % 2 == 1 && ProtocolConfig::for_version(world.parameters.protocol).keys_can_be_dated;
+    let date = KeyDate::of(world.cluster.now()).get().saturating_add_signed(days[order / 2 % days.len()]);
     Payment {
         id: String::new(),
         from,
         to: (from + step) % ACCOUNTS,
         amount: world.draw(1, amount_max),
         order,
+        date: is_dated.then_some(KeyDate::new(date)),
         valid_until,
     }
 }
 
 /// Makes a new transaction for a payment. Returns its number in the history, and its bytes.
 fn prepare(world: &World, payment: Payment) -> (usize, Vec<u8>) {
+    let name = payment.order.to_string();
     let transfer = Transfer {
         from: world.accounts.id(payment.from as u32),
         to: world.accounts.id(payment.to as u32),
         asset: ASSET.parse().unwrap(),
         amount: TransferAmount::Exact(Amount::new(payment.amount)),
-        order: Some(Order { run: RUN.parse().unwrap(), id: payment.order.to_string().parse().unwrap() }),
+        order: payment.date.is_none().then(|| Order { run: RUN.parse().unwrap(), id: name.parse().unwrap() }),
         end_to_end_id: None,
         remittance: None,
         refundable_until: None,
     };
     let key = world.accounts.key(payment.from as u32);
-    let signed = sign(world, &key, Instruction::Transfer(transfer), payment.valid_until);
+    let claim = idempotency::Instruction::new(Actor::Account(transfer.from), payment.date, name.parse().unwrap());
+    let instructions = payment.date.map(|_| claim.into()).into_iter().chain([Instruction::Transfer(transfer)]);
+    let signed = sign(world, &key, instructions.collect(), payment.valid_until);
     let payments = &mut world.history.borrow_mut().payments;
     payments.push(Payment { id: signed.content.id().to_string(), ..payment });
     (payments.len() - 1, encode(&signed))
@@ -76,13 +86,18 @@ async fn submit(world: &World, (payment, bytes): (usize, Vec<u8>), wait: u64) {
 
 /// Makes a small payment, and waits for its outcome.
 pub(super) async fn pay_once(world: &World) {
-    submit(world, prepare(world, new_order(world, 5)), 20_000).await;
+    submit(world, prepare(world, new_order(world, 5, &[0, -6, 1, -3])), 20_000).await;
 }
 
 /// Pays until a time, without waiting for answers. Some payments are too large, expire soon, or are repeated.
 pub(super) async fn pay_until(world: Rc<World>, end: impl Fn() -> bool) -> Result<(), Failure> {
     while !end() {
-        let mut payment = new_order(&world, world.pick(&[20, 20, 900]));
+        let mut payment = new_order(&world, world.pick(&[20, 20, 900]), &[0, -7, 1, -7, 0, -8, 2]);
+        // An early payment again, whose key may have left the window, or have reached a node through a snapshot.
+        if payment.order % 10 == 9 {
+            let early = world.history.borrow().payments[(payment.order / 10 * 2 + 1) % 24 % payment.order].clone();
+            payment = Payment { valid_until: payment.valid_until, ..early };
+        }
         if world.chance(100) {
             payment.valid_until = world.cluster.now().saturating_add(world.draw(100, 8_000));
         }
@@ -129,7 +144,9 @@ pub(super) async fn read(world: Rc<World>) -> Result<(), Failure> {
         let payment = count.checked_sub(world.draw(1, world.pick(&[3, 30, 300]))).map(|number| number as usize);
         let question = match (world.draw(0, 5), payment) {
             (0, Some(payment)) => Question::Outcome(payment),
-            (1, Some(payment)) => Question::IsOrderPaid(payment),
+            (1, Some(payment)) if world.history.borrow().payments[payment].date.is_none() => {
+                Question::IsOrderPaid(payment)
+            }
             (2, _) => Question::Status,
             _ => Question::Balance(world.draw(0, ACCOUNTS as u64 - 1) as usize),
         };
@@ -148,10 +165,13 @@ fn has_ended(reply: Option<&Reply>) -> bool {
 
 /// Whether a dry run would refuse a payment now.
 async fn is_unpayable(world: &World, payment: usize) -> bool {
-    let Payment { from, amount, .. } = world.history.borrow().payments[payment];
-    let balances = ask(world, ARCHIVE, Question::Balance(from)).await.unwrap().body;
-    let order = ask(world, ARCHIVE, Question::IsOrderPaid(payment)).await.unwrap().body;
-    order["is_paid"] == true || available(&balances) < amount
+    let all = world.history.borrow().payments.clone();
+    let (own, mut is_paid) = (&all[payment], false);
+    let balances = ask(world, ARCHIVE, Question::Balance(own.from)).await.unwrap().body;
+    for other in (0..all.len()).filter(|other| all[*other].order == own.order) {
+        is_paid |= ask(world, ARCHIVE, Question::Outcome(other)).await.unwrap().body["state"] == "applied";
+    }
+    is_paid || available(&balances) < own.amount || !own.is_in_window(world.cluster.now().get())
 }
 
 /// Waits until every accepted payment has an outcome, and then asks every machine for its state.

@@ -3,6 +3,8 @@
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::ops::Range;
+use syndic_types::calendar::DAY;
+use syndic_types::dated_keys::KeyDate;
 use syndic_types::numbers::Timestamp;
 
 /// How many accounts there are, and what each begins with. A few large payments exhaust one.
@@ -18,7 +20,16 @@ pub(super) struct Payment {
     pub(super) amount: u64,
     /// Several payments may have the same order, which must be paid once.
     pub(super) order: usize,
+    /// With a date, the order is a dated key. Otherwise it is an order key.
+    pub(super) date: Option<KeyDate>,
     pub(super) valid_until: Timestamp,
+}
+
+impl Payment {
+    /// Whether its key can be used at a time, in milliseconds since 1970.
+    pub(super) fn is_in_window(&self, time: u64) -> bool {
+        self.date.is_none_or(|date| (time / DAY - 7..=time / DAY + 1).contains(&date.get().into()))
+    }
 }
 
 /// The numbers are those of payments, but for a balance, where it is an account's.

@@ -37,6 +37,8 @@ impl Runner {
         let mut command = Command::new(programs().join("seeds"));
         command.args(["inside", &seed.to_string()]).args(logs).stderr(Stdio::inherit());
         command.env("LD_PRELOAD", self.directory.path().join("entropy.so")).envs(fault.map(|name| (VARIABLE, name)));
+        // A node's limits follow its cores, and a seed must give the same run on every machine.
+        command.env("SYNDIC_CORES", "2");
         let output =
             command.env("ENTROPY_SEED", seed.to_string()).env("ENTROPY_COUNTER", counter.path()).output().unwrap();
         let mut report = serde_json::from_slice(&output.stdout).unwrap_or_else(|_| Report {

@@ -144,19 +144,21 @@ fn run(arguments: &Arguments, accounts: u64) -> Result<(), String> {
     }
     let payments = f64::from(arguments.blocks) * BLOCK_PAYMENTS as f64;
     for (turn, payment) in (1..).zip(&arguments.only) {
-        let print = |stage: &str, microseconds: f64, allocations: Option<f64>, instructions: Option<f64>| {
+        let print = |stage: &str, microseconds: f64, [allocations, reads, instructions]: [Option<f64>; 3]| {
             let payment = payment.name();
             if arguments.json {
                 let row = json!({
                     "accounts": accounts, "payment": payment, "stage": stage, "cpu_us": microseconds,
-                    "allocations": allocations, "instructions": instructions, "state_root": store.head().state_root.to_string(),
+                    "allocations": allocations, "reads": reads, "instructions": instructions,
+                    "state_root": store.head().state_root.to_string(),
                 });
                 return println!("{row}");
             }
             let allocations = allocations.map_or("-".to_owned(), |count| format!("{count:.1}"));
+            let reads = reads.map_or("-".to_owned(), |count| format!("{count:.3}"));
             let instructions = instructions.map_or("-".to_owned(), |count| format!("{count:.0}"));
             println!(
-                "{accounts:>8}  {payment:<8}  {stage:<10} {microseconds:>7.2} {allocations:>12} {instructions:>13}"
+                "{accounts:>8}  {payment:<8}  {stage:<10} {microseconds:>7.2} {allocations:>12} {reads:>6} {instructions:>13}"
             );
         };
         let background = meter::background_microseconds();
@@ -167,22 +169,27 @@ fn run(arguments: &Arguments, accounts: u64) -> Result<(), String> {
             let mean = |of: fn(&Sample) -> f64| samples().map(of).sum::<f64>() / payments;
             let counted = counts.get((turn * CALLGRIND_BLOCKS - 1) * stages.len() + index);
             let instructions = counted.map(|count| count / BLOCK_PAYMENTS as f64);
-            print(stage, mean(|sample| sample.microseconds), Some(mean(|sample| sample.allocations)), instructions);
+            print(
+                stage,
+                mean(|sample| sample.microseconds),
+                [Some(mean(|sample| sample.allocations)), Some(mean(|sample| sample.reads)), instructions],
+            );
         }
-        print("background", (meter::background_microseconds() - background).max(0.0) / payments, None, None);
+        print("background", (meter::background_microseconds() - background).max(0.0) / payments, [None; 3]);
     }
     Ok(())
 }
 
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
-    // On one core the store does all of a block's work on the calling thread, whose time is measured.
+    // On one core the store does all of a block's work on the calling thread, whose time is measured. With `SYNDIC_CORES=16` it
+    // does there only what a large machine would, and the readers' share counts as "background".
     let mut core = CpuSet::new();
     let allowed = sched_getaffinity(None).unwrap();
     core.set((0..CpuSet::MAX_CPU).rfind(|core| allowed.is_set(*core)).unwrap());
     sched_setaffinity(None, &core).unwrap();
     if !arguments.json {
-        println!("accounts  payment   stage       CPU µs  allocations  instructions");
+        println!("accounts  payment   stage       CPU µs  allocations  reads  instructions");
     }
     let result = arguments.accounts.iter().try_for_each(|accounts| run(&arguments, *accounts));
     result.inspect_err(|error| eprintln!("error: {error}")).map_or(ExitCode::FAILURE, |()| ExitCode::SUCCESS)

@@ -1,8 +1,9 @@
-//! Counts the CPU time, the allocations and the instructions of a stage.
+//! Counts the CPU time, the allocations, the reads and the instructions of a stage.
 
 use rustix::time::{ClockId, clock_gettime};
 use stats_alloc::StatsAlloc;
 use std::alloc::System;
+use std::io::Read;
 use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
 // Linking it replaces the system's `malloc`.
@@ -19,6 +20,8 @@ pub(crate) struct Sample {
     pub(crate) stage: &'static str,
     pub(crate) microseconds: f64,
     pub(crate) allocations: f64,
+    /// The system calls with which the thread read files.
+    pub(crate) reads: f64,
 }
 
 fn microseconds(clock: ClockId) -> f64 {
@@ -40,6 +43,14 @@ fn allocations() -> f64 {
     (stats.allocations + stats.reallocations) as f64
 }
 
+/// It is one read itself.
+fn reads() -> f64 {
+    let mut bytes = [0; 256];
+    let length = std::fs::File::open("/proc/thread-self/io").and_then(|mut file| file.read(&mut bytes)).unwrap_or(0);
+    let text = String::from_utf8_lossy(bytes.get(..length).unwrap_or_default());
+    text.lines().find_map(|line| line.strip_prefix("syscr: ")?.parse().ok()).unwrap_or(f64::NAN)
+}
+
 /// Callgrind counts what runs inside this function, and writes a file after each call.
 #[inline(never)]
 fn counted(work: &mut dyn FnMut()) {
@@ -50,10 +61,10 @@ fn counted(work: &mut dyn FnMut()) {
 
 pub(crate) fn measure<T>(samples: &mut Vec<Sample>, stage: &'static str, work: impl FnOnce() -> T) -> T {
     let (mut work, mut result) = (Some(work), None);
-    let (allocated, started) = (allocations(), microseconds(ClockId::ThreadCPUTime));
+    let (read, allocated, started) = (reads(), allocations(), microseconds(ClockId::ThreadCPUTime));
     counted(&mut || result = work.take().map(|work| work()));
     let microseconds = microseconds(ClockId::ThreadCPUTime) - started;
-    samples.push(Sample { stage, microseconds, allocations: allocations() - allocated });
+    samples.push(Sample { stage, microseconds, allocations: allocations() - allocated, reads: reads() - read - 1.0 });
     result.unwrap()
 }
 

@@ -30,6 +30,8 @@ pub(crate) enum Payment {
     Transfer,
     /// The same with an idempotency key
     Keyed,
+    /// The same with a dated key, from protocol 7 on
+    Dated,
     /// A line of one payer's file
     Line,
 }
@@ -116,7 +118,7 @@ impl Workload {
             let (open, chunks) = self.file(first);
             return (self.batches(first, &[open]), self.batches(first + 1, &chunks));
         }
-        let transfers = (first..self.payments).map(|number| self.transfer(number, payment == Payment::Keyed));
+        let transfers = (first..self.payments).map(|number| self.transfer(number, payment));
         (Vec::new(), self.batches(first, &Vec::from_iter(transfers)))
     }
 
@@ -136,7 +138,7 @@ impl Workload {
         (first..).zip(transactions.chunks(BATCH_TRANSACTIONS)).map(batch).collect()
     }
 
-    fn transfer(&self, number: u64, is_keyed: bool) -> SignedTransaction {
+    fn transfer(&self, number: u64, payment: Payment) -> SignedTransaction {
         let payer = number * STRIDE % self.accounts;
         let transfer = Instruction::Transfer(Transfer {
             from: account(payer),
@@ -148,9 +150,14 @@ impl Workload {
             remittance: None,
             refundable_until: None,
         });
-        let claim = is_keyed.then(|| {
+        let claim = (payment != Payment::Transfer).then(|| {
             let (by, key) = (Actor::Account(account(payer)), format!("{number:036}").parse().unwrap());
-            Instruction::Idempotency(Box::new(idempotency::Instruction::Claim { by, key }))
+            // Decoded from its tag and fields, because earlier releases lack the variant.
+            let dated =
+                |key| codec::decode(&codec::encode(&(1u8, by, (START.get() / 86_400_000) as u16, key)), 256).unwrap();
+            let claim =
+                if payment == Payment::Dated { dated(key) } else { idempotency::Instruction::Claim { by, key } };
+            Instruction::Idempotency(Box::new(claim))
         });
         self.signed(payer, number, claim.into_iter().chain([transfer]))
     }

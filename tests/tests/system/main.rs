@@ -53,6 +53,7 @@ mod dev {
     mod checkouts;
     mod command_retries;
     mod corrections;
+    mod dated_keys;
     mod dates;
     mod debits;
     mod declared;

@@ -115,6 +115,11 @@ pub enum Change {
         /// The institution.
         institution: InstitutionCode,
     },
+    /// Dated keys last for another number of days after their date, at once.
+    SetKeyWindow {
+        /// From 1 to 90.
+        days: u16,
+    },
 }
 
 impl Change {
@@ -131,7 +136,7 @@ impl Change {
             | Self::AssignBankCode { institution, .. }
             | Self::SetOperatorKeys { institution, .. } => Some(*institution),
             Self::ReserveAssetCode { issuer, .. } => *issuer,
-            Self::SetParameters(_) | Self::UpdateParameters { .. } => None,
+            Self::SetParameters(_) | Self::UpdateParameters { .. } | Self::SetKeyWindow { .. } => None,
         }
     }
 
@@ -148,6 +153,7 @@ impl Change {
             | Self::SetParameters(_) => 1,
             Self::UpdateParameters { .. } | Self::ReserveAssetCode { .. } => 3,
             Self::Succeed { .. } | Self::AssignBankCode { .. } => 4,
+            Self::SetKeyWindow { .. } => 7,
         }
     }
 }
@@ -176,6 +182,8 @@ pub enum Setting {
     Successor(InstitutionCode),
     /// The owner of the bank code with this hash.
     BankCode(Digest),
+    /// The window of dated keys.
+    KeyWindow,
 }
 
 /// When a setting last changed.

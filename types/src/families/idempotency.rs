@@ -5,6 +5,7 @@ use super::Described;
 use super::declared::{Declared, Purpose, Visibility};
 use super::payment::{Order, RUN_LABEL_BYTES_MAX};
 use crate::codec::{Decode, Encode, Text, Version};
+use crate::dated_keys::KeyDate;
 use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
 use crate::ids::{Actor, TransactionId};
@@ -49,11 +50,52 @@ pub enum Instruction {
         /// The key.
         key: Text<IDEMPOTENCY_KEY_BYTES_MAX>,
     },
+    /// The same for a [dated key](crate::dated_keys). The same text with another date, or with none, is another key.
+    ClaimDated {
+        /// The key's owner; its keys sign.
+        by: Actor,
+        /// The key's date.
+        date: KeyDate,
+        /// The key's text.
+        key: Text<IDEMPOTENCY_KEY_BYTES_MAX>,
+    },
+}
+
+impl Instruction {
+    /// The claim of a key with or without a date.
+    pub const fn new(by: Actor, date: Option<KeyDate>, key: Text<IDEMPOTENCY_KEY_BYTES_MAX>) -> Self {
+        match date {
+            Some(date) => Self::ClaimDated { by, date, key },
+            None => Self::Claim { by, key },
+        }
+    }
+
+    /// The key's owner.
+    pub const fn owner(&self) -> Actor {
+        let (Self::Claim { by, .. } | Self::ClaimDated { by, .. }) = self;
+        *by
+    }
+
+    /// The key's date, if it has one.
+    pub const fn date(&self) -> Option<KeyDate> {
+        if let Self::ClaimDated { date, .. } = self { Some(*date) } else { None }
+    }
+
+    /// The key's text.
+    pub const fn text(&self) -> &Text<IDEMPOTENCY_KEY_BYTES_MAX> {
+        let (Self::Claim { key, .. } | Self::ClaimDated { key, .. }) = self;
+        key
+    }
+
+    /// The text of a key without a date. Only such a key can have a further meaning, as a decision or an identity.
+    pub const fn undated_text(&self) -> Option<&Text<IDEMPOTENCY_KEY_BYTES_MAX>> {
+        if let Self::Claim { key, .. } = self { Some(key) } else { None }
+    }
 }
 
 impl Described for Instruction {
     fn since(&self) -> u32 {
-        3
+        if self.date().is_some() { 7 } else { 3 }
     }
 
     fn steps(&self) -> usize {
@@ -84,7 +126,7 @@ impl Key {
     /// Internal: those of some claims, faster than one by one.
     #[doc(hidden)]
     pub fn of_each(claims: &[&Instruction]) -> impl Iterator<Item = Self> {
-        let inputs = claims.iter().map(|Instruction::Claim { by, key }| Self::input(*by, key));
+        let inputs = claims.iter().map(|claim| Self::input(claim.owner(), claim.text()));
         hash::hash_of_each(Context::Name, inputs).into_iter().map(Self)
     }
 
@@ -102,7 +144,7 @@ pub struct State {
     pub transaction: TransactionId,
     /// The hash of that transaction's instructions.
     pub instructions: Digest,
-    /// Until when it is remembered (exclusive).
+    /// Until when it is remembered (exclusive). For a dated key it is the end of time, because the window decides.
     pub until: Timestamp,
 }
 
@@ -119,6 +161,12 @@ pub enum Refusal {
     IdentityPaid(TransactionId),
     /// The claim of an identity is not the last instruction, or its owner does not make exactly one payment.
     IdentityMalformed,
+    /// The key's date has left the window, so the ledger no longer knows whether the key was used.
+    TooOld(KeyDate),
+    /// The key's date is more than one day ahead.
+    TooNew(KeyDate),
+    /// An approval request or a payment file has a dated key.
+    DatedKeyCannotWait,
 }
 
 refusals! { Refusal, _money;
@@ -133,6 +181,14 @@ refusals! { Refusal, _money;
     IdentityMalformed => "identity_malformed", Permanent, Public,
         "the claim of a payment identity must be the last instruction, after exactly one transfer, conversion or collection of \
          its owner";
+    TooOld(date) => "idempotency_key_too_old", Permanent, Public,
+        "the ledger has forgotten the keys of {date}, so whether this one was used is unknown: look for the earlier transaction in \
+         the owner's history from the day before that date on, and use a new key only if it is not there";
+    TooNew(date) => "idempotency_key_too_new", Transient, Public,
+        "the key's date {date} is more than one day ahead of the ledger's time: check the clock that made it, and look for an \
+         earlier transaction in the owner's history before you use another key";
+    DatedKeyCannotWait => "dated_key_not_allowed", Permanent, Public,
+        "an approval request or a payment file can outlast the window of a dated key: use a key without a date";
 }
 
 /// There are none, so a key never keeps a receipt from being proved in proof format 1.

@@ -10,6 +10,7 @@ use super::standing_order::{self, StandingOrderId, Terms};
 use crate::account::AccountId;
 use crate::asset::AssetCode;
 use crate::codec::{Bytes, Decode, Encode, List, Text, Version};
+use crate::dated_keys::{KeyDate, KeyWindow};
 use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
 use crate::identity::Identity;
@@ -68,6 +69,12 @@ pub enum Key {
     Claimed(Digest),
     /// The paid orders and claimed keys whose retention ends on one day, counted from 1970.
     Day(u64),
+    /// A claimed dated key, whose value is that of an idempotency key. It is not in the state tree.
+    ClaimedOn(KeyDate, Digest),
+    /// The dated keys of one date. It is there only while that date is in the window.
+    Date(KeyDate),
+    /// The window of dated keys, once governance has changed it.
+    Window,
 }
 
 impl From<standing_order::Key> for Key {
@@ -85,10 +92,12 @@ pub enum State {
     Dated(Dated),
     /// A standing order that ended after paying.
     Ended(Ended),
-    /// The commitment to the keys of a day.
+    /// The commitment to the keys of a day or of a date.
     Day(UsedKeys),
     /// A payment with an identity. It is stored under the identity's slot, and under that of its order key if it has one.
     Identified(Paid, Identity),
+    /// The window of dated keys.
+    Window(KeyWindow),
 }
 
 impl State {
@@ -98,7 +107,8 @@ impl State {
     }
 }
 
-/// The state tree's commitment to the paid orders and claimed keys whose retention ends on one day.
+/// The state tree's commitment to the paid orders and claimed keys whose retention ends on one day, or to the dated keys of
+/// one date.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct UsedKeys {
     /// The format.

@@ -60,7 +60,7 @@ macro_rules! kinds {
         impl StateKey {
             /// Whether a value is of the kind that this key holds.
             pub const fn holds_kind_of(&self, value: &StateValue) -> bool {
-                if matches!(self, Self::PaymentOrder(Key::Claimed(_))) {
+                if matches!(self, Self::PaymentOrder(Key::Claimed(_) | Key::ClaimedOn(..))) {
                     return matches!(value, StateValue::Idempotency(_));
                 }
                 // From protocol 4 this key can hold a value with more details.
@@ -90,9 +90,9 @@ with_families! { kinds
 
 impl StateKey {
     /// Whether its entry is a leaf of the state tree. The order keys and idempotency keys of protocol 4 are not: the tree
-    /// has a digest of those that expire on each day, and a host may delete them once that day is over.
+    /// has a digest of those that expire on each day, and a host may delete them once that day is over. Nor are dated keys.
     pub const fn is_in_tree(&self) -> bool {
-        !matches!(self, Self::PaymentOrder(Key::Paid(..) | Key::Claimed(_)))
+        !matches!(self, Self::PaymentOrder(Key::Paid(..) | Key::Claimed(_) | Key::ClaimedOn(..)))
     }
 
     /// Whether release 0.1.0 can decode it.

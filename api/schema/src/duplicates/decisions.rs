@@ -6,7 +6,7 @@
 
 use super::{ExistingPayment, IntendedPayment};
 use syndic_types::codec::{Encode, Text};
-use syndic_types::families::idempotency::{self, DECISION_PREFIX, IDEMPOTENCY_KEY_BYTES_MAX};
+use syndic_types::families::idempotency::{DECISION_PREFIX, IDEMPOTENCY_KEY_BYTES_MAX};
 use syndic_types::hash::{self, Context};
 use syndic_types::instruction::{Instruction, Order, PaymentId};
 use syndic_types::transaction::TransactionId;
@@ -100,6 +100,5 @@ pub fn target(first: &KeyText, instructions: &[Instruction]) -> String {
 /// The row's key and the payment's identity, if an instruction claims the second key of a decision.
 pub fn second_key(instruction: &Instruction) -> Option<(&str, &str)> {
     let Instruction::Idempotency(claim) = instruction else { return None };
-    let idempotency::Instruction::Claim { key, .. } = &**claim;
-    key.as_str().rsplit_once(':').filter(|(row, _)| row.starts_with(DECISION_PREFIX))
+    claim.undated_text()?.as_str().rsplit_once(':').filter(|(row, _)| row.starts_with(DECISION_PREFIX))
 }

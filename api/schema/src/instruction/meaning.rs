@@ -255,6 +255,7 @@ pub fn change_meaning(change: &Change) -> String {
             format!("let {successor} administer the accounts and assets of the removed {institution}")
         }
         Change::AssignBankCode { code, institution } => format!("assign the bank code {code} to {institution}"),
+        Change::SetKeyWindow { days } => format!("remember dated keys through {days} days after their date"),
     }
 }
 

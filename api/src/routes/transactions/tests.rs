@@ -1,9 +1,12 @@
 use super::*;
+use crate::routes::preparing::read_signers;
+use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::transaction::KeySignature;
 use syndic_types::account::FreezeGrade;
+use syndic_types::codec::{List, Version};
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
-use syndic_types::instruction::{Share, SplitPart};
+use syndic_types::instruction::{Instruction, Share, SplitPart};
 use syndic_types::numbers::Amount;
 use syndic_types::signature::SecretKey;
 

@@ -121,6 +121,24 @@ async fn a_firm_quote_is_a_reservation_and_no_consent() {
 }
 
 #[tokio::test]
+async fn dated_keys_and_their_window_appear_only_where_released_clients_skip_them() {
+    let mut genesis = five_banks();
+    genesis.parameters.protocol = 7;
+    let mut world = World::of(genesis).await;
+    let changes = json!([{"kind": "remove", "institution": "EE"}, {"kind": "set-key-window", "days": "30"}]);
+    apply(&mut world, OPERATOR, json!({"kind": "propose", "by": "AA", "changes": changes})).await;
+    let written: serde_json::Value = world.get("/v1/proposals/1").await;
+    let released = json!([changes[0]]);
+    assert_eq!(["changes", "all_changes", "changes_v7"].map(|list| &written[list]), [&released, &released, &changes]);
+    assert_eq!(world.get::<Proposal>("/v1/proposals/1").await.changes.len(), 2);
+    let path = format!("/v1/transactions/{}", written["transaction"].as_str().unwrap());
+    let content = &world.get::<serde_json::Value>(&path).await["content"];
+    assert_eq!((&content["instructions"], &content["instructions_v7"][0]["changes"]), (&json!([]), &changes));
+    let outside = world.problem("/v1/key-window?date=2020-01-01").await;
+    assert_eq!((outside.status, outside.refusal.unwrap().code.as_str()), (422, "idempotency_key_too_old"));
+}
+
+#[tokio::test]
 async fn a_proposal_names_its_new_changes_where_released_clients_skip_them() {
     let mut world = World::of(five_banks()).await;
     let changes =

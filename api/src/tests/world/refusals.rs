@@ -9,6 +9,7 @@ use syndic_node_core::mempool::submit::SubmitError;
 use syndic_node_core::process::status::PeerReport;
 use syndic_service::failure::Failure;
 use syndic_service::limits::SINGLES_MAX;
+use syndic_service::limits::waiting::PLACES;
 use syndic_testkit::assert_timing;
 use syndic_types::asset::AssetCode;
 use syndic_types::auction::{Auction, AuctionKind, sealed};
@@ -141,14 +142,14 @@ fn who_hangs_up_again_and_again_leaves_only_so_many_single_transactions_to_be_ve
         let world = World::new().await;
         let (go_on, told) = std::sync::mpsc::channel::<()>();
         tokio::task::spawn_blocking(move || told.recv());
-        for _ in 0..2 * SINGLES_MAX {
+        for _ in 0..2 * SINGLES_MAX * processors_shared() {
             assert!(world.submit::<TransactionStatus>(&world.pay(1, None)).now_or_never().is_none());
             tokio::task::yield_now().await;
         }
         drop(go_on);
         // It comes after all that was left.
         tokio::task::spawn_blocking(|| ()).await.unwrap();
-        assert_eq!(world.waiting.len(), SINGLES_MAX);
+        assert_eq!(world.waiting.len(), SINGLES_MAX * processors_shared());
     });
 }
 
@@ -196,6 +197,44 @@ async fn a_node_past_its_capacity_refuses_new_single_payments_but_not_repeats() 
         .forget(payments.iter().map(|payment| payment.content.id()).collect::<Vec<_>>().iter());
     tokio::time::sleep(Duration::from_millis(10)).await;
     assert_eq!(world.submit::<serde_json::Value>(&late).await.0, 202);
+}
+
+#[tokio::test]
+async fn twenty_thousand_requests_wait_for_an_outcome_and_a_further_one_is_told_when_to_retry() {
+    let mut world = World::new().await;
+    let (first, second) = (world.pay(1, None), world.pay(2, None));
+    assert_eq!(world.submit::<serde_json::Value>(&first).await.0, 202);
+    let router = world.router.clone();
+    let ask = |method: &str, path: String, body: Vec<u8>| {
+        let request = Request::builder().method(method).uri(format!("{path}?wait=60000")).header("host", "localhost");
+        let request = request.header("content-type", "application/octet-stream").body(Body::from(body)).unwrap();
+        tokio::spawn(router.clone().oneshot(request))
+    };
+    let path = routes::path(routes::TRANSACTION, &first.content.id().to_string());
+    let mut waiting = Vec::new();
+    // Queries get half of the places. The further ones wait without a place.
+    for (method, path, body, count) in [
+        ("GET", path, Vec::new(), PLACES / 2 + 100),
+        ("POST", routes::TRANSACTIONS.to_owned(), encode(&first), PLACES / 2),
+    ] {
+        for _ in 0..count / 100 {
+            waiting.extend((0..100).map(|_| ask(method, path.clone(), body.clone())));
+            while world.shared.waiters.len() < waiting.len() {
+                assert!(!waiting.iter().any(|task| task.is_finished()), "a wait was ended early");
+                tokio::time::sleep(Duration::from_millis(1)).await;
+            }
+        }
+    }
+    let submit = || ask("POST", routes::TRANSACTIONS.to_owned(), encode(&second));
+    let refused = submit().await.unwrap().unwrap();
+    assert_eq!((refused.status().as_u16(), refused.headers().contains_key("retry-after")), (429, true));
+    assert_eq!(world.waiting.len(), 1, "the refused transaction was not queued");
+    assert_eq!(world.submit::<serde_json::Value>(&second).await.0, 202, "a request without a wait needs no place");
+    world.step();
+    for task in waiting {
+        assert_eq!(task.await.unwrap().unwrap().status(), 200);
+    }
+    assert_eq!(submit().await.unwrap().unwrap().status(), 200);
 }
 
 #[tokio::test]

@@ -252,10 +252,7 @@ impl<'a> OrderReader<'a> {
         orders: &Orders,
     ) -> Option<TransactionId> {
         let may_read = match refused {
-            Instruction::Idempotency(claim) => {
-                let idempotency::Instruction::Claim { by, .. } = &**claim;
-                scope.covers(*by)
-            }
+            Instruction::Idempotency(claim) => scope.covers(claim.owner()),
             other => scope.has(collection_of(other)?.0.creditor),
         };
         let first: TransactionId = refusal.payment_transaction.as_deref().filter(|_| may_read)?.parse().ok()?;

@@ -77,7 +77,7 @@ impl Applied {
     pub fn claims(&self, bank: InstitutionCode) -> impl Iterator<Item = (Actor, &str)> {
         self.content.instructions.iter().filter_map(move |instruction| {
             let Instruction::Idempotency(claim) = instruction else { return None };
-            let idempotency::Instruction::Claim { by, key } = &**claim;
+            let idempotency::Instruction::Claim { by, key } = &**claim else { return None };
             is_bank(bank, *by).then_some((*by, key.as_str()))
         })
     }

@@ -230,7 +230,16 @@ fn question_of(mut key: KeyFields, scope: &Scope) -> Result<Question, Failure> {
             };
             let given = required("instructions", &mut key.instructions)?;
             let instructions = given.iter().enumerate().map(read).collect::<Result<Vec<Instruction>, Failure>>()?;
-            Question::IdempotencyKey { key: idempotency::Key::of(owner, &parsed("id", &key.id)?), instructions }
+            let text = parsed("id", &key.id)?;
+            let claims = instructions
+                .iter()
+                .filter_map(|each| if let Instruction::Idempotency(own) = each { Some(own) } else { None });
+            let mut dates = claims.filter(|own| own.owner() == owner && *own.text() == text).map(|own| own.date());
+            let date = dates.next().flatten();
+            if dates.any(|other| other != date) {
+                return Err(invalid("instructions", "they claim this key with two different dates"));
+            }
+            Question::IdempotencyKey { claim: idempotency::Instruction::new(owner, date, text), instructions }
         }
     };
     let unused = [

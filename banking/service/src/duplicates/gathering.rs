@@ -33,7 +33,7 @@ use syndic_types::instruction::{Actor, Instruction, Order, Transfer, TransferAmo
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::payment_record::PaymentRecordId;
 use syndic_types::protocol::ProtocolConfig;
-use syndic_types::state::{KeyPrefix, StateValue};
+use syndic_types::state::KeyPrefix;
 use syndic_types::used_keys;
 
 /// The most entries that are read for the spellings of one key.
@@ -160,12 +160,8 @@ impl<'a> Gathering<'a> {
 
     /// The use of an account's idempotency key, if the ledger remembers one.
     fn claim(&self, owner: AccountId, key: &KeyText) -> Result<Option<idempotency::State>, Failure> {
-        let found =
-            used_keys::find_claim(idempotency::Key::of(Actor::Account(owner), key), |key| self.snapshot.get(key))?;
-        Ok(match found {
-            Some(StateValue::Idempotency(claim)) if self.now < claim.until => Some(*claim),
-            _ => None,
-        })
+        self.service
+            .use_of(self.snapshot, &idempotency::Instruction::Claim { by: Actor::Account(owner), key: key.clone() })
     }
 
     /// Looks up each row's own keys and the decision about it. Returns the results that idempotency keys give.
@@ -175,11 +171,15 @@ impl<'a> Gathering<'a> {
         let mut runs = HashMap::new();
         for (place, row) in self.request.payments.iter().enumerate() {
             let (owner, kind) = row.owner();
-            if let Some(key) = &row.idempotency_key
-                && let Some(first) = self.claim(owner, &key.0)?
+            let date = row.key_date.as_ref().map(|date| date.0);
+            let claim = row
+                .idempotency_key
+                .clone()
+                .map(|key| idempotency::Instruction::new(Actor::Account(owner), date, key.0));
+            if let Some(claim) = claim
+                && let Some(first) = self.service.use_of(self.snapshot, &claim)?
             {
-                let claim: Instruction =
-                    idempotency::Instruction::Claim { by: Actor::Account(owner), key: key.0.clone() }.into();
+                let claim = Instruction::from(claim);
                 let orders = transfer_of(row).map(|transfer| [[claim.clone(), transfer.clone()], [transfer, claim]]);
                 let is_same =
                     orders.iter().flatten().any(|instructions| syndic_ledger::is_repeat(&first, instructions));

@@ -23,7 +23,6 @@ use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::payment_record::Payment;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
-use syndic_types::used_keys::find_claim;
 
 /// A hold that has ended is remembered for at least so many milliseconds.
 const HOLD_RETENTION_MIN: u64 = 2 * 60 * 60 * 1000;
@@ -33,7 +32,7 @@ pub enum Question {
     Order { kind: OrderKind, owner: AccountId, order: Order, details: Details },
     StandingOrder { id: StandingOrderId, terms: Terms, dates: Dates },
     Hold { id: HoldId, details: Details },
-    IdempotencyKey { key: idempotency::Key, instructions: Vec<Instruction> },
+    IdempotencyKey { claim: idempotency::Instruction, instructions: Vec<Instruction> },
 }
 
 fn result(status: KeyStatus, transaction: Option<TransactionId>) -> KeyCheck {
@@ -138,16 +137,13 @@ impl Checker<'_> {
             },
             Question::StandingOrder { id, terms, dates } => self.standing_order(id, terms, dates)?,
             Question::Hold { id, details } => self.hold(id, details)?,
-            Question::IdempotencyKey { key, instructions } => match find_claim(*key, |entry| self.snapshot.get(entry))?
-            {
-                Some(StateValue::Idempotency(first)) if self.now < first.until => {
+            Question::IdempotencyKey { claim, instructions } => {
+                self.service.use_of(self.snapshot, claim)?.map(|first| {
                     let is_same = is_repeat(&first, instructions)
                         || self.service.is_same_request(self.snapshot, first.transaction, instructions) == Some(true);
-                    let differs = differing([("instructions", is_same)]);
-                    Some(compared(differs, Some(first.transaction)))
-                }
-                _ => None,
-            },
+                    compared(differing([("instructions", is_same)]), Some(first.transaction))
+                })
+            }
         };
         Ok((check.unwrap_or_else(|| result(KeyStatus::New, None)), None))
     }

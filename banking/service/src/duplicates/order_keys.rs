@@ -215,19 +215,3 @@ impl Service {
         Ok(page)
     }
 }
-
-impl crate::Service {
-    /// The transaction that has used an idempotency key, for as long as the ledger keeps the key.
-    pub(crate) fn first_use(
-        &self,
-        claim: &syndic_types::families::idempotency::Instruction,
-    ) -> Result<Option<syndic_types::transaction::TransactionId>, Failure> {
-        use syndic_types::families::idempotency::{Instruction, Key};
-        let Instruction::Claim { by, key } = claim;
-        let snapshot = self.shared.store.snapshot()?;
-        Ok(match syndic_types::used_keys::find_claim(Key::of(*by, key), |entry| snapshot.get(entry))? {
-            Some(StateValue::Idempotency(first)) if snapshot.head().timestamp < first.until => Some(first.transaction),
-            _ => None,
-        })
-    }
-}

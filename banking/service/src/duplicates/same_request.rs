@@ -18,7 +18,6 @@ use syndic_types::instruction::{Instruction, Order};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
-use syndic_types::used_keys::find_claim;
 
 /// By how many milliseconds two lifetimes may differ, because clocks differ and transactions take time.
 const TOLERANCE: u64 = 30_000;
@@ -42,8 +41,7 @@ impl Request {
             match instruction {
                 Instruction::Idempotency(claim) if request.claim.is_none() => request.claim = Some((**claim).clone()),
                 Instruction::Idempotency(claim) => {
-                    let idempotency::Instruction::Claim { key, .. } = &**claim;
-                    request.fingerprint = Some(key.as_str().parse::<Digest>().ok().filter(|_| place == 1)?);
+                    request.fingerprint = Some(claim.text().as_str().parse::<Digest>().ok().filter(|_| place == 1)?);
                 }
                 Instruction::Approvals(own) if matches!(**own, approvals::Instruction::Execute { .. }) => {}
                 Instruction::Sealed(own)
@@ -60,7 +58,7 @@ impl Request {
 
     /// Whether this is the order key that a task derives from the request's key.
     fn has_task_order(&self, order: &Order) -> bool {
-        self.claim.as_ref().is_some_and(|idempotency::Instruction::Claim { key, .. }| task_order(key) == *order)
+        self.claim.as_ref().and_then(|claim| claim.undated_text()).is_some_and(|key| task_order(key) == *order)
     }
 
     /// Whether its fingerprint is that of a task that returns all that is left of a payment.
@@ -247,9 +245,8 @@ impl Service {
         instructions: &[Instruction],
     ) -> Option<bool> {
         let again = Request::of(instructions)?;
-        if let Some(idempotency::Instruction::Claim { by, key }) = &again.claim
-            && let Ok(Some(StateValue::Idempotency(used))) =
-                find_claim(idempotency::Key::of(*by, key), |entry| snapshot.get(entry))
+        if let Some(claim) = &again.claim
+            && let Ok(Some(used)) = self.use_of(snapshot, claim)
             && (is_repeat(&used, instructions) || is_repeat_with_moved_key(&used, instructions))
         {
             return Some(true);

@@ -102,6 +102,7 @@ impl<'a> History<'a> {
             | Change::SetOperatorKeys { .. }
             | Change::ReserveAssetCode { .. }
             | Change::Succeed { .. }
+            | Change::SetKeyWindow { .. }
             | Change::AssignBankCode { .. } => return,
         };
         let Some(code) = change.institution() else { return };

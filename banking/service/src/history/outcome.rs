@@ -12,6 +12,7 @@ use crate::failure::Failure;
 use crate::history::block_cache::ExecutedBlock;
 use crate::history::missing::missing_history;
 use crate::limits::WAITS_MAX;
+use crate::limits::waiting::Wait;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -228,15 +229,16 @@ impl Api {
     }
 
     /// What became of transactions: waits until all are known or passed over, or as long as is asked, or until the node stops, or until
-    /// it has waited longest and others want to wait too.
+    /// it has no reserved place, has waited longest, and others want to wait too.
     pub async fn await_outcomes(
         self: &Arc<Self>,
         scope: &Scope,
         asked: Vec<Asked>,
-        wait: Duration,
+        wait: impl Into<Wait>,
         postings: Postings,
     ) -> Result<Vec<TransactionStatus>, Failure> {
-        let has_just_executed = !wait.is_zero() && self.wait_for(&asked, wait).await?;
+        let wait = wait.into();
+        let has_just_executed = !wait.time.is_zero() && self.wait_for(&asked, &wait).await?;
         if let [one] = *asked {
             let own = scope.clone();
             let at_hand = move |api: &Self| api.outcome_at_hand((&own, postings), one);
@@ -260,18 +262,23 @@ impl Api {
     }
 
     /// Returns whether the wait ended because a block had the last of the transactions.
-    async fn wait_for(self: &Arc<Self>, asked: &[Asked], wait: Duration) -> Result<bool, Failure> {
-        let deadline = Instant::now() + wait;
+    async fn wait_for(self: &Arc<Self>, asked: &[Asked], wait: &Wait) -> Result<bool, Failure> {
+        let deadline = Instant::now() + wait.time;
         let mut stopping = self.shared.stopping.clone();
         let must_go = CancellationToken::new();
-        let _place = self.waits.enter_within(WAITS_MAX, must_go.clone());
+        let _place = (!wait.is_reserved()).then(|| self.waits.enter_within(WAITS_MAX, must_go.clone()));
         let mut woken: Vec<Option<Waiter>> = asked.iter().map(|(id, _)| self.shared.waiters.register(*id)).collect();
         let is_over = |stops: bool| {
             Instant::now() >= deadline || stops || must_go.is_cancelled() || self.shared.board.is_resting()
         };
         let (all, mut next) = (Arc::<[Asked]>::from(asked), 0);
+        // Nothing can have changed without a block. The executor forgets a pending transaction before it wakes its waiters.
+        let is_pending =
+            |(id, _): &Asked| self.shared.submitter.pending().contains(id, self.shared.epoch().terms.epoch());
+        let height = || self.shared.store.head().height;
+        let mut open_at = asked.first().is_some_and(is_pending).then(|| (0, height()));
         while next < asked.len() {
-            let all = Arc::clone(&all);
+            let (all, now) = (Arc::clone(&all), height());
             let first_open = move |api: &Self| {
                 for (place, asked) in all.iter().enumerate().skip(next) {
                     if matches!(api.find(*asked)?, Found::Nothing) {
@@ -280,7 +287,10 @@ impl Api {
                 }
                 Ok(all.len())
             };
-            next = self.look_up(first_open).await?;
+            if open_at != Some((next, now)) {
+                next = self.look_up(first_open).await?;
+                open_at = Some((next, now));
+            }
             let Some(woken) = woken.get_mut(next).filter(|_| !is_over(*stopping.borrow())) else { return Ok(false) };
             let (is_registered, until) = (woken.is_some(), deadline.min(Instant::now() + LOOK_AGAIN));
             tokio::select! {
@@ -298,7 +308,7 @@ impl Api {
         self: &Arc<Self>,
         scope: &Scope,
         asked: Asked,
-        wait: Duration,
+        wait: impl Into<Wait>,
     ) -> Result<TransactionStatus, Failure> {
         let mut statuses = self.await_outcomes(scope, vec![asked], wait, Postings::Listed).await?;
         statuses.pop().ok_or_else(|| Failure::failed("the outcome query produced no result"))

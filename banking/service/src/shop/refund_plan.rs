@@ -23,8 +23,7 @@ use syndic_types::instruction::{Actor, Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::payment_record::Payment;
 use syndic_types::state::{StateKey, StateValue};
-use syndic_types::transaction::{INSTRUCTIONS_MAX, TransactionId};
-use syndic_types::used_keys::find_claim;
+use syndic_types::transaction::INSTRUCTIONS_MAX;
 use syndic_types::voucher::{Shown, Worth};
 
 /// The first protocol in which a part of a gift card's payment can be refunded.
@@ -115,25 +114,20 @@ impl Parts {
     }
 }
 
-pub(super) fn first_use(service: &Service, claim: &idempotency::Instruction) -> Result<Option<TransactionId>, Failure> {
-    let idempotency::Instruction::Claim { by, key } = claim;
-    let snapshot = service.shared.store.snapshot()?;
-    Ok(match find_claim(idempotency::Key::of(*by, key), |key| snapshot.get(key))? {
-        Some(StateValue::Idempotency(used)) if snapshot.head().timestamp < used.until => Some(used.transaction),
-        _ => None,
-    })
-}
-
 /// The caller's key, and a second one that only the same request claims.
 fn claims_of(query: &RefundPlanQuery) -> Option<[idempotency::Instruction; 2]> {
     let key = query.idempotency_key.as_ref()?.0.clone();
     let request = ("refund", key.as_str(), query.payment.0, query.amount.map(|amount| amount.0));
     let fingerprint = hash::hash_of(Context::Name, &request).to_string().parse().ok()?;
-    Some([key, fingerprint].map(|key| idempotency::Instruction::Claim { by: Actor::Account(query.account.0), key }))
+    let (by, date) = (Actor::Account(query.account.0), query.key_date.as_ref().map(|date| date.0));
+    Some([key, fingerprint].map(|key| idempotency::Instruction::new(by, date, key)))
 }
 
 /// Says what a shop has to send to refund all or some of a payment.
 pub async fn plan_refund(service: Arc<Service>, query: RefundPlanQuery) -> Result<RefundPlan, Failure> {
+    if query.key_date.is_some() && query.idempotency_key.is_none() {
+        return Err(Failure::malformed("key_date: it needs `idempotency_key`").with_field("key_date"));
+    }
     let read = move |service: &Service| {
         // The parts are read first: a refund that is applied in between then shows as done, and not as too much.
         let mut parts = Parts::of(service, query.account.0, query.payment.0)?;
@@ -143,9 +137,9 @@ pub async fn plan_refund(service: Arc<Service>, query: RefundPlanQuery) -> Resul
         plan.refundable = Whole(refundable(&parts.all));
         let claims = claims_of(&query);
         if let Some([key, fingerprint]) = &claims
-            && let Some(first) = first_use(service, key)?
+            && let Some(first) = service.first_use(key)?
         {
-            let is_repeat = first_use(service, fingerprint)? == Some(first);
+            let is_repeat = service.first_use(fingerprint)? == Some(first);
             plan.status = if is_repeat { RefundPlanStatus::Done } else { RefundPlanStatus::KeyConflict };
             plan.transaction = Some(DigestText(first.0));
         } else {

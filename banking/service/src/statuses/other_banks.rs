@@ -108,7 +108,7 @@ pub(crate) struct Conclusion {
 impl Conclusion {
     pub(crate) fn of(gateway: &GatewayInfo, posted: &Posted<'_>) -> Option<Self> {
         let Instruction::Idempotency(claim) = posted.instructions?.first()? else { return None };
-        let idempotency::Instruction::Claim { by, key } = &**claim;
+        let idempotency::Instruction::Claim { by, key } = &**claim else { return None };
         let is_applied = matches!(posted.receipt.outcome, syndic_types::receipt::Outcome::Applied { .. });
         if !is_applied || *by != Actor::Account(position_account(gateway)) {
             return None;

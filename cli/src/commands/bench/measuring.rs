@@ -112,6 +112,7 @@ impl Bench {
         Ok(Report {
             nodes: client.nodes().len(),
             transfers: u64::try_from(all.len()).unwrap_or(u64::MAX),
+            keys: self.keys,
             accepted,
             applied,
             refused,

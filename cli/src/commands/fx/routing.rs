@@ -169,8 +169,7 @@ impl Paying<'_> {
         let keys: Vec<_> = signed.keys.iter().map(|key| key.public()).collect();
         for route in routes {
             let mut instructions: Vec<syndic_types::instruction::Instruction> = vec![self.instruction(route)?.into()];
-            instructions
-                .extend(signed.signing.idempotency_key.clone().map(syndic_types::instruction::Instruction::from));
+            instructions.extend(signed.signing.claim().map(syndic_types::instruction::Instruction::from));
             let content = build(client.chain().await?, instructions, &keys, reference, valid_until_of(&reference));
             let status = client.transaction(content.map_err(SubmitError::from)?.id(), None, Duration::ZERO).await?;
             if matches!(status.state, TransactionState::Applied | TransactionState::Refused) {
@@ -212,9 +211,7 @@ impl Paying<'_> {
         signing: &SigningArguments,
     ) -> Result<(), Failure> {
         let amount = book.amount(&self.exchange.amount, self.exchange.asset.as_str())?;
-        if let Some(first) =
-            first_use(client, signing.idempotency_key.as_ref()).await?.filter(|_| !signing.is_deferred())
-        {
+        if let Some(first) = first_use(client, signing.claim().as_ref()).await?.filter(|_| !signing.is_deferred()) {
             return self.repeat((global, client, book), signing, first, amount).await;
         }
         let routes = self.exchange.routes(client, book, &[self.from, self.to]).await;

@@ -29,7 +29,7 @@ pub(super) async fn collect(
 ) -> Result<(), Failure> {
     let payer = mandate.payer;
     if signing.is_deferred() || signing.idempotency_key.is_some() || collect.payee != mandate.creditor {
-        let hint = match &signing.idempotency_key {
+        let hint = match &signing.claim() {
             Some(idempotency::Instruction::Claim { key, .. }) => {
                 let Order { run, id } = task_order(key);
                 let id = quoting::word(id.as_str());
@@ -37,7 +37,7 @@ pub(super) async fn collect(
                     "to repeat an SDK's collection with that idempotency key, give `--run {run} --order {id}` in its place"
                 )
             }
-            None => "collect without them, with a key that has the permissions `collect` and `request`".to_owned(),
+            _ => "collect without them, with a key that has the permissions `collect` and `request`".to_owned(),
         };
         return Err(Failure::usage(format!(
             "{payer} is on another ledger, so --to, --unsigned, --for-approval and --idempotency-key cannot be used"

@@ -46,7 +46,7 @@ pub(crate) struct Owe {
     #[arg(long, value_name = "TEXT", default_value = "", hide_default_value = true)]
     note: String,
     /// Number of the creditor's invoice or batch, which is then queued only once. It is also the reference, unless you give one
-    #[arg(long, value_name = "NUMBER", conflicts_with = "idempotency_key")]
+    #[arg(long, value_name = "NUMBER", conflicts_with_all = ["idempotency_key", "key_date"])]
     invoice: Option<String>,
     /// Number of the instalment [default: 1]
     #[arg(long, value_name = "NUMBER", requires = "invoice", value_parser = clap::value_parser!(u16).range(1..))]
@@ -131,9 +131,10 @@ async fn check_undeclared(
         .iter()
         .map(|each| ((each.obligation.creditor.0, canonical(each.obligation.reference.0.as_str())), each))
         .collect();
-    for (Claim { by, key }, creditor, invoice) in invoices {
+    for (claim, creditor, invoice) in invoices {
+        let (by, key) = (claim.owner(), claim.text());
         let (Some(same), Actor::Account(owner)) = (queued.get(&(*creditor, canonical(invoice))), by) else { continue };
-        if used_keys(client, *owner, query.currency.0, [key.clone()].into_iter()).await? != [true] {
+        if used_keys(client, owner, query.currency.0, [key.clone()].into_iter()).await? != [true] {
             let finding = format!("obligation {} to {creditor} is queued with the reference {invoice}", same.number);
             return Err(refusal(
                 &finding,
@@ -239,8 +240,7 @@ impl OweFile {
                 let invalid =
                     |reason| fault(&self.file, format_args!("line {}: {reason}; nothing was queued", row.line));
                 let claim = invoice_claim((account, currency), owed.creditor, (&row.reference, 1)).map_err(invalid)?;
-                let Claim { key, .. } = &claim;
-                if let Some(first) = lines.insert(key.clone(), row.line) {
+                if let Some(first) = lines.insert(claim.text().clone(), row.line) {
                     return Err(invalid(format!("line {first} has the same creditor and invoice")));
                 }
                 batches.push((claim, std::slice::from_ref(owed)));

@@ -3,10 +3,12 @@
 
 use crate::execution::{Execution, Stop};
 use crate::families::alias::assigned;
+use crate::families::idempotency::window;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::{List, Version};
+use syndic_types::dated_keys::{WINDOW, WINDOW_DAYS_MAX};
 use syndic_types::families::alias::{self, Alias};
-use syndic_types::families::{authority, standby};
+use syndic_types::families::{authority, payment_order, standby};
 use syndic_types::genesis::Parameters;
 use syndic_types::governance::{Admission, Change};
 use syndic_types::governance::{AssetCodeState, Setting};
@@ -38,6 +40,7 @@ impl Execution<'_, '_> {
             Change::ReserveAssetCode { asset, issuer } => self.reserve_asset_code(*asset, *issuer),
             Change::Succeed { institution, successor } => self.succession(*institution, *successor),
             Change::AssignBankCode { code, institution } => self.assign_bank_code(code, *institution),
+            Change::SetKeyWindow { days } => self.key_window(*days),
             Change::Suspend { institution } => self.member(*institution, |member| {
                 if member.status != InstitutionStatus::Active {
                     return Err(RefusalReason::InstitutionInactive(*institution));
@@ -113,6 +116,18 @@ impl Execution<'_, '_> {
         }
         let (key, state) = (alias::Key::BankCode(alias::digest(code)), alias::State::BankCode(institution));
         Ok(vec![(StateKey::Alias(key), StateValue::Alias(Box::new(state)))])
+    }
+
+    fn key_window(&mut self, days: u16) -> Result<Writes, Stop> {
+        let present = window(self.overlay)?;
+        if !(1..=WINDOW_DAYS_MAX).contains(&days) {
+            return Err(RefusalReason::ParameterRefused.into());
+        }
+        if days == present.days {
+            return Err(RefusalReason::NoChange.into());
+        }
+        let state = payment_order::State::Window(present.changed(days, self.now));
+        Ok(vec![(WINDOW, StateValue::PaymentOrder(Box::new(state)))])
     }
 
     fn reserve_asset_code(&mut self, asset: AssetCode, issuer: Option<InstitutionCode>) -> Result<Writes, Stop> {

@@ -21,6 +21,7 @@ pub(super) fn setting_of(change: &Change) -> Option<Setting> {
         Change::ReserveAssetCode { asset, .. } => Some(Setting::AssetCode(*asset)),
         Change::Succeed { institution, .. } => Some(Setting::Successor(*institution)),
         Change::AssignBankCode { code, .. } => Some(Setting::BankCode(alias::digest(code))),
+        Change::SetKeyWindow { .. } => Some(Setting::KeyWindow),
         Change::SetParameters(_) | Change::UpdateParameters { .. } => None,
     }
 }

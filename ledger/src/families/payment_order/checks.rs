@@ -59,7 +59,8 @@ impl Audit for Auditor {
                 (!is_consistent).then(|| format!("the dates of standing order {reference:?} of {payer} are invalid"))
             }
             (StateKey::PaymentOrder(Key::Ended(..)), State::Ended(_))
-            | (StateKey::PaymentOrder(Key::Day(_)), State::Day(_)) => None,
+            | (StateKey::PaymentOrder(Key::Day(_) | Key::Date(_)), State::Day(_))
+            | (StateKey::PaymentOrder(Key::Window), State::Window(_)) => None,
             _ => return found.push(Violation::WrongKind(*key)),
         };
         found.extend(finding.map(Violation::Family));

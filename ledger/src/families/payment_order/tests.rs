@@ -196,7 +196,7 @@ fn the_invariant_and_the_audits_notice_tampering() {
     let change = tampered(|state| match state {
         State::Dated(dated) => dated.dates = listed([after("2d"), after("1d")]),
         State::Ended(ended) => ended.terms.amount = amount("6"),
-        State::Paid(_) | State::Identified(..) | State::Day(_) => {}
+        State::Paid(_) | State::Identified(..) | State::Day(_) | State::Window(_) => {}
     });
     assert!(SCRIPT.play("dated 1d,2d").audit_after(&change).contains("are invalid"));
     for program in ["dated 1d,2d", "dated 0 | due 1 0"] {

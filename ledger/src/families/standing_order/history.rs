@@ -85,9 +85,10 @@ impl Rebuild for Facts {
                 payment_order::State::Ended(ended) => {
                     Some(Self::Ended { terms: digest(&(&ended.terms, ended.dates)), until: Known(ended.until) })
                 }
-                payment_order::State::Paid(_) | payment_order::State::Identified(..) | payment_order::State::Day(_) => {
-                    None
-                }
+                payment_order::State::Paid(_)
+                | payment_order::State::Identified(..)
+                | payment_order::State::Day(_)
+                | payment_order::State::Window(_) => None,
             },
             _ => None,
         }

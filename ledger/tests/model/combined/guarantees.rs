@@ -2,7 +2,7 @@
 //!
 //! Each of the seven guarantees has a checker. A checker sees transactions, payments and the state before and after,
 //! and tries further transactions on a copy. It knows what an instruction shows its signer, not how a family decides.
-//! Guarantee 1 has four parts: `bounded_authority`, `signatures`, `schedules` and `payouts`.
+//! Guarantee 1 has five parts: `bounded_authority`, `signatures`, `schedules`, `payouts` and `dated_keys`.
 //!
 //! `coverage` derives from the wire schema what a run must apply, so a new instruction or permission needs a generator.
 //!
@@ -28,6 +28,7 @@ mod bounded_authority;
 mod bundles;
 mod completion;
 mod coverage;
+mod dated_keys;
 mod delegation;
 mod deposits;
 mod exchanges;

@@ -136,10 +136,7 @@ impl Model {
                 }
                 fx::Instruction::Pay { from, .. } => holder(from),
             },
-            Any::Idempotency(own) => {
-                let idempotency::Instruction::Claim { by, .. } = &**own;
-                Need::Actor(*by)
-            }
+            Any::Idempotency(own) => Need::Actor(own.owner()),
             Any::KeyRecovery(own) => match own.action {
                 Recovery::Start { .. } | Recovery::Withdraw => operator(&own.account.institution),
                 Recovery::Object => holder(&own.account),
@@ -406,15 +403,15 @@ impl Model {
         Ok(())
     }
 
-    fn claimed(&self, idempotency::Instruction::Claim { by, key }: &idempotency::Instruction) -> Option<&[Any]> {
-        let (instructions, time) = self.keys.claims.get(&(*by, key.to_string()))?;
+    fn claimed(&self, claim: &idempotency::Instruction) -> Option<&[Any]> {
+        let (instructions, time) = self.keys.claims.get(&(claim.owner(), claim.undated_text()?.to_string()))?;
         (self.now < time + self.retention).then_some(&**instructions)
     }
 
     pub(super) fn claim(&mut self, instruction: &idempotency::Instruction, place: Place<'_>) -> Verdict {
-        let idempotency::Instruction::Claim { by, key } = instruction;
+        let (by, key) = (instruction.owner(), instruction.text());
         refuse_if(key.as_str().is_empty() || self.claimed(instruction).is_some(), "idempotency_key_malformed")?;
-        self.keys.claims.insert((*by, key.to_string()), (place.all.into(), self.now));
+        self.keys.claims.insert((by, key.to_string()), (place.all.into(), self.now));
         Ok(())
     }
 

@@ -22,6 +22,7 @@ macro_rules! kinds {
                 Family::Standby(_) => None,
                 // The checkers of the guarantees, scenario tests and the combinations cover these.
                 Family::Approvals(_) | Family::PaymentOrder(_)
+                | Family::Idempotency(idempotency::Instruction::ClaimDated { .. })
                 | Family::Payout(
                     payout::Instruction::Prepare { .. }
                     | payout::Instruction::Store(_)

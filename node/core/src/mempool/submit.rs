@@ -35,8 +35,8 @@ use std::time::Duration;
 use syndic_api_schema::instruction::explain;
 use syndic_api_schema::lookup::Lookup;
 use syndic_consensus::progress::reached_by_a_third;
-use syndic_ledger::{SkipReason, StateRead, Unreadable};
-use syndic_storage::{ChainStore, StateView};
+use syndic_ledger::{SkipReason, Unreadable};
+use syndic_storage::{ChainStore, StateSnapshot};
 use syndic_types::codec::{DecodeError, encoded_length};
 use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
@@ -143,7 +143,7 @@ fn lag_text(behind: u64, message: &str) -> String {
     format!("this node is {behind} blocks behind, so its check may be out of date: {message}")
 }
 
-fn dry_run_error(state: &StateView<'_>, content: &Transaction, refusal: Refusal) -> SubmitError {
+fn dry_run_error(state: &StateSnapshot<'_>, content: &Transaction, refusal: Refusal) -> SubmitError {
     let refused = content.instructions.get(usize::from(refusal.instruction));
     let message = explain(&refusal.reason, refused, Lookup(&|key| state.get(key).ok().flatten()));
     let repeated = match (&refusal.reason, refused) {
@@ -254,10 +254,18 @@ type Verdict = Result<TransactionId, SubmitError>;
 /// An accepted transaction and its reserved slot in the queue.
 type Taken<'q> = (mpsc::Permit<'q, Waiting>, Waiting);
 
+/// The check of several transactions.
+#[derive(Default)]
+struct Round<'q> {
+    taken: Vec<Taken<'q>>,
+    /// They share a snapshot until the next commit, which never waits for their dry runs.
+    state: Option<StateSnapshot<'q>>,
+}
+
 /// Enqueues a request's transactions all at once, so that they are sealed together. Otherwise the sealer would close a
 /// batch on the first few while hundreds more are still being checked.
-fn queue(taken: Vec<Taken<'_>>) {
-    for (place, waiting) in taken {
+fn queue(round: Round<'_>) {
+    for (place, waiting) in round.taken {
         place.send(waiting);
     }
 }
@@ -365,19 +373,19 @@ impl Submitter {
     fn take_all(&self, decoded: Vec<Decoded>) -> (Vec<Verdict>, Refused) {
         let malformed: Vec<Option<DecodeError>> = decoded.iter().map(|result| result.as_ref().err().cloned()).collect();
         let mut verified = verify_all(decoded.into_iter().flatten().collect(), self.chain).into_iter();
-        let (mut refused, mut taken, after) = (Vec::new(), Vec::new(), self.view.store.head().height);
+        let (mut refused, mut round, after) = (Vec::new(), Round::default(), self.view.store.head().height);
         let judge = |(place, malformed)| match malformed {
             Some(error) => Err(SubmitError::Malformed(TransactionError::Decode(error))),
             None => {
                 // `verify_all` returns one result for each transaction that decoded.
                 let transaction = verified.next().ok_or(SubmitError::Unreadable)??;
-                let (verdict, again) = self.take(transaction, &mut taken);
+                let (verdict, again) = self.take(transaction, &mut round);
                 refused.extend(again.map(|transaction| (place, transaction)));
                 verdict
             }
         };
         let verdicts = malformed.into_iter().enumerate().map(judge).collect();
-        queue(taken);
+        queue(round);
         (verdicts, Refused { transactions: refused, after })
     }
 
@@ -406,10 +414,10 @@ impl Submitter {
             after = self.view.store.head().height;
             let this = self.clone();
             let work = host::blocking(move || {
-                let mut taken = Vec::new();
-                let judge = |(place, transaction)| (place, this.take(transaction, &mut taken));
+                let mut round = Round::default();
+                let judge = |(place, transaction)| (place, this.take(transaction, &mut round));
                 let judged = refused.into_iter().map(judge).collect::<Vec<_>>();
-                queue(taken);
+                queue(round);
                 judged
             });
             refused = Vec::new();
@@ -434,16 +442,16 @@ impl Submitter {
         }
     }
 
-    /// Checks a transaction, and adds it to `taken` if it has to be queued. Gives it back after a transient refusal.
+    /// Checks a transaction, and adds it to the round if it has to be queued. Gives it back after a transient refusal.
     fn take<'q>(
         &'q self,
         transaction: Verified<IdentifiedTransaction>,
-        taken: &mut Vec<Taken<'q>>,
+        round: &mut Round<'q>,
     ) -> (Verdict, Option<Verified<IdentifiedTransaction>>) {
-        match self.admit(&transaction) {
+        match self.admit(&transaction, &mut round.state) {
             Ok(slot) => {
                 let (id, bytes) = (transaction.id, encoded_length(&transaction.signed));
-                taken.extend(slot.map(|slot| (slot, Waiting { transaction, bytes })));
+                round.taken.extend(slot.map(|slot| (slot, Waiting { transaction, bytes })));
                 (Ok(id), None)
             }
             Err(error) if error.is_transient() => (Err(error), Some(transaction)),
@@ -452,10 +460,11 @@ impl Submitter {
     }
 
     /// Runs the admission checks. Reserves a queue slot, unless the transaction is pending or this node is a replica.
-    fn admit(
-        &self,
+    fn admit<'q>(
+        &'q self,
         transaction: &Verified<IdentifiedTransaction>,
-    ) -> Result<Option<mpsc::Permit<'_, Waiting>>, SubmitError> {
+        state: &mut Option<StateSnapshot<'q>>,
+    ) -> Result<Option<mpsc::Permit<'q, Waiting>>, SubmitError> {
         let (id, content) = (transaction.id, &transaction.signed.content);
         // Suspension applies from the block that decides it, not from the next epoch. This precedes the pending check:
         // a pending transaction may never be ordered now, so a client that resubmits it must also try another node.
@@ -474,9 +483,11 @@ impl Submitter {
         if seals && author.and_then(|key| self.view.node_keys.secret_of(key)).is_none() {
             return Err(SubmitError::NoAuthor);
         }
-        // Block timestamps differ slightly from the local clock, so this time is an estimate; execution decides.
         let store = &self.view.store;
-        let last = store.head().timestamp;
+        let current = state.take().filter(StateSnapshot::is_current).map_or_else(|| store.snapshot(), Ok);
+        let state = &*state.insert(current.map_err(|_| SubmitError::Unreadable)?);
+        // Block timestamps differ slightly from the local clock, so this time is an estimate; execution decides.
+        let last = state.head().timestamp;
         let now = clock::now().max(last);
         let waiting = self.view.board.waiting_to_seal.load(Ordering::Relaxed);
         if seals && !self.view.outstanding.has_own_room(&self.view.own, now, waiting) {
@@ -487,7 +498,7 @@ impl Submitter {
         let reveals = |instruction: &Instruction| matches!(instruction, Instruction::AuctionReveal { .. });
         let is_reveal = transaction.signed.content.instructions.iter().any(reveals);
         let judged_at = if is_reveal { epoch.earliest_next(last, now) } else { now };
-        let judge = |state: &StateView<'_>| {
+        let judge = || {
             if let Some(reason) = syndic_ledger::skip_reason(state, self.chain, now, transaction)? {
                 return Err(SubmitError::Skipped(reason));
             }
@@ -505,8 +516,8 @@ impl Submitter {
                 Outcome::Refused(refusal) => Err(dry_run_error(state, content, refusal)),
             }
         };
-        // Contain a panic in a ledger rule, which would otherwise drop the accepted transactions still in `taken`.
-        let judged = catch_unwind(AssertUnwindSafe(|| store.with_state(judge))).unwrap_or(Err(SubmitError::Unreadable));
+        // Contain a panic in a ledger rule, which would otherwise drop the accepted transactions of the round.
+        let judged = catch_unwind(AssertUnwindSafe(judge)).unwrap_or(Err(SubmitError::Unreadable));
         // A reused reference takes precedence over other errors, except a repeated order key: "expired" would invite
         // the client to pay again, and "insufficient funds" may be caused by the first payment.
         if judged.as_ref().is_err_and(|error| !matches!(error, SubmitError::DryRun { repeated: Some(_), .. }))
@@ -533,7 +544,7 @@ impl Submitter {
     /// Whether the institution has used up its quota of transaction ids or, before protocol 3, of hourly state growth.
     /// The result is cached per block because it costs as much as many payments, so the next block may still skip a few
     /// accepted transactions.
-    fn is_share_used_up(&self, state: &StateView<'_>, now: Timestamp, protocol: u32) -> Result<bool, Unreadable> {
+    fn is_share_used_up(&self, state: &StateSnapshot<'_>, now: Timestamp, protocol: u32) -> Result<bool, Unreadable> {
         let height = state.head().height;
         let counted = self.share.lock().ok().and_then(|share| *share);
         if let Some((_, is_used_up)) = counted.filter(|(at, _)| *at == height) {

@@ -68,8 +68,8 @@ impl Incoming {
 
     /// Counts the used keys to which some entries commit, and gives the bytes that they take in parts.
     fn count_keys(&self, entries: &[StateEntry]) -> u64 {
-        let (prefix, mut bytes) = (used_keys::days_prefix(), 0u64);
-        for (_, value) in entries.iter().filter(|(key, _)| key.starts_with(prefix.as_bytes())) {
+        let mut bytes = 0u64;
+        for (_, value) in entries.iter().filter(|(key, _)| used_keys::is_digest(key)) {
             if let Some(day) = codec::decode(value, STATE_ENTRY_BYTES_MAX).ok().as_ref().and_then(used_keys::key_day) {
                 self.used_keys.fetch_add(day.keys, Ordering::Relaxed);
                 bytes = bytes.saturating_add(day.length).saturating_add(day.keys.saturating_mul(LENGTHS_BYTES_MAX));

@@ -38,6 +38,7 @@ from syndic.wire import (
     IDENTITY,
     INTERBANK_CHANNEL,
     INTERBANK_MODE,
+    KEY_DATE,
     KEY_SET,
     MANDATE_ID,
     MANDATE_LIMIT,
@@ -103,6 +104,7 @@ from syndic.wire import (
     Identity,
     InterbankChannel,
     InterbankMode,
+    KeyDate,
     KeySet,
     MandateId,
     MandateLimit,
@@ -3314,6 +3316,11 @@ class SettingBankCode:
     value: Digest
 
 
+@dataclass(frozen=True)
+class SettingKeyWindow:
+    """The window of dated keys."""
+
+
 #: Something that proposals change, other than the parameters.
 Setting: TypeAlias = (
     SettingStatus
@@ -3324,6 +3331,7 @@ Setting: TypeAlias = (
     | SettingOffence
     | SettingSuccessor
     | SettingBankCode
+    | SettingKeyWindow
 )
 SETTING: codec.Codec[Setting] = codec.Union(
     "Setting",
@@ -3336,6 +3344,7 @@ SETTING: codec.Codec[Setting] = codec.Union(
         5: codec.Struct(SettingOffence, value=codec.INSTITUTION),
         6: codec.Struct(SettingSuccessor, value=codec.INSTITUTION),
         7: codec.Struct(SettingBankCode, value=DIGEST),
+        8: codec.Struct(SettingKeyWindow),
     },
 )
 
@@ -3788,8 +3797,36 @@ class PaymentOrderKeyDay:
     value: int
 
 
+@dataclass(frozen=True, kw_only=True)
+class PaymentOrderKeyClaimedOn:
+    """A claimed dated key, whose value is that of an idempotency key. It is not in the state tree."""
+
+    key_date: KeyDate
+    digest: Digest
+
+
+@dataclass(frozen=True)
+class PaymentOrderKeyDate:
+    """The dated keys of one date. It is there only while that date is in the window."""
+
+    value: KeyDate
+
+
+@dataclass(frozen=True)
+class PaymentOrderKeyWindow:
+    """The window of dated keys, once governance has changed it."""
+
+
 #: The state keys.
-PaymentOrderKey: TypeAlias = PaymentOrderKeyEnded | PaymentOrderKeyPaid | PaymentOrderKeyClaimed | PaymentOrderKeyDay
+PaymentOrderKey: TypeAlias = (
+    PaymentOrderKeyEnded
+    | PaymentOrderKeyPaid
+    | PaymentOrderKeyClaimed
+    | PaymentOrderKeyDay
+    | PaymentOrderKeyClaimedOn
+    | PaymentOrderKeyDate
+    | PaymentOrderKeyWindow
+)
 PAYMENT_ORDER_KEY: codec.Codec[PaymentOrderKey] = codec.Union(
     "PaymentOrderKey",
     {
@@ -3797,6 +3834,9 @@ PAYMENT_ORDER_KEY: codec.Codec[PaymentOrderKey] = codec.Union(
         1: codec.Struct(PaymentOrderKeyPaid, account=ACCOUNT_ID, digest=DIGEST),
         2: codec.Struct(PaymentOrderKeyClaimed, value=DIGEST),
         3: codec.Struct(PaymentOrderKeyDay, value=codec.U64),
+        4: codec.Struct(PaymentOrderKeyClaimedOn, key_date=KEY_DATE, digest=DIGEST),
+        5: codec.Struct(PaymentOrderKeyDate, value=KEY_DATE),
+        6: codec.Struct(PaymentOrderKeyWindow),
     },
 )
 
@@ -6518,6 +6558,25 @@ class IdempotencyRefusalIdentityMalformed:
     """The claim of an identity is not the last instruction, or its owner does not make exactly one payment."""
 
 
+@dataclass(frozen=True)
+class IdempotencyRefusalTooOld:
+    """The key's date has left the window, so the ledger no longer knows whether the key was used."""
+
+    value: KeyDate
+
+
+@dataclass(frozen=True)
+class IdempotencyRefusalTooNew:
+    """The key's date is more than one day ahead."""
+
+    value: KeyDate
+
+
+@dataclass(frozen=True)
+class IdempotencyRefusalDatedKeyCannotWait:
+    """An approval request or a payment file has a dated key."""
+
+
 #: Why a key can't be claimed.
 IdempotencyRefusal: TypeAlias = (
     IdempotencyRefusalRepeated
@@ -6525,6 +6584,9 @@ IdempotencyRefusal: TypeAlias = (
     | IdempotencyRefusalMalformed
     | IdempotencyRefusalIdentityPaid
     | IdempotencyRefusalIdentityMalformed
+    | IdempotencyRefusalTooOld
+    | IdempotencyRefusalTooNew
+    | IdempotencyRefusalDatedKeyCannotWait
 )
 IDEMPOTENCY_REFUSAL: codec.Codec[IdempotencyRefusal] = codec.Union(
     "IdempotencyRefusal",
@@ -6534,6 +6596,9 @@ IDEMPOTENCY_REFUSAL: codec.Codec[IdempotencyRefusal] = codec.Union(
         2: codec.Struct(IdempotencyRefusalMalformed),
         3: codec.Struct(IdempotencyRefusalIdentityPaid, value=TRANSACTION_ID),
         4: codec.Struct(IdempotencyRefusalIdentityMalformed),
+        5: codec.Struct(IdempotencyRefusalTooOld, value=KEY_DATE),
+        6: codec.Struct(IdempotencyRefusalTooNew, value=KEY_DATE),
+        7: codec.Struct(IdempotencyRefusalDatedKeyCannotWait),
     },
 )
 
@@ -6546,7 +6611,7 @@ class IdempotencyState:
     transaction: TransactionId
     #: The hash of that transaction's instructions.
     instructions: Digest
-    #: Until when it is remembered (exclusive).
+    #: Until when it is remembered (exclusive). For a dated key it is the end of time, because the window decides.
     until: Timestamp
 
 
@@ -7014,6 +7079,19 @@ KEY_RECOVERY_STATE: codec.Codec[KeyRecoveryState] = codec.Struct(
     keys=KEY_SET,
     effective=TIMESTAMP,
 )
+
+
+@dataclass(frozen=True, kw_only=True)
+class KeyWindow:
+    """The dates whose keys the ledger takes and remembers. Governance sets it."""
+
+    #: A key lasts through so many days after its date.
+    days: int
+    #: The oldest date at the last change of `days`. Earlier keys are forgotten, however wide the window becomes.
+    floor: KeyDate
+
+
+KEY_WINDOW: codec.Codec[KeyWindow] = codec.Struct(KeyWindow, version=codec.Version(1), days=codec.U16, floor=KEY_DATE)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -9696,7 +9774,9 @@ PAYMENT_ORDER_PAID: codec.Codec[PaymentOrderPaid] = codec.Struct(
 
 @dataclass(frozen=True, kw_only=True)
 class PaymentOrderUsedKeys:
-    """The state tree's commitment to the paid orders and claimed keys whose retention ends on one day."""
+    """The state tree's commitment to the paid orders and claimed keys whose retention ends on one day, or to the
+    dated keys of one date.
+    """
 
     #: Their number.
     keys: int
@@ -9738,7 +9818,7 @@ class PaymentOrderStateEnded:
 
 @dataclass(frozen=True)
 class PaymentOrderStateDay:
-    """The commitment to the keys of a day."""
+    """The commitment to the keys of a day or of a date."""
 
     value: PaymentOrderUsedKeys
 
@@ -9753,6 +9833,13 @@ class PaymentOrderStateIdentified:
     identity: Identity
 
 
+@dataclass(frozen=True)
+class PaymentOrderStateWindow:
+    """The window of dated keys."""
+
+    value: KeyWindow
+
+
 #: The state values. A later format is a further variant.
 PaymentOrderState: TypeAlias = (
     PaymentOrderStatePaid
@@ -9760,6 +9847,7 @@ PaymentOrderState: TypeAlias = (
     | PaymentOrderStateEnded
     | PaymentOrderStateDay
     | PaymentOrderStateIdentified
+    | PaymentOrderStateWindow
 )
 PAYMENT_ORDER_STATE: codec.Codec[PaymentOrderState] = codec.Union(
     "PaymentOrderState",
@@ -9769,6 +9857,7 @@ PAYMENT_ORDER_STATE: codec.Codec[PaymentOrderState] = codec.Union(
         2: codec.Struct(PaymentOrderStateEnded, value=PAYMENT_ORDER_ENDED),
         3: codec.Struct(PaymentOrderStateDay, value=PAYMENT_ORDER_USED_KEYS),
         4: codec.Struct(PaymentOrderStateIdentified, paid=PAYMENT_ORDER_PAID, identity=IDENTITY),
+        5: codec.Struct(PaymentOrderStateWindow, value=KEY_WINDOW),
     },
 )
 

@@ -641,6 +641,14 @@ class GovernanceChangeAssignBankCode:
     institution: str
 
 
+@dataclass(frozen=True)
+class GovernanceChangeSetKeyWindow:
+    """Dated keys last for another number of days after their date, at once."""
+
+    #: From 1 to 90.
+    days: int
+
+
 #: One thing that a proposal changes. The tags are part of the format: new kinds are added at the end.
 GovernanceChange: TypeAlias = (
     GovernanceChangeAdmit
@@ -655,6 +663,7 @@ GovernanceChange: TypeAlias = (
     | GovernanceChangeReserveAssetCode
     | GovernanceChangeSucceed
     | GovernanceChangeAssignBankCode
+    | GovernanceChangeSetKeyWindow
 )
 GOVERNANCE_CHANGE: codec.Codec[GovernanceChange] = codec.Union(
     "GovernanceChange",
@@ -671,6 +680,7 @@ GOVERNANCE_CHANGE: codec.Codec[GovernanceChange] = codec.Union(
         9: codec.Struct(GovernanceChangeReserveAssetCode, asset=codec.ASSET, issuer=codec.Option(codec.INSTITUTION)),
         10: codec.Struct(GovernanceChangeSucceed, institution=codec.INSTITUTION, successor=codec.INSTITUTION),
         11: codec.Struct(GovernanceChangeAssignBankCode, code=codec.Text(34), institution=codec.INSTITUTION),
+        12: codec.Struct(GovernanceChangeSetKeyWindow, days=codec.U16),
     },
 )
 
@@ -1140,6 +1150,11 @@ PAYMENT_REQUEST: codec.Codec[PaymentRequest] = codec.Struct(
 )
 
 
+#: The date of a key, in days since 1970 (UTC). It is written as `2027-01-05`.
+KeyDate: TypeAlias = int
+KEY_DATE: codec.Codec[KeyDate] = codec.U16
+
+
 @dataclass(frozen=True, kw_only=True)
 class IdempotencyInstructionClaim:
     """Claims a key for this transaction. Wherever it stands, a repeat is recognised before any instruction runs."""
@@ -1150,11 +1165,26 @@ class IdempotencyInstructionClaim:
     key: str
 
 
+@dataclass(frozen=True, kw_only=True)
+class IdempotencyInstructionClaimDated:
+    """The same for a [dated key](crate::dated_keys). The same text with another date, or with none, is another key."""
+
+    #: The key's owner; its keys sign.
+    by: Actor
+    #: The key's date.
+    date: KeyDate
+    #: The key's text.
+    key: str
+
+
 #: The instructions.
-IdempotencyInstruction: TypeAlias = IdempotencyInstructionClaim
+IdempotencyInstruction: TypeAlias = IdempotencyInstructionClaim | IdempotencyInstructionClaimDated
 IDEMPOTENCY_INSTRUCTION: codec.Codec[IdempotencyInstruction] = codec.Union(
     "IdempotencyInstruction",
-    {0: codec.Struct(IdempotencyInstructionClaim, by=ACTOR, key=codec.Text(64))},
+    {
+        0: codec.Struct(IdempotencyInstructionClaim, by=ACTOR, key=codec.Text(64)),
+        1: codec.Struct(IdempotencyInstructionClaimDated, by=ACTOR, date=KEY_DATE, key=codec.Text(64)),
+    },
 )
 
 

@@ -54,9 +54,11 @@ impl Database {
     }
 
     fn generation(&self, last_day: u64, name: &str) -> Result<Generation<'_>, StorageError> {
-        let family =
-            self.db.cf_handle(name).ok_or_else(|| StorageError::defect(format!("table {name} is not open")))?;
-        Ok(Generation { last_day, family })
+        Ok(Generation { last_day, family: self.open_family(name)? })
+    }
+
+    pub(super) fn open_family(&self, name: &str) -> Result<Handle<'_>, StorageError> {
+        self.db.cf_handle(name).ok_or_else(|| StorageError::defect(format!("table {name} is not open")))
     }
 
     /// Adds a file to the newest generation, if that lasts through `last_day` and its filters fit in memory. Otherwise it starts
@@ -111,7 +113,7 @@ impl Database {
 
     /// What the open files of the generations hold: whole filters, and the indexes of partitions.
     fn resident_key_bytes(&self) -> usize {
-        usize::try_from(self.of_generations(ESTIMATE_TABLE_READERS_MEM)).unwrap_or(usize::MAX)
+        usize::try_from(self.of_keys(ESTIMATE_TABLE_READERS_MEM).iter().sum::<u64>()).unwrap_or(usize::MAX)
     }
 
     /// Adjusts the caches for the memory of the open files.
@@ -128,6 +130,9 @@ impl Database {
             for Generation { family, .. } in self.generations()? {
                 self.db.compact_range_cf(&family, None::<&[u8]>, None::<&[u8]>);
             }
+        }
+        for (_, family) in self.dated_families()? {
+            self.db.compact_range_cf(&family, None::<&[u8]>, None::<&[u8]>);
         }
         Ok(())
     }
@@ -167,9 +172,13 @@ impl Database {
         Ok(())
     }
 
-    /// The sum of a RocksDB property over all generations.
-    pub(super) fn of_generations(&self, property: &CStr) -> u64 {
-        let all = self.generations().unwrap_or_default();
-        all.iter().filter_map(|each| self.db.property_int_value_cf(&each.family, property).ok().flatten()).sum()
+    /// The sums of a RocksDB property over the generations, and over the families of dated keys.
+    pub(super) fn of_keys(&self, property: &CStr) -> [u64; 2] {
+        let of = |family: &Handle<'_>| self.db.property_int_value_cf(family, property).ok().flatten();
+        let (undated, dated) = (self.generations().unwrap_or_default(), self.dated_families().unwrap_or_default());
+        [
+            undated.iter().filter_map(|each| of(&each.family)).sum(),
+            dated.iter().filter_map(|(_, family)| of(family)).sum(),
+        ]
     }
 }

@@ -7,7 +7,7 @@
 
 use super::floor::Floor;
 use super::lean;
-use super::{DEFAULT_FAMILY, Database, Db, Durability, Family, UNBOUND, Writes, generations, library_error};
+use super::{DEFAULT_FAMILY, Database, Db, Durability, Family, UNBOUND, Writes, dates, generations, library_error};
 use crate::engine::directory::{check_room, create_directory, is_new};
 use crate::engine::error::{CURE_RESYNC, StorageError, one_line};
 use crate::engine::lost_table::with_lost_table;
@@ -16,14 +16,17 @@ use crate::engine::options::{Caches, Instance, KEY_CACHE_BYTES, Reads, SNAPSHOT_
 use crate::engine::table::Table;
 use crate::engine::wal_check::{LogsEnd, check_logs};
 use rocksdb::ColumnFamilyDescriptor;
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::{Mutex, OnceLock, RwLock};
+use syndic_types::dated_keys::KeyDate;
 use syndic_types::genesis::ChainId;
 
 /// What the column families that not every chain has say about it, and the floor that its families share.
 #[derive(Default)]
 struct Optional {
     generations: Vec<(u64, String)>,
+    dates: BTreeMap<KeyDate, String>,
     is_lean: bool,
     floor: Floor,
 }
@@ -76,7 +79,8 @@ impl Database {
         let indexes = database.families.iter().filter(|family| family.keeps_old_files());
         let indexes = indexes.filter_map(|family| database.db.cf_handle(family.name));
         let generations = database.generations()?.into_iter().map(|generation| generation.family);
-        indexes.chain(generations).try_for_each(|family| database.start_compaction(&family))?;
+        let dated = database.dated_families()?.into_iter().map(|(_, family)| family);
+        indexes.chain(generations).chain(dated).try_for_each(|family| database.start_compaction(&family))?;
         Ok((database, is_new))
     }
 
@@ -113,15 +117,17 @@ impl Database {
         }
     }
 
-    /// Opens only the generations of a copy of the chain, read-only and for scans: without filters, and with a small cache
+    /// Opens only the used keys of a copy of the chain, read-only and for scans: without filters, and with a small cache
     /// and few open files.
     pub(crate) fn open_generations(path: &Path) -> Result<Self, StorageError> {
         let instance = Instance::Search;
         let (mut options, caches) = (instance.database_options(false), instance.caches(path)?);
         options.set_max_open_files(SNAPSHOT_FILES_MAX as i32);
-        let generations = generations::among(&Db::list_cf(&options, path).map_err(|error| open_error(path, &error))?);
+        let found = Db::list_cf(&options, path).map_err(|error| open_error(path, &error))?;
+        let (generations, dates) = (generations::among(&found), dates::among(&found));
         let kind = Family::plain(DEFAULT_FAMILY, Reads::Ranges);
-        let names = generations.iter().map(|(_, name)| name.as_str()).chain([DEFAULT_FAMILY]);
+        let names =
+            generations.iter().map(|(_, name)| name).chain(dates.values()).map(String::as_str).chain([DEFAULT_FAMILY]);
         let families = names.map(|name| ColumnFamilyDescriptor::new(name, instance.family_options(kind, &caches)));
         let db = Db::open_cf_descriptors_read_only(&options, path, families, false)
             .map_err(|error| open_error(path, &error))?;
@@ -131,7 +137,7 @@ impl Database {
             instance,
             caches,
             Vec::new(),
-            Optional { generations, ..Optional::default() },
+            Optional { generations, dates, ..Optional::default() },
             LogsEnd::Whole,
         ))
     }
@@ -152,7 +158,7 @@ impl Database {
         instance: Instance,
         caches: Caches,
         families: Vec<Family>,
-        Optional { generations, is_lean, floor }: Optional,
+        Optional { generations, dates, is_lean, floor }: Optional,
         logs: LogsEnd,
     ) -> Self {
         let (failed, adding, generations) = (OnceLock::new(), Mutex::new(()), RwLock::new(generations));
@@ -165,6 +171,7 @@ impl Database {
             frozen: Mutex::new(()),
             families,
             generations,
+            dates: RwLock::new(dates),
             is_lean,
             floor,
             failed,
@@ -205,13 +212,14 @@ fn with_metadata(tables: &[Family]) -> Vec<Family> {
 fn descriptors(
     instance: Instance,
     families: &[Family],
-    Optional { generations, is_lean, floor }: &Optional,
+    Optional { generations, dates, is_lean, floor }: &Optional,
     caches: &Caches,
 ) -> Vec<ColumnFamilyDescriptor> {
     let default = Family::plain(DEFAULT_FAMILY, Reads::Ranges);
     let missing = families.iter().all(|family| family.name != DEFAULT_FAMILY).then_some(&default);
     let all = families.iter().chain(missing).map(|family| (family.name, *family));
     let all = all.chain(generations.iter().map(|(_, name)| (name.as_str(), generations::kind_of(generations))));
+    let all = all.chain(dates.values().map(|name| (name.as_str(), dates::KIND)));
     let all = all.chain(is_lean.then_some((lean::MARKER.name, lean::MARKER)));
     let descriptor = |(name, kind): (&str, Family)| {
         let mut options = instance.family_options(kind, caches);
@@ -271,6 +279,7 @@ const fn lost_with_log(instance: Instance) -> &'static str {
 fn check_families(path: &Path, instance: Instance, tables: &[Family]) -> Result<Optional, StorageError> {
     let found = Db::list_cf(&instance.database_options(false), path).map_err(|error| open_error(path, &error))?;
     let generations = if instance == Instance::Chain { generations::among(&found) } else { Vec::new() };
+    let dates = if instance == Instance::Chain { dates::among(&found) } else { BTreeMap::new() };
     let is_marker = |name: &String| instance == Instance::Chain && name == lean::MARKER.name;
     let is_known = |name: &String| {
         name == DEFAULT_FAMILY
@@ -278,9 +287,10 @@ fn check_families(path: &Path, instance: Instance, tables: &[Family]) -> Result<
             || is_marker(name)
             || tables.iter().any(|family| family.name == name)
             || generations.iter().any(|(_, own)| own == name)
+            || dates.values().any(|own| own == name)
     };
     match found.iter().find(|name| !is_known(name)) {
-        None => Ok(Optional { generations, is_lean: found.iter().any(is_marker), floor: Floor::default() }),
+        None => Ok(Optional { generations, dates, is_lean: found.iter().any(is_marker), floor: Floor::default() }),
         Some(foreign) => Err(StorageError::Damaged {
             path: path.to_owned(),
             cause: format!("it contains the table {foreign}, which belongs to a different store"),

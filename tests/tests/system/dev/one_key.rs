@@ -32,15 +32,15 @@ const COMMANDS: [(&str, &str); 8] = [
     ("open", "account open AB-$R$N --holder $HOLDER --key net/keys/AB.key --idempotency-key AB"),
 ];
 
-struct Scene {
-    network: TestNetwork,
+pub(super) struct Scene {
+    pub(super) network: TestNetwork,
     shell: Shell,
-    alice: TestAccount,
-    bob: TestAccount,
+    pub(super) alice: TestAccount,
+    pub(super) bob: TestAccount,
 }
 
 impl Scene {
-    fn start(protocol: &str) -> Self {
+    pub(super) fn start(protocol: &str) -> Self {
         let shell = Shell::installed();
         let directory = shell.path("net");
         let arguments = ["--dir", directory.to_str().unwrap(), "--protocol", protocol];
@@ -48,7 +48,7 @@ impl Scene {
         Self { alice: network.account("alice").unwrap(), bob: network.account("bob").unwrap(), network, shell }
     }
 
-    fn run(&self, variables: &str, command: &str) -> Said {
+    pub(super) fn run(&self, variables: &str, command: &str) -> Said {
         self.shell.run(&format!(
             "export SYNDIC_NODE={} no_proxy='*'; A={} B={} HOLDER={} ALICE='--key net/keys/alice.key' \
              BOB='--key net/keys/bob.key' {variables}; syndic {command} --json",
@@ -60,7 +60,7 @@ impl Scene {
     }
 
     #[track_caller]
-    fn done(&self, command: &str) -> Value {
+    pub(super) fn done(&self, command: &str) -> Value {
         self.run("", command).done().json()
     }
 
@@ -85,7 +85,7 @@ impl Scene {
         result.unwrap()
     }
 
-    async fn now(&self) -> Timestamp {
+    pub(super) async fn now(&self) -> Timestamp {
         Timestamp::new(self.network.client().status().await.unwrap().node_time.0)
     }
 

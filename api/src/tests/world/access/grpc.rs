@@ -7,6 +7,9 @@ use syndic_grpc::submissions_client::SubmissionsClient;
 use syndic_grpc::{
     Effect, GetBalancesRequest, GetHistoryRequest, GetOutcomeRequest, Outcome, State, StreamEventsRequest, SubmitResult,
 };
+use syndic_types::dated_keys::KeyDate;
+use syndic_types::families::idempotency;
+use syndic_types::instruction::Actor;
 use tonic::Code;
 
 fn with<T>(authorization: &str, message: T) -> tonic::Request<T> {
@@ -189,4 +192,29 @@ async fn a_repeated_collection_is_compared_over_http_and_grpc_unless_its_details
             assert_eq!(summary(&result.unwrap().into_inner()), (effect, differs, true, is_known));
         }
     }
+}
+
+#[tokio::test]
+async fn no_rejection_calls_a_key_outside_the_window_free() {
+    let mut genesis = five_banks();
+    genesis.parameters.protocol = 7;
+    let doors = Doors::of(genesis, "").await;
+    let token = doors.token(Role::Submitter, &account(1).to_string(), |_| {});
+    let keyed = |payer, date: KeyDate| {
+        let claim = idempotency::Instruction::new(Actor::Account(account(payer)), Some(date), "k".parse().unwrap());
+        let instructions = List::try_from(vec![transfer(payer, 2, 1), claim.into()]).unwrap();
+        message(&Transaction { instructions, ..doors.world.pay(1, None).content }.sign(&[key(9)]))
+    };
+    let (old, today) = ("2020-01-01".parse().unwrap(), KeyDate::of(clock::now()));
+    let (mut client, mut ledger) = (SubmissionsClient::new(doors.grpc.clone()), LedgerClient::new(doors.grpc.clone()));
+    // The credential does not cover the second payer.
+    for request in [keyed(1, old), keyed(3, old)] {
+        let once = || with(&token, futures::stream::iter([request.clone()]));
+        let alone = client.submit(with(&token, request.clone())).await.unwrap().into_inner();
+        let streamed = client.submit_stream(once()).await.unwrap().into_inner().message().await.unwrap().unwrap();
+        assert_eq!([alone.effect(), streamed.effect()], [Effect::KeyOutsideWindow; 2]);
+        let outcome = ledger.submit_stream(once()).await.unwrap().into_inner().message().await.unwrap().unwrap();
+        assert_eq!(outcome.error.unwrap().code, "idempotency_key_too_old");
+    }
+    assert_eq!(client.submit(with(&token, keyed(3, today))).await.unwrap_err().code(), Code::PermissionDenied);
 }

@@ -14,8 +14,6 @@ use syndic_types::families::payment_order::OrderKind;
 use syndic_types::families::{idempotency, payout, restricted_key};
 use syndic_types::instruction::Instruction;
 use syndic_types::receipt::{Refusal, RefusalReason};
-use syndic_types::state::StateValue;
-use syndic_types::used_keys::find_claim;
 
 const PAYOUT_NEEDS_OWN_KEYS: &str =
     "not authorised: a restricted key cannot open a payout; sign with the account's own keys";
@@ -63,12 +61,7 @@ impl Service {
         let snapshot = self.shared.store.snapshot().ok()?;
         orders.0.iter().rev().find_map(|(index, instruction)| {
             let Instruction::Idempotency(claim) = instruction else { return None };
-            let idempotency::Instruction::Claim { by, key } = &**claim;
-            let stored = find_claim(idempotency::Key::of(*by, key), |entry| snapshot.get(entry)).ok()??;
-            let StateValue::Idempotency(first) = stored else { return None };
-            if !scope.covers(*by) || first.until <= snapshot.head().timestamp {
-                return None;
-            }
+            let first = self.use_of(&snapshot, claim).ok()?.filter(|_| scope.covers(claim.owner()))?;
             let all: Vec<Instruction> = orders.0.iter().map(|(_, each)| each.clone()).collect();
             let used = match is_repeat(&first, &all) {
                 true => idempotency::Refusal::Repeated(first.transaction),

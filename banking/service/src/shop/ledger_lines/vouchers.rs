@@ -5,7 +5,6 @@ use crate::failure::Failure;
 use crate::history::references::redeemed_by;
 use crate::objects::cards::paper_of;
 use crate::objects::vouchers::{asset_of, kind_of};
-use crate::shop::refund_plan::first_use;
 use crate::shop::tills::{sale_in_note, tag_of};
 use crate::shop::{given, papers_of};
 use std::collections::{BTreeMap, BTreeSet};
@@ -309,7 +308,7 @@ impl LedgerLines<'_> {
             let end = card.get(card.len().saturating_sub(CASH_KEY_END)..).unwrap_or_default();
             let Ok(key) = format!("{CASH_KEY_PREFIX}{end}").parse() else { continue };
             let claim = idempotency::Instruction::Claim { by: Actor::Account(self.shop), key };
-            let Some(id) = first_use(self.service, &claim)? else { continue };
+            let Some(id) = self.service.first_use(&claim)? else { continue };
             let Some(content) = Content::read(self.service, id)? else { continue };
             for mut line in self.card_lines(&content)? {
                 let Some(sale) = line.sale.as_deref().and_then(|sale| sales.get(sale)) else { continue };
@@ -328,7 +327,7 @@ fn is_for_cash(content: &Content, card: PublicKey) -> bool {
     let card = card.to_string();
     content.instructions.iter().any(|instruction| {
         let Instruction::Idempotency(claim) = instruction else { return false };
-        let idempotency::Instruction::Claim { key, .. } = &**claim;
+        let Some(key) = claim.undated_text() else { return false };
         key.as_str().strip_prefix(CASH_KEY_PREFIX).is_some_and(|end| end.len() == CASH_KEY_END && card.ends_with(end))
     })
 }

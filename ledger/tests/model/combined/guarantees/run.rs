@@ -23,6 +23,7 @@ pub(super) struct Run<'a> {
     payouts: payouts::Checker,
     stranding: stranding::Checker,
     names: names::Checker,
+    dated_keys: dated_keys::Checker,
     /// The kinds that this program has applied.
     seen: BTreeSet<String>,
     /// The newest payment that has a twin, and its time.
@@ -77,6 +78,7 @@ impl<'a> Run<'a> {
             payouts: payouts::Checker::default(),
             stranding: stranding::Checker::default(),
             names: names::Checker::default(),
+            dated_keys: dated_keys::Checker::default(),
             seen: BTreeSet::new(),
             twin: None,
         }
@@ -163,6 +165,7 @@ impl<'a> Run<'a> {
         completion::observe(step);
         returns::observe(step);
         self.names.observe(step);
+        self.dated_keys.observe(step);
         bundles::observe(step);
         deposits::observe(step);
     }
@@ -272,6 +275,11 @@ pub(super) fn program(seed: u64, protocols: [u32; 2], findings: &Rc<Findings>, c
         }
         if run.ledger.protocol >= 5 && cues.is_empty() && dice.chance(1) {
             for cue in deposits::scene(dice, &run.ledger) {
+                run.play(dice, cue);
+            }
+        }
+        if run.ledger.protocol >= 7 && cues.is_empty() && dice.chance(2) {
+            for cue in dated_keys::repeated_payment(dice, &run.ledger) {
                 run.play(dice, cue);
             }
         }

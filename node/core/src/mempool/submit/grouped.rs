@@ -1,7 +1,7 @@
 //! Group commit for admission: small requests that wait at the same time are verified, dry-run and queued together.
 //!
 //! A group forms while the one before it is being checked. After a group of several, the next one also lingers briefly to fill
-//! up. A client that has the node to itself never waits.
+//! up. A client that has the node to itself never waits. While groups are full, up to half of the cores check one each.
 
 use super::{Decoded, Refused, Submitter, Verdict};
 use crate::process::host;
@@ -33,10 +33,20 @@ struct Request {
 #[derive(Default)]
 pub(super) struct Groups(Mutex<Vec<Queue>>, Condvar);
 
-type Queue = (Arc<Semaphore>, VecDeque<Request>);
+struct Queue {
+    permits: Arc<Semaphore>,
+    requests: VecDeque<Request>,
+    threads: usize,
+}
 
-fn is_enough((permits, requests): &Queue) -> bool {
-    requests.len() >= GROUP_ENOUGH || permits.available_permits() == 0
+impl Queue {
+    fn is_of(&self, permits: &Arc<Semaphore>) -> bool {
+        Arc::ptr_eq(&self.permits, permits)
+    }
+
+    fn is_enough(&self) -> bool {
+        self.requests.len() >= GROUP_ENOUGH || self.permits.available_permits() == 0
+    }
 }
 
 impl Groups {
@@ -45,32 +55,38 @@ impl Groups {
     }
 
     /// Queues a request. Returns whether a thread has to be started for its queue.
-    fn join(&self, request: Request) -> bool {
+    fn join(&self, request: Request, threads_max: usize) -> bool {
         let mut queues = self.lock();
-        if let Some(queue) = queues.iter_mut().find(|(own, _)| Arc::ptr_eq(own, request.place.semaphore())) {
-            queue.1.push_back(request);
-            if is_enough(queue) {
-                self.1.notify_all();
-            }
-            return false;
+        let Some(queue) = queues.iter_mut().find(|queue| queue.is_of(request.place.semaphore())) else {
+            let permits = Arc::clone(request.place.semaphore());
+            queues.push(Queue { permits, requests: VecDeque::from([request]), threads: 1 });
+            return true;
+        };
+        queue.requests.push_back(request);
+        if queue.is_enough() {
+            self.1.notify_all();
         }
-        queues.push((Arc::clone(request.place.semaphore()), VecDeque::from([request])));
-        true
+        let needs_thread = queue.requests.len() > GROUP_ENOUGH && queue.threads < threads_max;
+        queue.threads += usize::from(needs_thread);
+        needs_thread
     }
 
     /// Waits until a queue has enough requests, for at most `timeout`.
     fn linger(&self, permits: &Arc<Semaphore>, timeout: Duration) {
-        let is_short =
-            |queues: &mut Vec<Queue>| queues.iter().any(|queue| Arc::ptr_eq(&queue.0, permits) && !is_enough(queue));
+        let is_short = |queues: &mut Vec<Queue>| queues.iter().any(|queue| queue.is_of(permits) && !queue.is_enough());
         drop(self.1.wait_timeout_while(self.lock(), timeout, is_short));
     }
 
-    /// The next group; `None` if the queue is empty, which ends it.
+    /// The next group; `None` if the queue is empty, which ends the caller's thread. The last thread ends the queue.
     fn next(&self, permits: &Arc<Semaphore>) -> Option<Vec<Request>> {
         let mut queues = self.lock();
-        queues.retain(|(own, queue)| !(Arc::ptr_eq(own, permits) && queue.is_empty()));
-        let (_, queue) = queues.iter_mut().find(|(own, _)| Arc::ptr_eq(own, permits))?;
-        Some(queue.drain(..queue.len().min(GROUP_MAX)).collect())
+        let Queue { requests, threads, .. } = queues.iter_mut().find(|queue| queue.is_of(permits))?;
+        if !requests.is_empty() {
+            return Some(requests.drain(..requests.len().min(GROUP_MAX)).collect());
+        }
+        *threads -= 1;
+        queues.retain(|queue| queue.threads > 0);
+        None
     }
 }
 
@@ -95,7 +111,7 @@ impl Submitter {
         place: OwnedSemaphorePermit,
     ) -> Option<(Vec<Verdict>, Refused)> {
         let ((answer, answered), permits) = (oneshot::channel(), Arc::clone(place.semaphore()));
-        if self.groups.join(Request { decoded, place, answer }) {
+        if self.groups.join(Request { decoded, place, answer }, syndic_storage::cores() / 2) {
             let this = self.clone();
             host::blocking(move || {
                 while let Some(group) = this.groups.next(&permits) {
@@ -132,12 +148,27 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_long_queue_gets_more_threads_up_to_a_limit_and_ends_with_the_last() {
+        let (groups, permits) = (Groups::default(), Arc::new(Semaphore::new(100)));
+        let join = || {
+            let place = Arc::clone(&permits).try_acquire_owned().unwrap();
+            groups.join(Request { decoded: Vec::new(), place, answer: oneshot::channel().0 }, 3)
+        };
+        let started: Vec<usize> = (0..20).filter(|_| join()).collect();
+        assert_eq!(started, [0, GROUP_ENOUGH, GROUP_ENOUGH + 1]);
+        assert_eq!(groups.next(&permits).unwrap().len(), 20);
+        assert!(groups.next(&permits).is_none() && groups.next(&permits).is_none());
+        assert!(!join(), "one thread is left");
+        assert!(groups.next(&permits).is_some() && groups.next(&permits).is_none() && join());
+    }
+
+    #[test]
     fn a_group_lingers_until_it_has_enough_requests_or_no_more_can_come() {
         for (places, expected) in [(3, 3), (100, GROUP_ENOUGH)] {
             let (groups, permits) = (Arc::new(Groups::default()), Arc::new(Semaphore::new(places)));
             let join = || {
                 let place = Arc::clone(&permits).try_acquire_owned().unwrap();
-                groups.join(Request { decoded: Vec::new(), place, answer: oneshot::channel().0 })
+                groups.join(Request { decoded: Vec::new(), place, answer: oneshot::channel().0 }, 1)
             };
             assert!(join());
             (2..expected).for_each(|_| assert!(!join()));

@@ -66,7 +66,9 @@ impl Submitter {
     fn verdict_of(&self, id: TransactionId, content: &Transaction, answer: Answer) -> Verdict {
         Err(match answer {
             Answer::Accepted => return Ok(id),
-            Answer::Refused(refusal) => self.view.store.with_state(|state| dry_run_error(state, content, *refusal)),
+            Answer::Refused(refusal) => {
+                dry_run_error(&self.view.store.snapshot().map_err(|_| SubmitError::Unreadable)?, content, *refusal)
+            }
             Answer::ReferenceReused(first) => SubmitError::ReferenceReused(first),
             Answer::Skipped(reason) => SubmitError::Skipped(reason),
             Answer::QueueFull => SubmitError::QueueFull,

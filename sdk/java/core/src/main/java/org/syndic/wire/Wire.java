@@ -9217,6 +9217,7 @@ public final class Wire {
                 case 9 -> new ReserveAssetCode(AssetCode.CODEC.read(in), Codecs.option(InstitutionCode.CODEC).read(in));
                 case 10 -> new Succeed(InstitutionCode.CODEC.read(in), InstitutionCode.CODEC.read(in));
                 case 11 -> new AssignBankCode(Codecs.text(34).read(in), InstitutionCode.CODEC.read(in));
+                case 12 -> new SetKeyWindow(Codecs.U16.read(in));
                 default -> throw Decoder.unknownTag("GovernanceChange", tag);
             };
         }
@@ -9436,6 +9437,23 @@ public final class Wire {
                 out.integer(11);
                 Codecs.text(34).write(out, this.code);
                 InstitutionCode.CODEC.write(out, this.institution);
+            }
+        }
+
+        /**
+         * Dated keys last for another number of days after their date, at once.
+         *
+         * @param days From 1 to 90.
+         */
+        record SetKeyWindow(int days) implements GovernanceChange {
+            public SetKeyWindow {
+                days = Codecs.U16.check("days", days);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(12);
+                Codecs.U16.write(out, this.days);
             }
         }
     }
@@ -10368,6 +10386,7 @@ public final class Wire {
             int tag = in.tag();
             return switch (tag) {
                 case 0 -> new Claim(Actor.CODEC.read(in), Codecs.text(64).read(in));
+                case 1 -> new ClaimDated(Actor.CODEC.read(in), Codecs.U16.read(in), Codecs.text(64).read(in));
                 default -> throw Decoder.unknownTag("IdempotencyInstruction", tag);
             };
         }
@@ -10391,6 +10410,29 @@ public final class Wire {
                 Codecs.text(64).write(out, this.key);
             }
         }
+
+        /**
+         * The same for a [dated key](crate::dated_keys). The same text with another date, or with none, is another key.
+         *
+         * @param by The key's owner; its keys sign.
+         * @param date The key's date.
+         * @param key The key's text.
+         */
+        record ClaimDated(Actor by, int date, String key) implements IdempotencyInstruction {
+            public ClaimDated {
+                by = Actor.CODEC.check("by", by);
+                date = Codecs.U16.check("date", date);
+                key = Codecs.text(64).check("key", key);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                Actor.CODEC.write(out, this.by);
+                Codecs.U16.write(out, this.date);
+                Codecs.text(64).write(out, this.key);
+            }
+        }
     }
 
     /** Why a key can't be claimed. */
@@ -10405,6 +10447,9 @@ public final class Wire {
                 case 2 -> new Malformed();
                 case 3 -> new IdentityPaid(Digest.CODEC.read(in));
                 case 4 -> new IdentityMalformed();
+                case 5 -> new TooOld(Codecs.U16.read(in));
+                case 6 -> new TooNew(Codecs.U16.read(in));
+                case 7 -> new DatedKeyCannotWait();
                 default -> throw Decoder.unknownTag("IdempotencyRefusal", tag);
             };
         }
@@ -10463,6 +10508,40 @@ public final class Wire {
                 out.integer(4);
             }
         }
+
+        /** The key's date has left the window, so the ledger no longer knows whether the key was used. */
+        record TooOld(int value) implements IdempotencyRefusal {
+            public TooOld {
+                value = Codecs.U16.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                Codecs.U16.write(out, this.value);
+            }
+        }
+
+        /** The key's date is more than one day ahead. */
+        record TooNew(int value) implements IdempotencyRefusal {
+            public TooNew {
+                value = Codecs.U16.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
+                Codecs.U16.write(out, this.value);
+            }
+        }
+
+        /** An approval request or a payment file has a dated key. */
+        record DatedKeyCannotWait() implements IdempotencyRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(7);
+            }
+        }
     }
 
     /**
@@ -10470,7 +10549,8 @@ public final class Wire {
      *
      * @param transaction The transaction that claimed it.
      * @param instructions The hash of that transaction's instructions.
-     * @param until Until when it is remembered (exclusive).
+     * @param until Until when it is remembered (exclusive). For a dated key it is the end of time, because the window
+     *     decides.
      */
     public record IdempotencyState(Digest transaction, Digest instructions, Instant until) implements Encodable {
         public static final Codec<IdempotencyState> CODEC = Codec.of(IdempotencyState::read);
@@ -13325,6 +13405,33 @@ public final class Wire {
     }
 
     /**
+     * The dates whose keys the ledger takes and remembers. Governance sets it.
+     *
+     * @param days A key lasts through so many days after its date.
+     * @param floor The oldest date at the last change of <code>days</code>. Earlier keys are forgotten, however wide
+     *     the window becomes.
+     */
+    public record KeyWindow(int days, int floor) implements Encodable {
+        public static final Codec<KeyWindow> CODEC = Codec.of(KeyWindow::read);
+
+        private static KeyWindow read(Decoder in) {
+            return new KeyWindow(Codecs.U16.read(in.version(1)), Codecs.U16.read(in));
+        }
+
+        public KeyWindow {
+            days = Codecs.U16.check("days", days);
+            floor = Codecs.U16.check("floor", floor);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            Codecs.U16.write(out, this.days);
+            Codecs.U16.write(out, this.floor);
+        }
+    }
+
+    /**
      * A check.
      *
      * @param level How thorough it was, from 1. The consortium agrees on what the levels mean.
@@ -16047,6 +16154,9 @@ public final class Wire {
                 case 1 -> new Paid(AccountId.CODEC.read(in), Digest.CODEC.read(in));
                 case 2 -> new Claimed(Digest.CODEC.read(in));
                 case 3 -> new Day(Codecs.U64.read(in));
+                case 4 -> new ClaimedOn(Codecs.U16.read(in), Digest.CODEC.read(in));
+                case 5 -> new Date(Codecs.U16.read(in));
+                case 6 -> new Window();
                 default -> throw Decoder.unknownTag("PaymentOrderKey", tag);
             };
         }
@@ -16104,6 +16214,42 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(3);
                 Codecs.U64.write(out, this.value);
+            }
+        }
+
+        /** A claimed dated key, whose value is that of an idempotency key. It is not in the state tree. */
+        record ClaimedOn(int keyDate, Digest digest) implements PaymentOrderKey {
+            public ClaimedOn {
+                keyDate = Codecs.U16.check("keyDate", keyDate);
+                digest = Digest.CODEC.check("digest", digest);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                Codecs.U16.write(out, this.keyDate);
+                Digest.CODEC.write(out, this.digest);
+            }
+        }
+
+        /** The dated keys of one date. It is there only while that date is in the window. */
+        record Date(int value) implements PaymentOrderKey {
+            public Date {
+                value = Codecs.U16.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                Codecs.U16.write(out, this.value);
+            }
+        }
+
+        /** The window of dated keys, once governance has changed it. */
+        record Window() implements PaymentOrderKey {
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
             }
         }
     }
@@ -16214,6 +16360,7 @@ public final class Wire {
                 case 2 -> new Ended(PaymentOrderEnded.CODEC.read(in));
                 case 3 -> new Day(PaymentOrderUsedKeys.CODEC.read(in));
                 case 4 -> new Identified(PaymentOrderPaid.CODEC.read(in), Identity.CODEC.read(in));
+                case 5 -> new Window(KeyWindow.CODEC.read(in));
                 default -> throw Decoder.unknownTag("PaymentOrderState", tag);
             };
         }
@@ -16257,7 +16404,7 @@ public final class Wire {
             }
         }
 
-        /** The commitment to the keys of a day. */
+        /** The commitment to the keys of a day or of a date. */
         record Day(PaymentOrderUsedKeys value) implements PaymentOrderState {
             public Day {
                 value = PaymentOrderUsedKeys.CODEC.check("value", value);
@@ -16287,10 +16434,24 @@ public final class Wire {
                 Identity.CODEC.write(out, this.identity);
             }
         }
+
+        /** The window of dated keys. */
+        record Window(KeyWindow value) implements PaymentOrderState {
+            public Window {
+                value = KeyWindow.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                KeyWindow.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /**
-     * The state tree's commitment to the paid orders and claimed keys whose retention ends on one day.
+     * The state tree's commitment to the paid orders and claimed keys whose retention ends on one day, or to the dated
+     * keys of one date.
      *
      * @param keys Their number.
      * @param length The total length of their encoded keys and values.
@@ -23254,6 +23415,7 @@ public final class Wire {
                 case 5 -> new Offence(InstitutionCode.CODEC.read(in));
                 case 6 -> new Successor(InstitutionCode.CODEC.read(in));
                 case 7 -> new BankCode(Digest.CODEC.read(in));
+                case 8 -> new KeyWindow();
                 default -> throw Decoder.unknownTag("Setting", tag);
             };
         }
@@ -23359,6 +23521,14 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(7);
                 Digest.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The window of dated keys. */
+        record KeyWindow() implements Setting {
+            @Override
+            public void write(Encoder out) {
+                out.integer(8);
             }
         }
     }
