@@ -33,6 +33,14 @@ type batchItem struct {
 // SubmitBatch submits any number of transactions, up to 1,000 in a request, with the guarantees of [Client.Submit].
 // They are independent: each has its own result, at the same index, and they may be executed in any order.
 func (c *Client) SubmitBatch(ctx context.Context, transactions []*Transaction) []Result {
+	results, checked := c.submitBatch(ctx, transactions), map[string]error{}
+	for i, t := range transactions {
+		results[i] = c.checkWindow(ctx, t, results[i], checked)
+	}
+	return results
+}
+
+func (c *Client) submitBatch(ctx context.Context, transactions []*Transaction) []Result {
 	ctx, cancel := withDefaultTimeout(ctx, DefaultTimeout)
 	defer cancel()
 	results := make([]Result, len(transactions))

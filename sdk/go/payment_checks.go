@@ -19,6 +19,8 @@ type IntendedPayment struct {
 	IdempotencyKey string          `json:"idempotency_key,omitempty"`
 	EndToEndID     string          `json:"end_to_end_id,omitempty"`
 	Remittance     string          `json:"remittance,omitempty"`
+	// KeyDate (YYYY-MM-DD) is the date of IdempotencyKey, if that is a [DatedKey].
+	KeyDate string `json:"key_date,omitempty"`
 	// Due is the start of the day for which it is requested.
 	Due wire.Timestamp `json:"due,omitempty"`
 	// Invoice, Supplier and Part are as in [PayRequest].

@@ -35,7 +35,16 @@ func (c *Client) Execute(ctx context.Context, signer Signer, instructions ...wir
 // The error is nil only if the transaction was applied. It wraps [ErrRefused], [ErrExpired] or [ErrUnknown] if the
 // outcome has that State. After any other error the State is empty, and no node has queued the transaction. If
 // every node lacks the blocks that may contain it, Submit stops early with ErrUnknown and [ErrHistoryMissing].
+//
+// A transaction with a [DatedKey] is reported as refused or expired only while the ledger remembers the key's date.
+// Otherwise the State is empty, and the error is a [*KeyOutsideWindowError], or says why the date cannot be checked.
 func (c *Client) Submit(ctx context.Context, t *Transaction) (Outcome, error) {
+	outcome, err := c.submit(ctx, t)
+	result := c.checkWindow(ctx, t, Result{outcome, err}, map[string]error{})
+	return result.Outcome, result.Error
+}
+
+func (c *Client) submit(ctx context.Context, t *Transaction) (Outcome, error) {
 	ctx, cancel := withDefaultTimeout(ctx, DefaultTimeout)
 	defer cancel()
 	retry, lackHistory := retrier{client: c}, map[*node]bool{}

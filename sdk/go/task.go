@@ -23,6 +23,8 @@ const (
 type task struct {
 	signers []Signer
 	key     string
+	// date is that of a dated key, and otherwise empty.
+	date string
 	// owner claims the key. It is nil if the instructions carry an order key instead.
 	owner wire.Actor
 	build func(ledgerTime) []wire.Instruction
@@ -70,7 +72,7 @@ func (c *Client) submitTask(ctx context.Context, t task, at ledgerTime, instruct
 	}
 	ctx, cancel := withTaskTimeout(ctx)
 	defer cancel()
-	outcome, err := c.Submit(ctx, transaction)
+	outcome, err := c.submit(ctx, transaction)
 	result, err := resultOf(outcome, err, t.identity != nil)
 	return result, outcome, err
 }
@@ -80,7 +82,15 @@ func (t task) instructions(at ledgerTime) ([]wire.Instruction, error) {
 	if t.owner == nil {
 		return t.build(at), nil
 	}
-	claims := []wire.Instruction{claim(t.owner, t.key)}
+	claimOf := func(key string) wire.Instruction { return claim(t.owner, key) }
+	if t.date != "" {
+		date, err := parseKeyDate(t.date)
+		if err != nil {
+			return nil, err
+		}
+		claimOf = func(key string) wire.Instruction { return datedClaim(t.owner, date, key) }
+	}
+	claims := []wire.Instruction{claimOf(t.key)}
 	if t.identity != nil {
 		request := append([]wire.Instruction{claims[0]}, t.identity(ledgerTime{protocol: at.protocol})...)
 		parts := [][]byte{{byte(len(request))}}
@@ -91,13 +101,17 @@ func (t task) instructions(at ledgerTime) ([]wire.Instruction, error) {
 			}
 			parts = append(parts, encoded)
 		}
-		claims = append(claims, claim(t.owner, nameDigest("task", parts...).String()))
+		claims = append(claims, claimOf(nameDigest("task", parts...).String()))
 	}
 	return append(claims, t.build(at)...), nil
 }
 
 func claim(owner wire.Actor, key string) wire.Instruction {
 	return wire.InstructionIdempotency{Value: wire.IdempotencyInstructionClaim{By: owner, Key: key}}
+}
+
+func datedClaim(owner wire.Actor, date wire.KeyDate, key string) wire.Instruction {
+	return wire.InstructionIdempotency{Value: wire.IdempotencyInstructionClaimDated{By: owner, Date: date, Key: key}}
 }
 
 func only(instruction wire.Instruction) []wire.Instruction { return []wire.Instruction{instruction} }

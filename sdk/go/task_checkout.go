@@ -36,10 +36,12 @@ type CheckoutRequest struct {
 	ValidFor time.Duration
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate (YYYY-MM-DD) is optional, and makes the key a [DatedKey]. Store it with the key, and repeat it too.
+	KeyDate string
+	Signers []Signer
 	// Order is optional, and names the shop's order in 1 to 128 bytes. An order has at most one payable link: other terms
-	// replace the open link, an expired one is renewed, and a paid order is refused with "order_paid". IdempotencyKey is
-	// then not used.
+	// replace the open link, an expired one is renewed, and a paid order is refused with "order_paid". IdempotencyKey and
+	// KeyDate are then not used.
 	Order string
 	// TimeZone is optional, and makes the periods of a mandate begin with the days of an IANA time zone. It needs protocol 6.
 	TimeZone string
@@ -86,7 +88,15 @@ func (c *Client) RequestMandate(ctx context.Context, r CheckoutRequest, period s
 }
 
 func (c *Client) createRequest(ctx context.Context, r CheckoutRequest, kind wire.CheckoutKind) (RequestResult, error) {
-	ctx = startTask(ctx)
+	// An order's link does not use the caller's key.
+	if r.Order != "" {
+		r.KeyDate = ""
+	}
+	return perform(ctx, c, r.IdempotencyKey, r.KeyDate, c.askCustomer, checkoutTerms{CheckoutRequest: r, kind: kind})
+}
+
+func (c *Client) askCustomer(ctx context.Context, terms checkoutTerms) (RequestResult, error) {
+	r, kind := terms.CheckoutRequest, terms.kind
 	err := cmp.Or(
 		checkAccount("Payee", r.Payee), checkName("Reference", r.Reference, maxReferenceSize), checkDuration("ValidFor", r.ValidFor))
 	if err != nil {
@@ -95,11 +105,9 @@ func (c *Client) createRequest(ctx context.Context, r CheckoutRequest, kind wire
 	if r.AcceptVouchers && kind != (wire.CheckoutKindWithVouchers{}) {
 		return RequestResult{}, errors.New("invalid AcceptVouchers: only a payment can accept vouchers")
 	}
-	amount, err := c.amountOf(ctx, "Amount", r.Amount, r.Asset)
-	if err != nil {
+	if terms.amount, err = c.amountOf(ctx, "Amount", r.Amount, r.Asset); err != nil {
 		return RequestResult{}, err
 	}
-	terms := checkoutTerms{r, kind, amount}
 	if terms.needsOffer() {
 		if at, err := c.readTime(ctx); err != nil {
 			return RequestResult{}, err
@@ -119,7 +127,7 @@ func (c *Client) createRequest(ctx context.Context, r CheckoutRequest, kind wire
 		}
 	}
 	build := func(at ledgerTime) []wire.Instruction { return terms.instructions(at, plan.UTCOffset) }
-	result, _, err := c.attempt(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payee), build, build}, reviewRefusal)
+	result, _, err := c.attempt(ctx, task{r.Signers, r.IdempotencyKey, r.KeyDate, wire.ActorAccount(r.Payee), build, build}, reviewRefusal)
 	if err != nil {
 		return RequestResult{}, err
 	}
@@ -129,7 +137,7 @@ func (c *Client) createRequest(ctx context.Context, r CheckoutRequest, kind wire
 	return c.withLink(ctx, result)
 }
 
-// checkoutTerms is a valid request, with what it asks for.
+// checkoutTerms is a request, with what it asks for.
 type checkoutTerms struct {
 	CheckoutRequest
 	kind   wire.CheckoutKind
@@ -247,16 +255,22 @@ type CancelRequestRequest struct {
 	Request PaymentID
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate (YYYY-MM-DD) is optional, and makes the key a [DatedKey]. Store it with the key, and repeat it too.
+	KeyDate string
+	Signers []Signer
 }
 
 // CancelRequest ends an open request. The payee signs.
 func (c *Client) CancelRequest(ctx context.Context, r CancelRequestRequest) (TaskResult, error) {
+	return perform(ctx, c, r.IdempotencyKey, r.KeyDate, c.cancelRequest, r)
+}
+
+func (c *Client) cancelRequest(ctx context.Context, r CancelRequestRequest) (TaskResult, error) {
 	if err := checkAccount("Payee", r.Payee); err != nil {
 		return TaskResult{}, err
 	}
 	build := func(ledgerTime) []wire.Instruction {
 		return only(wire.InstructionRequestCancel{Request: wire.PaymentID(r.Request)})
 	}
-	return c.run(startTask(ctx), task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payee), build, nil})
+	return c.run(ctx, task{r.Signers, r.IdempotencyKey, r.KeyDate, wire.ActorAccount(r.Payee), build, nil})
 }

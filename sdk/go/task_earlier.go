@@ -52,6 +52,7 @@ func (c *Client) collectionOrder(ctx context.Context, creditor wire.AccountID, k
 			V4           instructions `json:"all_instructions"`
 			V5           instructions `json:"instructions_v5"`
 			V6           instructions `json:"instructions_v6"`
+			V7           instructions `json:"instructions_v7"`
 		}
 	}
 	own := wire.Order{Run: "tasks", ID: shortKey(key)}
@@ -65,7 +66,7 @@ func (c *Client) collectionOrder(ctx context.Context, creditor wire.AccountID, k
 	if err != nil || first.Content == nil {
 		return own, cmp.Or(err, fmt.Errorf("this node lacks transaction %s, which used the key: call an archive node", id))
 	}
-	for _, each := range slices.Concat(first.Content.Instructions, first.Content.V4, first.Content.V5, first.Content.V6) {
+	for _, each := range slices.Concat(first.Content.Instructions, first.Content.V4, first.Content.V5, first.Content.V6, first.Content.V7) {
 		if each.Kind == "mandate-collect" {
 			return wire.Order{Run: each.Run, ID: each.Order}, nil
 		}

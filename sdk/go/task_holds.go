@@ -25,12 +25,17 @@ type HoldRequest struct {
 	Remittance string
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate (YYYY-MM-DD) is optional, and makes the key a [DatedKey]. Store it with the key, and repeat it too.
+	KeyDate string
+	Signers []Signer
 }
 
 // Hold reserves an amount until the payee captures or releases it, or it expires. The payer signs.
 func (c *Client) Hold(ctx context.Context, r HoldRequest) (TaskResult, error) {
-	ctx = startTask(ctx)
+	return perform(ctx, c, r.IdempotencyKey, r.KeyDate, c.hold, r)
+}
+
+func (c *Client) hold(ctx context.Context, r HoldRequest) (TaskResult, error) {
 	hold, err := holdID(r.Payer, r.Payee, r.Reference)
 	if err := cmp.Or(err, checkDuration("ValidFor", r.ValidFor)); err != nil {
 		return TaskResult{}, err
@@ -43,7 +48,7 @@ func (c *Client) Hold(ctx context.Context, r HoldRequest) (TaskResult, error) {
 		terms := wire.HoldTerms{Asset: r.Asset, Expires: at.after(cmp.Or(r.ValidFor, 7*day)), Remittance: r.Remittance}
 		return only(wire.InstructionHold{Hold: hold, Action: wire.HoldActionReserve{Amount: amount, Terms: terms}})
 	}
-	return c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payer), build, build})
+	return c.run(ctx, task{r.Signers, r.IdempotencyKey, r.KeyDate, wire.ActorAccount(r.Payer), build, build})
 }
 
 // CaptureRequest is the argument of [Client.Capture].
@@ -54,12 +59,17 @@ type CaptureRequest struct {
 	Amount string
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate (YYYY-MM-DD) is optional, and makes the key a [DatedKey]. Store it with the key, and repeat it too.
+	KeyDate string
+	Signers []Signer
 }
 
 // Capture pays an amount from a hold, and releases the rest. The payee signs.
 func (c *Client) Capture(ctx context.Context, r CaptureRequest) (TaskResult, error) {
-	ctx = startTask(ctx)
+	return perform(ctx, c, r.IdempotencyKey, r.KeyDate, c.capture, r)
+}
+
+func (c *Client) capture(ctx context.Context, r CaptureRequest) (TaskResult, error) {
 	hold, err := holdID(r.Payer, r.Payee, r.Reference)
 	if err != nil {
 		return TaskResult{}, err
@@ -75,7 +85,7 @@ func (c *Client) Capture(ctx context.Context, r CaptureRequest) (TaskResult, err
 	build := func(ledgerTime) []wire.Instruction {
 		return only(wire.InstructionHold{Hold: hold, Action: wire.HoldActionCapture{Sequence: 1, Amount: amount, IsFinal: true}})
 	}
-	return c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payee), build, nil})
+	return c.run(ctx, task{r.Signers, r.IdempotencyKey, r.KeyDate, wire.ActorAccount(r.Payee), build, nil})
 }
 
 // ReleaseRequest is the argument of [Client.Release].
@@ -84,12 +94,17 @@ type ReleaseRequest struct {
 	Reference    string
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate (YYYY-MM-DD) is optional, and makes the key a [DatedKey]. Store it with the key, and repeat it too.
+	KeyDate string
+	Signers []Signer
 }
 
 // Release ends a hold without a payment. The payee signs. If there was none, the result has the Code "no_hold".
 func (c *Client) Release(ctx context.Context, r ReleaseRequest) (TaskResult, error) {
-	ctx = startTask(ctx)
+	return perform(ctx, c, r.IdempotencyKey, r.KeyDate, c.release, r)
+}
+
+func (c *Client) release(ctx context.Context, r ReleaseRequest) (TaskResult, error) {
 	hold, err := holdID(r.Payer, r.Payee, r.Reference)
 	if err != nil {
 		return TaskResult{}, err
@@ -97,7 +112,7 @@ func (c *Client) Release(ctx context.Context, r ReleaseRequest) (TaskResult, err
 	build := func(ledgerTime) []wire.Instruction {
 		return only(wire.InstructionHold{Hold: hold, Action: wire.HoldActionRelease{By: wire.HoldPartyPayee}})
 	}
-	result, err := c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payee), build, nil})
+	result, err := c.run(ctx, task{r.Signers, r.IdempotencyKey, r.KeyDate, wire.ActorAccount(r.Payee), build, nil})
 	if err != nil {
 		return result, err
 	}

@@ -22,7 +22,7 @@ func (c *Client) checkInvoice(ctx context.Context, r PayRequest, amount wire.Amo
 		return TaskResult{}, nil, errors.New("invalid Invoice: the payee is sealed, so pay it with `syndic transfer --identity-secret`")
 	}
 	checks, err := c.CheckPayments(ctx, CheckPaymentsRequest{Payments: []IntendedPayment{{
-		Payer: r.Payer, Payee: r.Payee, Asset: r.Asset, Amount: amount, IdempotencyKey: r.IdempotencyKey,
+		Payer: r.Payer, Payee: r.Payee, Asset: r.Asset, Amount: amount, IdempotencyKey: r.IdempotencyKey, KeyDate: r.KeyDate,
 		EndToEndID: r.EndToEndID, Remittance: r.Remittance, Invoice: r.Invoice, Supplier: r.Supplier, Part: r.Part,
 	}}})
 	if err != nil {

@@ -30,12 +30,17 @@ type GrantMandateRequest struct {
 	Payees []wire.AccountID
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate (YYYY-MM-DD) is optional, and makes the key a [DatedKey]. Store it with the key, and repeat it too.
+	KeyDate string
+	Signers []Signer
 }
 
 // GrantMandate allows a creditor to collect direct debits. The payer signs.
 func (c *Client) GrantMandate(ctx context.Context, r GrantMandateRequest) (TaskResult, error) {
-	ctx = startTask(ctx)
+	return perform(ctx, c, r.IdempotencyKey, r.KeyDate, c.grantMandate, r)
+}
+
+func (c *Client) grantMandate(ctx context.Context, r GrantMandateRequest) (TaskResult, error) {
 	err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Creditor", r.Creditor), checkDuration("ValidFor", r.ValidFor))
 	if err != nil {
 		return TaskResult{}, err
@@ -61,7 +66,7 @@ func (c *Client) GrantMandate(ctx context.Context, r GrantMandateRequest) (TaskR
 		}
 		return onMandate(r.Payer, r.Creditor, r.Reference, wire.MandateActionGrant{Terms: terms, Limits: limits})
 	}
-	return c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payer), build, build})
+	return c.run(ctx, task{r.Signers, r.IdempotencyKey, r.KeyDate, wire.ActorAccount(r.Payer), build, build})
 }
 
 // CollectRequest is the argument of [Client.Collect].
@@ -78,12 +83,17 @@ type CollectRequest struct {
 	Remittance, EndToEndID string
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate must be empty, because this task makes order keys, which have no date.
+	KeyDate string
+	Signers []Signer
 }
 
 // Collect makes a direct debit under a mandate. The creditor signs. For a payer on another bank's private ledger, it
 // waits until that bank has paid or declined; repeat such a call with the same signers.
 func (c *Client) Collect(ctx context.Context, r CollectRequest) (TaskResult, error) {
+	if r.KeyDate != "" {
+		return TaskResult{}, errOrderKeys
+	}
 	ctx = startTask(ctx)
 	if err := cmp.Or(checkAuthority(r.Signers, r.IdempotencyKey), checkAccount("Payer", r.Payer), checkAccount("Creditor", r.Creditor)); err != nil {
 		return TaskResult{}, err
@@ -122,7 +132,9 @@ type EndMandateRequest struct {
 	Reference       string
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate (YYYY-MM-DD) is optional, and makes the key a [DatedKey]. Store it with the key, and repeat it too.
+	KeyDate string
+	Signers []Signer
 }
 
 // RevokeMandate ends a mandate. The payer signs.
@@ -136,11 +148,14 @@ func (c *Client) SurrenderMandate(ctx context.Context, r EndMandateRequest) (Tas
 }
 
 func (c *Client) endMandate(ctx context.Context, r EndMandateRequest, by wire.AccountID, action wire.MandateAction) (TaskResult, error) {
-	if err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Creditor", r.Creditor)); err != nil {
-		return TaskResult{}, err
+	end := func(ctx context.Context, r EndMandateRequest) (TaskResult, error) {
+		if err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Creditor", r.Creditor)); err != nil {
+			return TaskResult{}, err
+		}
+		build := func(ledgerTime) []wire.Instruction { return onMandate(r.Payer, r.Creditor, r.Reference, action) }
+		return c.run(ctx, task{r.Signers, r.IdempotencyKey, r.KeyDate, wire.ActorAccount(by), build, nil})
 	}
-	build := func(ledgerTime) []wire.Instruction { return onMandate(r.Payer, r.Creditor, r.Reference, action) }
-	return c.run(startTask(ctx), task{r.Signers, r.IdempotencyKey, wire.ActorAccount(by), build, nil})
+	return perform(ctx, c, r.IdempotencyKey, r.KeyDate, end, r)
 }
 
 func onMandate(payer, creditor wire.AccountID, reference string, action wire.MandateAction) []wire.Instruction {

@@ -23,12 +23,17 @@ type OpenAccountRequest struct {
 	Label string
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate (YYYY-MM-DD) is optional, and makes the key a [DatedKey]. Store it with the key, and repeat it too.
+	KeyDate string
+	Signers []Signer
 }
 
 // OpenAccount opens an account. The operator of its institution signs. See [TaskResult] for the results of all tasks.
 func (c *Client) OpenAccount(ctx context.Context, r OpenAccountRequest) (TaskResult, error) {
-	ctx = startTask(ctx)
+	return perform(ctx, c, r.IdempotencyKey, r.KeyDate, c.openAccount, r)
+}
+
+func (c *Client) openAccount(ctx context.Context, r OpenAccountRequest) (TaskResult, error) {
 	if err := checkAccount("Account", r.Account); err != nil {
 		return TaskResult{}, err
 	}
@@ -39,7 +44,7 @@ func (c *Client) OpenAccount(ctx context.Context, r OpenAccountRequest) (TaskRes
 		keys := wire.KeySet{Threshold: 1, Keys: []wire.WeightedKey{{Key: r.PublicKey, Weight: 1}}}
 		return only(wire.InstructionAccountOpen{Account: r.Account, Keys: keys, Label: r.Label})
 	}
-	return c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorInstitution{Value: r.Account.Institution}, build, nil})
+	return c.run(ctx, task{r.Signers, r.IdempotencyKey, r.KeyDate, wire.ActorInstitution{Value: r.Account.Institution}, build, nil})
 }
 
 // PayRequest is the argument of [Client.Pay].
@@ -52,7 +57,9 @@ type PayRequest struct {
 	Remittance, EndToEndID string
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate (YYYY-MM-DD) is optional, and makes the key a [DatedKey]. Store it with the key, and repeat it too.
+	KeyDate string
+	Signers []Signer
 	// PayerName and PayeeName are optional, and travel only with a payment to another ledger.
 	PayerName, PayeeName string
 	// ToBank confirms that a payment to a settlement account is meant for the bank itself, and is no refund to a customer.
@@ -71,7 +78,10 @@ type PayRequest struct {
 // Pay transfers an amount, unless the node's review stops it. The payer signs. For a customer on another ledger, it
 // waits until the payment is settled or returned; repeat such a call with the same signers.
 func (c *Client) Pay(ctx context.Context, r PayRequest) (TaskResult, error) {
-	ctx = startTask(ctx)
+	return perform(ctx, c, r.IdempotencyKey, r.KeyDate, c.pay, r)
+}
+
+func (c *Client) pay(ctx context.Context, r PayRequest) (TaskResult, error) {
 	if err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Payee", r.Payee), checkAuthority(r.Signers, r.IdempotencyKey)); err != nil {
 		return TaskResult{}, err
 	}
@@ -97,7 +107,7 @@ func (c *Client) Pay(ctx context.Context, r PayRequest) (TaskResult, error) {
 		return TaskResult{}, err
 	}
 	build := func(ledgerTime) []wire.Instruction { return slices.Concat(instructions, identity) }
-	payment := task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payer), build, nil}
+	payment := task{r.Signers, r.IdempotencyKey, r.KeyDate, wire.ActorAccount(r.Payer), build, nil}
 	result, _, err := c.attempt(ctx, payment, reviewOfPayment(r.ToBank))
 	switch {
 	case routes.isProxy(r.Payee) && result.lacksAccount():
@@ -145,14 +155,19 @@ type SplitRequest struct {
 	Remittance, EndToEndID string
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate (YYYY-MM-DD) is optional, and makes the key a [DatedKey]. Store it with the key, and repeat it too.
+	KeyDate string
+	Signers []Signer
 	// ToBank confirms that a payment to a settlement account is meant for the bank itself, and is no refund to a customer.
 	ToBank bool
 }
 
 // Split pays several payees, all or none, unless the node's review stops it. The payer signs.
 func (c *Client) Split(ctx context.Context, r SplitRequest) (TaskResult, error) {
-	ctx = startTask(ctx)
+	return perform(ctx, c, r.IdempotencyKey, r.KeyDate, c.split, r)
+}
+
+func (c *Client) split(ctx context.Context, r SplitRequest) (TaskResult, error) {
 	if err := checkAccount("Payer", r.Payer); err != nil {
 		return TaskResult{}, err
 	}
@@ -181,7 +196,7 @@ func (c *Client) Split(ctx context.Context, r SplitRequest) (TaskResult, error) 
 		return TaskResult{}, fmt.Errorf("%s is at another bank, which could return its part alone: use Pay or PayOut", payees[i])
 	}
 	build := func(ledgerTime) []wire.Instruction { return transfers }
-	return c.runReviewed(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payer), build, nil}, reviewOfPayment(r.ToBank))
+	return c.runReviewed(ctx, task{r.Signers, r.IdempotencyKey, r.KeyDate, wire.ActorAccount(r.Payer), build, nil}, reviewOfPayment(r.ToBank))
 }
 
 // ReturnPaymentRequest is the argument of [Client.ReturnPayment].
@@ -196,7 +211,9 @@ type ReturnPaymentRequest struct {
 	ReasonCode, Reason string
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate (YYYY-MM-DD) is optional, and makes the key a [DatedKey]. Store it with the key, and repeat it too.
+	KeyDate string
+	Signers []Signer
 }
 
 // maxReturns is how many partial returns of one payment [Client.ReturnPayment] can make.
@@ -204,7 +221,10 @@ const maxReturns = 100
 
 // ReturnPayment gives a payment back, in full or in part, unless the node's review stops it. The payee signs.
 func (c *Client) ReturnPayment(ctx context.Context, r ReturnPaymentRequest) (TaskResult, error) {
-	ctx = startTask(ctx)
+	return perform(ctx, c, r.IdempotencyKey, r.KeyDate, c.returnPayment, r)
+}
+
+func (c *Client) returnPayment(ctx context.Context, r ReturnPaymentRequest) (TaskResult, error) {
 	if err := checkAccount("Payee", r.Payee); err != nil {
 		return TaskResult{}, err
 	}
@@ -257,7 +277,7 @@ func (c *Client) ReturnPayment(ctx context.Context, r ReturnPaymentRequest) (Tas
 	left, count, _ := c.restOf(ctx, record)
 	owner, amount, sequence := wire.ActorAccount(r.Payee), cmp.Or(stated, left, record.Amount), count+1
 	for {
-		next := task{r.Signers, r.IdempotencyKey, owner, numbered(amount, sequence), numbered(stated, 0)}
+		next := task{r.Signers, r.IdempotencyKey, r.KeyDate, owner, numbered(amount, sequence), numbered(stated, 0)}
 		result, err := c.runReviewed(ctx, next, reviewFirst)
 		switch {
 		case result.Code == "return_repeated" && sequence < maxReturns:

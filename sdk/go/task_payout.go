@@ -35,7 +35,9 @@ type PayOutRequest struct {
 	Lines []PayoutLine
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate must be empty, because this task makes order keys, which have no date.
+	KeyDate string
+	Signers []Signer
 	// ToBank confirms that a payment to a settlement account is meant for the bank itself, and is no refund to a customer.
 	ToBank bool
 }
@@ -95,6 +97,9 @@ type payoutItem struct {
 // PayOut pays a list, line by line. The payer signs. Calling it again pays only the lines that are still unpaid. A
 // line that the node's review stops is refused alone. The errors are those of a [TaskResult].
 func (c *Client) PayOut(ctx context.Context, r PayOutRequest) (PayoutResult, error) {
+	if r.KeyDate != "" {
+		return PayoutResult{}, errOrderKeys
+	}
 	ctx = startTask(ctx)
 	timerOf(ctx).isPerStep = true
 	result := PayoutResult{Lines: make([]PayoutLineResult, len(r.Lines))}

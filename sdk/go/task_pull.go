@@ -72,7 +72,7 @@ func (c *Client) collectByPull(
 	// The keys of the attempts follow from the arguments, so only this claim ties the caller's key to them.
 	owner := wire.ActorAccount(p.mandate.Creditor)
 	build := func(ledgerTime) []wire.Instruction { return only(claim(owner, name)) }
-	tied, _, err := c.attempt(ctx, task{r.Signers, r.IdempotencyKey, owner, build, nil}, reviewRefusal)
+	tied, _, err := c.attempt(ctx, task{r.Signers, r.IdempotencyKey, "", owner, build, nil}, reviewRefusal)
 	if tied.Outcome == TaskKeyConflict && p.address != nil {
 		tied.Message = otherCollection
 	}
@@ -168,7 +168,7 @@ func (p pull) instruction(ctx context.Context, request PaymentID) (wire.Instruct
 // once runs an instruction unless its key is claimed, and returns the id under which it ran and whether that was now.
 func (p pull) once(ctx context.Context, key string, instruction func(ledgerTime) wire.Instruction) (PaymentID, bool, error) {
 	build := func(at ledgerTime) []wire.Instruction { return only(instruction(at)) }
-	result, outcome, err := p.client.attempt(ctx, task{p.signers, key, wire.ActorAccount(p.mandate.Creditor), build, nil}, reviewNever)
+	result, outcome, err := p.client.attempt(ctx, task{p.signers, key, "", wire.ActorAccount(p.mandate.Creditor), build, nil}, reviewNever)
 	switch {
 	case err != nil:
 		return PaymentID{}, false, err

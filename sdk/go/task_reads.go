@@ -183,7 +183,7 @@ func (c *Client) accountEventOf(ctx context.Context, event Event, account wire.A
 	converted.Unsealed = event.Unsealed
 	if converted.Actions = event.Actions; event.Actions == nil {
 		for _, kind := range event.Kinds {
-			if kind != "idempotency-key" {
+			if kind != "idempotency-key" && kind != "idempotency-dated-key" {
 				converted.Actions = append(converted.Actions, AccountAction{Kind: kind})
 			}
 		}

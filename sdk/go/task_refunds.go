@@ -26,23 +26,29 @@ type RefundOrderRequest struct {
 	Amount string
 	// IdempotencyKey names this refund, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate (YYYY-MM-DD) is optional, and makes the key a [DatedKey]. Store it with the key, and repeat it too.
+	KeyDate string
+	Signers []Signer
 }
 
 // RefundOrder refunds a paid order: first to its gift cards, then as money, and last its vouchers, which go back only
 // whole. The payee signs.
 func (c *Client) RefundOrder(ctx context.Context, r RefundOrderRequest) (TaskResult, error) {
+	return perform(ctx, c, r.IdempotencyKey, r.KeyDate, c.refundOrder, r)
+}
+
+func (c *Client) refundOrder(ctx context.Context, r RefundOrderRequest) (TaskResult, error) {
 	if err := cmp.Or(checkAccount("Payee", r.Payee), checkAuthority(r.Signers, r.IdempotencyKey)); err != nil {
 		return TaskResult{}, err
 	}
-	result, err := c.refundOrder(startTask(ctx), r)
+	result, err := c.sendRefund(ctx, r)
 	if err != nil {
 		return TaskResult{}, err
 	}
 	return result, result.RequireDone()
 }
 
-func (c *Client) refundOrder(ctx context.Context, r RefundOrderRequest) (TaskResult, error) {
+func (c *Client) sendRefund(ctx context.Context, r RefundOrderRequest) (TaskResult, error) {
 	order, err := c.readOrder(ctx, r.Payee, r.Order)
 	if err != nil {
 		return TaskResult{}, err
@@ -55,6 +61,9 @@ func (c *Client) refundOrder(ctx context.Context, r RefundOrderRequest) (TaskRes
 		return TaskResult{}, err
 	}
 	query := url.Values{"account": {r.Payee.String()}, "payment": {order.Payment}, "idempotency_key": {r.IdempotencyKey}}
+	if r.KeyDate != "" {
+		query.Set("key_date", r.KeyDate)
+	}
 	if asked > 0 {
 		query.Set("amount", strconv.FormatUint(uint64(asked), 10))
 	}

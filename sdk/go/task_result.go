@@ -38,7 +38,8 @@ const callAgain = "call again with the same idempotency key and arguments"
 // TaskResult is the result of a task that changes the ledger, such as [Client.Pay].
 //
 // A task's error is nil only if the result [TaskResult.IsDone]. With any other Outcome it is a [*TaskError]. After all
-// other errors the Outcome is empty, and the call has sent nothing that can be applied.
+// other errors the Outcome is empty, and the call has sent nothing that can be applied. A [*KeyOutsideWindowError]
+// is such an error, and leaves open whether an earlier call was done.
 //
 // The context limits a task. Without a deadline, it has [DefaultTaskTimeout]. If the context ends
 // after a submission, the outcome is [TaskUnknown], and the error also wraps the context's.
@@ -148,9 +149,11 @@ func keyConflict(first *wire.TransactionID, code string, differs []string) TaskR
 	}
 }
 
+// refused has a [*KeyOutsideWindowError] as its cause if the code says so, and [perform] then returns only that.
 func refused(code, reason string) TaskResult {
+	cause := cmp.Or((&Refusal{Code: code, Message: reason}).outsideWindow(), ErrRefused)
 	return TaskResult{
-		Outcome: TaskRefused, Code: code, DetailsKnown: true, cause: ErrRefused,
+		Outcome: TaskRefused, Code: code, DetailsKnown: true, cause: cause,
 		Message: fmt.Sprintf("%s (%s): nothing was changed", reason, code),
 	}
 }

@@ -36,12 +36,17 @@ type IssueVoucherRequest struct {
 	ValidFor time.Duration
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate (YYYY-MM-DD) is optional, and makes the key a [DatedKey]. Store it with the key, and repeat it too.
+	KeyDate string
+	Signers []Signer
 }
 
 // IssueVoucher creates a kind of voucher, and issues a number of them. The issuer's operator and the fund sign.
 func (c *Client) IssueVoucher(ctx context.Context, r IssueVoucherRequest) (TaskResult, error) {
-	ctx = startTask(ctx)
+	return perform(ctx, c, r.IdempotencyKey, r.KeyDate, c.issueVoucher, r)
+}
+
+func (c *Client) issueVoucher(ctx context.Context, r IssueVoucherRequest) (TaskResult, error) {
 	holder := cmp.Or(r.Holder, r.Fund)
 	if err := cmp.Or(checkAccount("Fund", r.Fund), checkAccount("Holder", holder), checkDuration("ValidFor", r.ValidFor)); err != nil {
 		return TaskResult{}, err
@@ -68,7 +73,7 @@ func (c *Client) IssueVoucher(ctx context.Context, r IssueVoucherRequest) (TaskR
 			wire.InstructionAssetMint{Asset: r.Voucher, To: holder, Amount: wire.Amount(r.Count)},
 		}
 	}
-	return c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorInstitution{Value: r.Issuer}, build, build})
+	return c.run(ctx, task{r.Signers, r.IdempotencyKey, r.KeyDate, wire.ActorInstitution{Value: r.Issuer}, build, build})
 }
 
 // compareAccounts orders accounts as the ledger does: by institution, and then by number as an integer.
@@ -102,7 +107,9 @@ type PresentVoucherRequest struct {
 	ValidFor time.Duration
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate (YYYY-MM-DD) is optional, and makes the key a [DatedKey]. Store it with the key, and repeat it too.
+	KeyDate string
+	Signers []Signer
 }
 
 // Format prints the request without its secret Code.
@@ -117,7 +124,10 @@ func (r PresentVoucherRequest) LogValue() slog.Value { return slog.StringValue(f
 
 // PresentVoucher lets a merchant that knows the code redeem one of the holder's vouchers. The holder signs.
 func (c *Client) PresentVoucher(ctx context.Context, r PresentVoucherRequest) (TaskResult, error) {
-	ctx = startTask(ctx)
+	return perform(ctx, c, r.IdempotencyKey, r.KeyDate, c.presentVoucher, r)
+}
+
+func (c *Client) presentVoucher(ctx context.Context, r PresentVoucherRequest) (TaskResult, error) {
 	key, err := voucherKey(r.Code)
 	if err := cmp.Or(err, checkAccount("Holder", r.Holder), checkDuration("ValidFor", r.ValidFor)); err != nil {
 		return TaskResult{}, err
@@ -126,7 +136,7 @@ func (c *Client) PresentVoucher(ctx context.Context, r PresentVoucherRequest) (T
 		until := at.after(cmp.Or(r.ValidFor, 10*time.Minute))
 		return only(wire.InstructionVoucherShow{From: r.Holder, Asset: r.Voucher, Amount: 1, Code: key.PublicKey(), Until: until})
 	}
-	return c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Holder), build, build})
+	return c.run(ctx, task{r.Signers, r.IdempotencyKey, r.KeyDate, wire.ActorAccount(r.Holder), build, build})
 }
 
 // RedeemVoucherRequest is the argument of [Client.RedeemVoucher].
@@ -140,7 +150,9 @@ type RedeemVoucherRequest struct {
 	Sale string
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
-	Signers        []Signer
+	// KeyDate (YYYY-MM-DD) is optional, and makes the key a [DatedKey]. Store it with the key, and repeat it too.
+	KeyDate string
+	Signers []Signer
 }
 
 // Format prints the request without its secret Code.
@@ -155,7 +167,10 @@ func (r RedeemVoucherRequest) LogValue() slog.Value { return slog.StringValue(fm
 
 // RedeemVoucher pays the value of a presented voucher to a merchant. The merchant signs.
 func (c *Client) RedeemVoucher(ctx context.Context, r RedeemVoucherRequest) (TaskResult, error) {
-	ctx = startTask(ctx)
+	return perform(ctx, c, r.IdempotencyKey, r.KeyDate, c.redeemVoucher, r)
+}
+
+func (c *Client) redeemVoucher(ctx context.Context, r RedeemVoucherRequest) (TaskResult, error) {
 	key, err := voucherKey(r.Code)
 	if err := cmp.Or(err, checkAccount("Merchant", r.Merchant), checkAuthority(r.Signers, r.IdempotencyKey)); err != nil {
 		return TaskResult{}, err
@@ -179,5 +194,5 @@ func (c *Client) RedeemVoucher(ctx context.Context, r RedeemVoucherRequest) (Tas
 	build := func(ledgerTime) []wire.Instruction {
 		return only(wire.InstructionVoucherAccept{Code: key.PublicKey(), By: r.Merchant, Spend: purchase, Sale: r.Sale})
 	}
-	return c.run(ctx, task{append(slices.Clip(r.Signers), key), r.IdempotencyKey, wire.ActorAccount(r.Merchant), build, nil})
+	return c.run(ctx, task{append(slices.Clip(r.Signers), key), r.IdempotencyKey, r.KeyDate, wire.ActorAccount(r.Merchant), build, nil})
 }

@@ -34,6 +34,8 @@ type Transaction struct {
 	id         wire.TransactionID
 	validUntil wire.Timestamp
 	encoded    []byte
+	// keyDate is the oldest date of its dated keys, or empty.
+	keyDate string
 	// queued counts the submissions that are in progress or that a node may have queued.
 	queued atomic.Int64
 }
@@ -48,6 +50,16 @@ func Transfer(from, to wire.AccountID, asset wire.Asset, amount wire.Amount) wir
 // The account must sign. See [Refusal.AlreadyApplied].
 func IdempotencyKey(owner wire.AccountID, key string) wire.Instruction {
 	return wire.InstructionIdempotency{Value: wire.IdempotencyInstructionClaim{By: wire.ActorAccount(owner), Key: key}}
+}
+
+// DatedKey is like [IdempotencyKey], for a key that the ledger takes and remembers only while its date (YYYY-MM-DD) is
+// in the [KeyWindow]. The date is part of the key: store both, and never read the clock for a retry. It needs protocol 7.
+func DatedKey(owner wire.AccountID, date, key string) (wire.Instruction, error) {
+	days, err := parseKeyDate(date)
+	if err != nil {
+		return nil, err
+	}
+	return datedClaim(wire.ActorAccount(owner), days, key), nil
 }
 
 // Sign builds a transaction for the client's chain, and signs it locally. The default validity counts from the time
@@ -150,7 +162,8 @@ func newTransaction(signed wire.SignedTransaction) (*Transaction, error) {
 	if len(encoded) > maxTransactionSize {
 		return nil, fmt.Errorf("the transaction has %d bytes, but the limit is %d", len(encoded), maxTransactionSize)
 	}
-	return &Transaction{id: id, validUntil: signed.Content.ValidUntil, encoded: encoded}, nil
+	keyDate := oldestKeyDate(signed.Content.Instructions)
+	return &Transaction{id: id, validUntil: signed.Content.ValidUntil, encoded: encoded, keyDate: keyDate}, nil
 }
 
 // ID returns the transaction id.

@@ -32,7 +32,7 @@ func bucketOf(key wire.Digest, depth int) uint64 {
 func checkState(proof wire.StateProof, root wire.Digest) (wire.StateValue, error) {
 	if family, ok := proof.Key.(wire.StateKeyPaymentOrder); ok {
 		switch family.Value.(type) {
-		case wire.PaymentOrderKeyPaid, wire.PaymentOrderKeyClaimed:
+		case wire.PaymentOrderKeyPaid, wire.PaymentOrderKeyClaimed, wire.PaymentOrderKeyClaimedOn:
 			return nil, errors.New("an order key or idempotency key is not in the state tree")
 		}
 	}

@@ -65,6 +65,7 @@ func TestTasksOnANetwork(t *testing.T) {
 		{"a subscription's periods begin with the days of its time zone", subscription},
 		{"an invoice is paid once under two keys", invoice},
 		{"calls follow the clock of the node", clock},
+		{"a dated key pays once, and is an error after its window", datedKey},
 	} {
 		t.Run(each.name, func(t *testing.T) {
 			payer := network.NewAccount(t, syndictest.AccountOptions{Balances: map[wire.Asset]string{"DEM": "100.00"}})
@@ -197,6 +198,36 @@ func clock(t *testing.T, w world) {
 	}
 	must(w.Client().Execute(t.Context(), w.payer.Signer, syndic.Transfer(w.payer.ID, w.payee, "DEM", 100)))
 	w.expectAvailable(t, "90.00")
+}
+
+func datedKey(t *testing.T, w world) {
+	ctx, client, payment := t.Context(), w.Client(), w.payment("sale", "10")
+	window := must(client.KeyWindow(ctx))
+	payment.KeyDate, payment.Invoice = window.Newest, "RE-7"
+	paid := must(client.Pay(ctx, payment))
+	expectResult(t, must(client.Pay(ctx, payment)), syndic.TaskAlreadyDone, "")
+	other := payment
+	other.Invoice = "RE-8"
+	conflict, _ := client.Pay(ctx, other)
+	expectResult(t, conflict, syndic.TaskKeyConflict, "idempotency_key_conflict")
+	refund := syndic.ReturnPaymentRequest{
+		Payee: w.payee, Payment: paid.Transaction.String(), Amount: "4",
+		IdempotencyKey: "sale", KeyDate: window.Newest, Signers: w.Account(t, "bob").Signers(),
+	}
+	expectResult(t, must(client.ReturnPayment(ctx, refund)), syndic.TaskDone, "")
+	expectResult(t, must(client.ReturnPayment(ctx, refund)), syndic.TaskAlreadyDone, "")
+
+	w.Advance(t, time.Duration(window.Days+2)*24*time.Hour)
+	payment.Invoice = ""
+	_, repeated := client.Pay(ctx, payment)
+	_, returned := client.ReturnPayment(ctx, refund)
+	_, submitted := client.Execute(ctx, w.payer.Signer, must(syndic.DatedKey(w.payer.ID, window.Newest, "sale")))
+	for _, err := range []error{repeated, returned, submitted} {
+		if outside := new(syndic.KeyOutsideWindowError); !errors.As(err, &outside) || outside.Code != "idempotency_key_too_old" {
+			t.Errorf("got %v", err)
+		}
+	}
+	w.expectAvailable(t, "94.00")
 }
 
 func TestAFailedStartIsReported(t *testing.T) {

@@ -79,10 +79,12 @@ func vouchers(t *testing.T, w world) {
 	}
 	give("TEA", "--worth=5 DEM", "1")
 	give("CARD", "--balance=DEM", "30")
+	date := must(client.KeyWindow(ctx)).Newest
 	refund := func(key, amount string, outcome syndic.TaskOutcome, code string) syndic.TaskResult {
 		t.Helper()
 		result, err := client.RefundOrder(ctx, syndic.RefundOrderRequest{
 			Payee: shop.ID, Order: "order 8", Amount: amount, IdempotencyKey: key, Signers: shop.Signers(),
+			KeyDate: map[string]string{"b": date}[key],
 		})
 		if (err == nil) != result.IsDone() || result.Outcome == "" {
 			t.Fatalf("got %v, %v", result, err)
@@ -112,6 +114,9 @@ func vouchers(t *testing.T, w world) {
 	refund("b", "14", syndic.TaskRefused, "return_exceeds_payment")
 	refund("b", "", syndic.TaskDone, "")
 	refund("b", "", syndic.TaskAlreadyDone, "")
+	// Without its date, it is another key.
+	date = ""
+	refund("b", "", syndic.TaskRefused, "return_exceeds_payment")
 	w.expectAvailable(t, "100.00")
 	if state := must(client.GetOrder(ctx, shop.ID, "order 8")); state.Status != syndic.OrderRefunded || state.Paid != "48.00" {
 		t.Errorf("got %v", state)

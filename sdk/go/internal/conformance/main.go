@@ -70,6 +70,8 @@ func main() {
 			observed = observation{"error": err.Error()}
 			if problem := new(syndic.Problem); errors.As(err, &problem) {
 				observed["status"], observed["code"] = problem.Status, problem.Code
+			} else if outside := new(syndic.KeyOutsideWindowError); errors.As(err, &outside) {
+				observed["code"] = outside.Code
 			}
 		}
 		observed["name"] = step.Name

@@ -13,7 +13,7 @@ import (
 func (a taskArguments) changeForShop(
 	ctx context.Context, client *syndic.Client, task string, signers []syndic.Signer,
 ) (syndic.TaskResult, error) {
-	end := syndic.EndMandateRequest{Payer: a.Payer, Creditor: a.Creditor, Reference: a.Reference, IdempotencyKey: a.Key, Signers: signers}
+	end := syndic.EndMandateRequest{Payer: a.Payer, Creditor: a.Creditor, Reference: a.Reference, IdempotencyKey: a.Key, KeyDate: a.KeyDate, Signers: signers}
 	switch task {
 	case "revoke_mandate":
 		return client.RevokeMandate(ctx, end)
@@ -22,10 +22,10 @@ func (a taskArguments) changeForShop(
 	case "split":
 		return client.Split(ctx, syndic.SplitRequest{
 			Payer: a.Payer, Asset: a.Asset, Parts: a.Parts, ToBank: a.ToBank,
-			Remittance: a.Remittance, EndToEndID: a.EndToEndID, IdempotencyKey: a.Key, Signers: signers,
+			Remittance: a.Remittance, EndToEndID: a.EndToEndID, IdempotencyKey: a.Key, KeyDate: a.KeyDate, Signers: signers,
 		})
 	case "cancel_request":
-		request := syndic.CancelRequestRequest{Payee: a.Payee, IdempotencyKey: a.Key, Signers: signers}
+		request := syndic.CancelRequestRequest{Payee: a.Payee, IdempotencyKey: a.Key, KeyDate: a.KeyDate, Signers: signers}
 		if err := request.Request.UnmarshalText([]byte(a.Request)); err != nil {
 			return syndic.TaskResult{}, err
 		}
@@ -37,7 +37,7 @@ func (a taskArguments) changeForShop(
 func (a taskArguments) request(ctx context.Context, client *syndic.Client, task string, signers []syndic.Signer) (observation, error) {
 	request := syndic.CheckoutRequest{
 		Payee: a.Payee, Reference: a.Reference, Asset: a.Asset, Amount: a.Amount, Note: a.Note, ReturnURL: a.ReturnURL,
-		ValidFor: time.Duration(a.ValidFor) * time.Millisecond, IdempotencyKey: a.Key, Signers: signers,
+		ValidFor: time.Duration(a.ValidFor) * time.Millisecond, IdempotencyKey: a.Key, KeyDate: a.KeyDate, Signers: signers,
 		Order: a.Order, TimeZone: a.TimeZone, Arrears: a.Arrears,
 	}
 	var result syndic.RequestResult

@@ -11,6 +11,7 @@ import (
 // taskArguments has the arguments of all tasks.
 type taskArguments struct {
 	Key      string `json:"idempotency_key"`
+	KeyDate  string `json:"key_date"`
 	Timeout  int64
 	ValidFor int64 `json:"valid_for"`
 
@@ -118,27 +119,27 @@ func (a taskArguments) change(
 	switch task {
 	case "open_account":
 		return client.OpenAccount(ctx, syndic.OpenAccountRequest{
-			Account: a.Account, PublicKey: a.PublicKey, Label: a.Label, IdempotencyKey: a.Key, Signers: signers,
+			Account: a.Account, PublicKey: a.PublicKey, Label: a.Label, IdempotencyKey: a.Key, KeyDate: a.KeyDate, Signers: signers,
 		})
 	case "pay":
 		return client.Pay(ctx, syndic.PayRequest{
 			Payer: a.Payer, Payee: a.Payee, Asset: a.Asset, Amount: a.Amount,
-			Remittance: a.Remittance, EndToEndID: a.EndToEndID, IdempotencyKey: a.Key, Signers: signers,
+			Remittance: a.Remittance, EndToEndID: a.EndToEndID, IdempotencyKey: a.Key, KeyDate: a.KeyDate, Signers: signers,
 			PayerName: a.PayerName, PayeeName: a.PayeeName, ToBank: a.ToBank,
 			Invoice: a.Invoice, Supplier: a.Supplier, Part: a.Part, AllowSimilar: a.AllowSimilar,
 		})
 	case "hold":
 		return client.Hold(ctx, syndic.HoldRequest{
 			Payer: a.Payer, Payee: a.Payee, Reference: a.Reference, Asset: a.Asset, Amount: a.Amount,
-			ValidFor: validFor, Remittance: a.Remittance, IdempotencyKey: a.Key, Signers: signers,
+			ValidFor: validFor, Remittance: a.Remittance, IdempotencyKey: a.Key, KeyDate: a.KeyDate, Signers: signers,
 		})
 	case "capture":
 		return client.Capture(ctx, syndic.CaptureRequest{
-			Payer: a.Payer, Payee: a.Payee, Reference: a.Reference, Amount: a.Amount, IdempotencyKey: a.Key, Signers: signers,
+			Payer: a.Payer, Payee: a.Payee, Reference: a.Reference, Amount: a.Amount, IdempotencyKey: a.Key, KeyDate: a.KeyDate, Signers: signers,
 		})
 	case "release":
 		return client.Release(ctx, syndic.ReleaseRequest{
-			Payer: a.Payer, Payee: a.Payee, Reference: a.Reference, IdempotencyKey: a.Key, Signers: signers,
+			Payer: a.Payer, Payee: a.Payee, Reference: a.Reference, IdempotencyKey: a.Key, KeyDate: a.KeyDate, Signers: signers,
 		})
 	case "grant_mandate":
 		payees, err := parseAccounts(a.Payees)
@@ -147,38 +148,38 @@ func (a taskArguments) change(
 		}
 		return client.GrantMandate(ctx, syndic.GrantMandateRequest{
 			Payer: a.Payer, Creditor: a.Creditor, Reference: a.Reference, Asset: a.Asset, MaxAmount: a.MaxAmount, Payees: payees,
-			MaxPerMonth: a.MaxPerMonth, ValidFor: validFor, Purpose: a.Purpose, IdempotencyKey: a.Key, Signers: signers,
+			MaxPerMonth: a.MaxPerMonth, ValidFor: validFor, Purpose: a.Purpose, IdempotencyKey: a.Key, KeyDate: a.KeyDate, Signers: signers,
 		})
 	case "collect":
 		return client.Collect(ctx, syndic.CollectRequest{
 			Payer: a.Payer, Creditor: a.Creditor, Payee: a.Payee, Reference: a.Reference, Asset: a.Asset, Amount: a.Amount,
-			Remittance: a.Remittance, EndToEndID: a.EndToEndID, IdempotencyKey: a.Key, Signers: signers,
+			Remittance: a.Remittance, EndToEndID: a.EndToEndID, IdempotencyKey: a.Key, KeyDate: a.KeyDate, Signers: signers,
 		})
 	case "return_payment":
 		return client.ReturnPayment(ctx, syndic.ReturnPaymentRequest{
 			Payee: a.Payee, Payment: a.Payment, Amount: a.Amount, ReasonCode: a.ReasonCode, Reason: a.Reason,
-			IdempotencyKey: a.Key, Signers: signers,
+			IdempotencyKey: a.Key, KeyDate: a.KeyDate, Signers: signers,
 		})
 	case "issue_voucher":
 		return client.IssueVoucher(ctx, syndic.IssueVoucherRequest{
 			Issuer: a.Issuer, Voucher: a.Voucher, Name: a.Name, Currency: a.Currency, Value: a.Value,
 			MinPurchase: a.MinPurchase, Fund: a.Fund, Merchants: a.Merchants, Count: a.Count, Holder: a.Holder,
-			ValidFor: validFor, IdempotencyKey: a.Key, Signers: signers,
+			ValidFor: validFor, IdempotencyKey: a.Key, KeyDate: a.KeyDate, Signers: signers,
 		})
 	case "present_voucher":
 		return client.PresentVoucher(ctx, syndic.PresentVoucherRequest{
-			Holder: a.Holder, Voucher: a.Voucher, Code: a.Code, ValidFor: validFor, IdempotencyKey: a.Key, Signers: signers,
+			Holder: a.Holder, Voucher: a.Voucher, Code: a.Code, ValidFor: validFor, IdempotencyKey: a.Key, KeyDate: a.KeyDate, Signers: signers,
 		})
 	case "redeem_voucher":
 		return client.RedeemVoucher(ctx, syndic.RedeemVoucherRequest{
-			Merchant: a.Merchant, Code: a.Code, Purchase: a.Purchase, Sale: a.Sale, IdempotencyKey: a.Key, Signers: signers,
+			Merchant: a.Merchant, Code: a.Code, Purchase: a.Purchase, Sale: a.Sale, IdempotencyKey: a.Key, KeyDate: a.KeyDate, Signers: signers,
 		})
 	}
 	return a.changeForShop(ctx, client, task, signers)
 }
 
 func (a taskArguments) payOut(ctx context.Context, client *syndic.Client, signers []syndic.Signer) (observation, error) {
-	request := syndic.PayOutRequest{Payer: a.Payer, Asset: a.Asset, IdempotencyKey: a.Key, Signers: signers, ToBank: a.ToBank}
+	request := syndic.PayOutRequest{Payer: a.Payer, Asset: a.Asset, IdempotencyKey: a.Key, KeyDate: a.KeyDate, Signers: signers, ToBank: a.ToBank}
 	for _, line := range a.Lines {
 		request.Lines = append(request.Lines, syndic.PayoutLine(line))
 	}
