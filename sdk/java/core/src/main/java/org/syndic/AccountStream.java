@@ -92,7 +92,7 @@ public final class AccountStream implements Iterable<AccountEvent>, AutoCloseabl
         List<Entry> entries = details.bookings().stream()
                 .filter(booking -> booking.account().equals(account)).map(context::entry).toList();
         List<AccountAction> actions = json.has("actions") ? details.actions() : details.kinds().stream()
-                .filter(kind -> !"idempotency-key".equals(kind))
+                .filter(kind -> !"idempotency-key".equals(kind) && !"idempotency-dated-key".equals(kind))
                 .map(kind -> Json.convert(Json.of(Map.of("kind", kind)), AccountAction.class)).toList();
         return Optional.of(
                 new AccountEvent(each.cursor(), each.transaction(), each.height(), each.time(), entries, actions));

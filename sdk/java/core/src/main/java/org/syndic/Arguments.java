@@ -3,6 +3,8 @@ package org.syndic;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -12,6 +14,7 @@ final class Arguments {
     private static final Pattern DECIMAL = Pattern.compile("[0-9]{1,64}(\\.[0-9]{1,64})?");
     private static final Pattern CODE = Pattern.compile("[0-9a-fA-F]{64}");
     private static final Duration DURATION_MAX = Duration.ofDays(365_000);
+    private static final LocalDate KEY_DATE_MAX = LocalDate.ofEpochDay(65_535);
 
     private Arguments() { }
 
@@ -56,6 +59,21 @@ final class Arguments {
     static Duration duration(String name, Duration value) {
         if (required(name, value).compareTo(Duration.ofMillis(1)) < 0 || value.compareTo(DURATION_MAX) > 0) {
             throw new IllegalArgumentException(name + " must be between 1 ms and 365,000 days, but is " + value);
+        }
+        return value;
+    }
+
+    static LocalDate date(String name, String text) {
+        try {
+            return LocalDate.parse(required(name, text));
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException(name + " must be a date such as 2027-01-05, but is " + text, e);
+        }
+    }
+
+    static LocalDate keyDate(LocalDate value) {
+        if (required("keyDate", value).isBefore(LocalDate.EPOCH) || value.isAfter(KEY_DATE_MAX)) {
+            throw new IllegalArgumentException("keyDate must be 1970-01-01 to " + KEY_DATE_MAX + ", but is " + value);
         }
         return value;
     }

@@ -93,7 +93,7 @@ public final class CheckoutRequest extends TaskRequest<CheckoutRequest> {
     /**
      * Names the shop's order, in 1 to 128 bytes. An order has at most one payable link: other terms replace the open
      * link, an expired one is renewed, and a paid order is refused with {@code order_paid}. The idempotency key is then
-     * neither required nor used.
+     * neither required nor used, and nor is its date.
      */
     public CheckoutRequest order(String value) {
         order = Optional.ofNullable(value).map(name -> Arguments.name("order", name, ORDER_BYTES_MAX));

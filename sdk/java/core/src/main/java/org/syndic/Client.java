@@ -13,6 +13,7 @@ import org.syndic.api.Balance;
 import org.syndic.api.Booking;
 import org.syndic.api.ExceptionList;
 import org.syndic.api.Hold;
+import org.syndic.api.KeyWindow;
 import org.syndic.api.PayeeLocation;
 import org.syndic.api.PaymentCheck;
 import org.syndic.api.Review;
@@ -51,10 +52,6 @@ public final class Client {
     /** Whether the builder was given the chain, so that {@link #sign} asks no node. */
     private final boolean signsOffline;
 
-    Client(Transport transport, Digest chain) {
-        this(transport, new NodeClock(transport, chain), chain != null);
-    }
-
     Client(Transport transport, NodeClock clock, boolean signsOffline) {
         this.transport = transport;
         this.clock = clock;
@@ -77,17 +74,17 @@ public final class Client {
 
     /** Opens an account with one key. */
     public TaskResult openAccount(OpenAccountRequest request) {
-        return request.run(request.start(tasks));
+        return request.perform(tasks, request::run);
     }
 
     /** Pays an amount. For a customer of another bank, it waits until the payment is settled or returned. */
     public TaskResult pay(PayRequest request) {
-        return request.run(request.start(tasks));
+        return request.perform(tasks, request::run);
     }
 
     /** Pays several payees, all or none. */
     public TaskResult split(SplitRequest request) {
-        return request.run(request.start(tasks));
+        return request.perform(tasks, request::run);
     }
 
     /** Pays a list, line by line. A repeated call pays only the lines that are still unpaid. */
@@ -112,7 +109,7 @@ public final class Client {
 
     /** Lists what needs a person, such as returns, recalls and expiring keys. Release 0.4.0 lacks the route. */
     public ExceptionList exceptions(ExceptionQuery query) {
-        return read(query.request(), ExceptionList.class, Map.of());
+        return transport.read(query.request(), ExceptionList.class, Map.of());
     }
 
     /** On a private ledger: opens a payee at another bank, and asks that bank whether the name is the holder's. */
@@ -122,37 +119,37 @@ public final class Client {
 
     /** Reserves an amount for a payee. */
     public TaskResult hold(HoldRequest request) {
-        return request.run(request.start(tasks));
+        return request.perform(tasks, request::run);
     }
 
     /** Pays an amount from a hold, and returns the rest to the payer. */
     public TaskResult capture(CaptureRequest request) {
-        return request.run(request.start(tasks));
+        return request.perform(tasks, request::run);
     }
 
     /** Returns a hold to its payer. */
     public TaskResult release(ReleaseRequest request) {
-        return request.run(request.start(tasks));
+        return request.perform(tasks, request::run);
     }
 
     /** Allows a creditor to collect direct debits. */
     public TaskResult grantMandate(GrantMandateRequest request) {
-        return request.run(request.start(tasks));
+        return request.perform(tasks, request::run);
     }
 
     /** Collects a direct debit under a mandate. For a payer on another ledger, it waits for that bank's answer. */
     public TaskResult collect(CollectRequest request) {
-        return request.run(request.start(tasks));
+        return request.perform(tasks, request::run);
     }
 
     /** Ends a mandate. The payer signs. */
     public TaskResult revokeMandate(EndMandateRequest request) {
-        return request.run(request.start(tasks), new Wire.MandateAction.Revoke());
+        return request.perform(tasks, task -> request.run(task, new Wire.MandateAction.Revoke()));
     }
 
     /** Ends a mandate. The creditor signs. */
     public TaskResult surrenderMandate(EndMandateRequest request) {
-        return request.run(request.start(tasks), new Wire.MandateAction.Surrender());
+        return request.perform(tasks, task -> request.run(task, new Wire.MandateAction.Surrender()));
     }
 
     /**
@@ -166,7 +163,7 @@ public final class Client {
 
     /** Asks for a payment, and returns the link for the customer. */
     public RequestResult requestPayment(CheckoutRequest request) {
-        return request.run(request.start(tasks), request.paymentKind());
+        return request.perform(tasks, task -> request.run(task, request.paymentKind()));
     }
 
     /** Asks for a hold that lasts for 7 days after the request's deadline. */
@@ -177,7 +174,7 @@ public final class Client {
     /** Asks for a hold that lasts so long after the request's deadline. */
     public RequestResult requestHold(CheckoutRequest request, Duration holdFor) {
         var kind = new Wire.CheckoutKind.Hold(Arguments.duration("holdFor", holdFor).toMillis());
-        return request.run(request.start(tasks), kind);
+        return request.perform(tasks, task -> request.run(task, kind));
     }
 
     /** Asks for a mandate of at most the amount in each month. Accepting it pays nothing. */
@@ -187,7 +184,7 @@ public final class Client {
 
     /** Asks for a mandate of at most the amount in each such period. */
     public RequestResult requestMandate(CheckoutRequest request, Wire.Period period) {
-        return request.run(request.start(tasks), new Wire.CheckoutKind.Mandate(period));
+        return request.perform(tasks, task -> request.run(task, new Wire.CheckoutKind.Mandate(period)));
     }
 
     /** Returns what became of a request. Fulfil an order only if its status is {@code DONE}. */
@@ -202,39 +199,35 @@ public final class Client {
 
     /** Refunds a paid order: first its gift cards, then its money, and last its vouchers, which go back only whole. */
     public TaskResult refundOrder(RefundOrderRequest request) {
-        return request.run(request.start(tasks));
+        return request.perform(tasks, request::run);
     }
 
     /** Ends an open request. */
     public TaskResult cancelRequest(CancelRequestRequest request) {
-        return request.run(request.start(tasks));
+        return request.perform(tasks, request::run);
     }
 
     /** Sends a received payment back, in full or in part. */
     public TaskResult returnPayment(ReturnPaymentRequest request) {
-        return request.run(request.start(tasks));
+        return request.perform(tasks, request::run);
     }
 
     /** Creates a voucher with a face value, and issues a number of them. */
     public TaskResult issueVoucher(IssueVoucherRequest request) {
-        return request.run(request.start(tasks));
+        return request.perform(tasks, request::run);
     }
 
     /** Makes one voucher redeemable with a secret code. */
     public TaskResult presentVoucher(PresentVoucherRequest request) {
-        return request.run(request.start(tasks));
+        return request.perform(tasks, request::run);
     }
 
     /** Redeems a presented voucher, and pays the merchant from its fund. */
     public TaskResult redeemVoucher(RedeemVoucherRequest request) {
-        return request.run(request.start(tasks));
+        return request.perform(tasks, request::run);
     }
 
-    /**
-     * Returns the bookings of an account in a period, with its opening and closing balance.
-     *
-     * @throws MissingHistoryException if the node lacks part of the period
-     */
+    /** Returns a period's bookings and balances. Throws {@link MissingHistoryException} if the node lacks some. */
     public Statement statement(StatementRequest request) {
         return request.run(tasks);
     }
@@ -288,9 +281,10 @@ public final class Client {
      * the thread is interrupted, the outcome is unknown.
      *
      * @throws UnreachableException if no node could be reached, so that nothing was sent
+     * @throws KeyOutsideWindowException in place of a refusal or an expiry, if a dated key is outside the window
      */
     public Outcome submit(Wire.SignedTransaction transaction, Duration timeout) {
-        return submitAll(List.of(transaction), timeout).get(0);
+        return new DatedKeys(transport).checked(transaction, send(List.of(transaction), false, timeout).get(0));
     }
 
     /**
@@ -298,17 +292,17 @@ public final class Client {
      * rejection is then no outcome, because the earlier attempt may still be applied.
      */
     public Outcome resubmit(Wire.SignedTransaction transaction, Duration timeout) {
-        return resubmitAll(List.of(transaction), timeout).get(0);
+        return new DatedKeys(transport).checked(transaction, send(List.of(transaction), true, timeout).get(0));
     }
 
     /** Submits any number of new transactions in batches. They execute independently and in any order. */
     public List<Outcome> submitAll(List<Wire.SignedTransaction> transactions, Duration timeout) {
-        return clock.observe(new Submitter(transport, timeout).submit(transactions, false, Set.of()));
+        return new DatedKeys(transport).checked(transactions, send(transactions, false, timeout));
     }
 
     /** Is like {@link #submitAll}, for transactions that may have been submitted before. */
     public List<Outcome> resubmitAll(List<Wire.SignedTransaction> transactions, Duration timeout) {
-        return clock.observe(new Submitter(transport, timeout).submit(transactions, true, Set.of()));
+        return new DatedKeys(transport).checked(transactions, send(transactions, true, timeout));
     }
 
     /** Makes later requests wait until the node has executed this block, such as that of another process's payment. */
@@ -318,18 +312,23 @@ public final class Client {
 
     /** Returns the state of a node. */
     public Status status() {
-        return read(Request.get("/v1/status"), Status.class, Map.of());
+        return transport.read(Request.get("/v1/status"), Status.class, Map.of());
+    }
+
+    /** Returns the dates of the dated keys that the ledger takes and remembers now. It needs protocol 7. */
+    public KeyWindow keyWindow() {
+        return transport.read(Request.get(DatedKeys.PATH), KeyWindow.class, Map.of());
     }
 
     /** Returns the status of a transaction without submitting it. The expiry time tells expired from unknown. */
     public TransactionStatus transaction(Digest id, Instant validUntil) {
         Request request = Request.get("/v1/transactions/" + id).with("valid_until", validUntil);
-        return read(request, TransactionStatus.class, Map.of("id", id));
+        return transport.read(request, TransactionStatus.class, Map.of("id", id));
     }
 
     /** Returns an account. */
     public Account account(AccountId account) {
-        return read(Request.get("/v1/accounts/" + account), Account.class, Map.of("account", account));
+        return transport.read(Request.get("/v1/accounts/" + account), Account.class, Map.of("account", account));
     }
 
     /** Lists the accounts within the credential's scope. */
@@ -339,7 +338,7 @@ public final class Client {
 
     /** Returns an asset. */
     public Asset asset(AssetCode asset) {
-        return read(Request.get("/v1/assets/" + asset), Asset.class, Map.of("asset", asset));
+        return transport.read(Request.get("/v1/assets/" + asset), Asset.class, Map.of("asset", asset));
     }
 
     /** Lists the balances of an account. */
@@ -394,7 +393,7 @@ public final class Client {
         return clock.observe(new Submitter(transport, timeout).submit(List.of(transaction), false, conclusive)).get(0);
     }
 
-    private <T> T read(Request request, Class<T> type, Map<String, ?> subject) {
-        return transport.read(request, json -> Json.convert(Json.about(json, subject), type));
+    private List<Outcome> send(List<Wire.SignedTransaction> transactions, boolean isRepeat, Duration timeout) {
+        return clock.observe(new Submitter(transport, timeout).submit(transactions, isRepeat, Set.of()));
     }
 }

@@ -102,6 +102,7 @@ public final class ClientBuilder {
         }
         List<Node> all = nodes.stream().map(node -> new Node(node.url(), node.token().or(() -> token))).toList();
         Optional<SSLContext> context = hasPemFiles ? Optional.of(Tls.context(identity, trust)) : tls;
-        return new Client(new Transport(all, context, timeout, onStale), chain);
+        var transport = new Transport(all, context, timeout, onStale);
+        return new Client(transport, new NodeClock(transport, chain), chain != null);
     }
 }

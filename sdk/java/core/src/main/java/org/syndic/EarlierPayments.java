@@ -71,7 +71,8 @@ final class EarlierPayments {
         Optional<Digest> first = checks.stream().findFirst().flatMap(OrderChecks.Check::transaction);
         if (first.isPresent()) {
             JsonNode content = transaction(transport, first.get()).path("content");
-            JsonNode instructions = content.path(Stream.of("instructions_v6", "instructions_v5", "all_instructions")
+            JsonNode instructions = content.path(Stream
+                    .of("instructions_v7", "instructions_v6", "instructions_v5", "all_instructions")
                     .filter(content::hasNonNull).findFirst().orElse("instructions"));
             if (instructions.isEmpty()) {
                 throw new IllegalArgumentException(

@@ -1,6 +1,7 @@
 package org.syndic;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Optional;
 import org.syndic.wire.AccountId;
 import org.syndic.wire.Amount;
@@ -20,6 +21,11 @@ public final class Instructions {
     public static Wire.Instruction idempotencyKey(AccountId owner, String key) {
         Wire.Actor actor = new Wire.Actor.Account(owner);
         return new Wire.Instruction.Idempotency(new Wire.IdempotencyInstruction.Claim(actor, key));
+    }
+
+    /** Is like {@link #idempotencyKey}, for a key with a date; see {@link TaskRequest#keyDate(LocalDate)}. */
+    public static Wire.Instruction datedKey(AccountId owner, LocalDate date, String key) {
+        return Task.datedClaim(new Wire.Actor.Account(owner), Arguments.keyDate(date), key);
     }
 
     /** Reserves, increases, captures or releases a hold. {@link Holds} also interprets the outcome. */

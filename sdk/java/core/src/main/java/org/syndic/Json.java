@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,7 @@ final class Json {
                     .addDeserializer(Bytes.class, new FromText<>(Bytes::fromHex))
                     .addDeserializer(Digest.class, new FromText<>(Digest::parse))
                     .addDeserializer(InstitutionCode.class, new FromText<>(InstitutionCode::new))
+                    .addDeserializer(LocalDate.class, new FromText<>(text -> Arguments.date("a date", text)))
                     .addDeserializer(PublicKey.class, new FromText<>(PublicKey::parse))
                     .addDeserializer(Instant.class,
                             new FromText<>(text -> Unsigned.toInstant(Long.parseUnsignedLong(text)))))

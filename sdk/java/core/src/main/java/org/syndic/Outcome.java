@@ -86,7 +86,10 @@ public sealed interface Outcome {
         }
     }
 
-    /** The timeout passed, and the transaction may still be applied. Pass it to {@link Client#resubmit}. */
+    /**
+     * The timeout passed, and the transaction may still be applied. Pass it to {@link Client#resubmit}. In a batch,
+     * this also stands for a {@link KeyOutsideWindowException}, or a failed check of a dated key.
+     */
     record Unknown(Digest id, String reason) implements Outcome {
         @Override
         public String toString() {

@@ -209,7 +209,7 @@ public final class PayRequest extends TaskRequest<PayRequest> {
                     "invoice: the payee is sealed, so pay it with `syndic transfer --identity-secret`");
         }
         Map.of("supplier", supplier, "part", part, "end_to_end_id", endToEndId,
-                "remittance", remittance.or(() -> invoice))
+                "remittance", remittance.or(() -> invoice), "key_date", task.date().map(Object::toString))
                 .forEach((name, value) -> value.ifPresent(present -> payment.put(name, present)));
         return Optional.of(Invoices.check(task.context().transport(), payment));
     }

@@ -57,8 +57,9 @@ public final class RefundOrderRequest extends TaskRequest<RefundOrderRequest> {
         }
         String payment = found.payment().get();
         Optional<Amount> asked = amount.map(value -> task.amount("amount", value, checkout.get().asset()));
-        Request whole = Request.get("/v1/refund-plan").with("account", payee).with("payment", payment)
+        Request undated = Request.get("/v1/refund-plan").with("account", payee).with("payment", payment)
                 .with("idempotency_key", task.key());
+        Request whole = task.date().map(date -> undated.with("key_date", date)).orElse(undated);
         Request query = asked.map(units -> whole.with("amount", units)).orElse(whole);
         for (int attempt = 0; attempt < ShopOrders.PLANS_MAX; attempt++) {
             RefundPlan plan = transport.read(query, json -> Json.convert(json, RefundPlan.class));

@@ -3,8 +3,10 @@ package org.syndic;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.syndic.api.Finding;
@@ -21,7 +23,7 @@ import org.syndic.wire.Wire;
  * One call of a task: it claims the idempotency key, signs with the node's time, and submits. It throws only if it has
  * sent nothing that can be applied.
  */
-record Task(TaskContext context, String key, List<Signer> signers) {
+record Task(TaskContext context, String key, Optional<LocalDate> date, List<Signer> signers) {
     private static final int RUN_BYTES_MAX = 35;
 
     /** Instructions that depend on the time. {@code start} is the time of the latest block. */
@@ -37,7 +39,7 @@ record Task(TaskContext context, String key, List<Signer> signers) {
     }
 
     Task withSigner(Signer signer) {
-        return new Task(context, key, Stream.concat(signers.stream(), Stream.of(signer)).toList());
+        return new Task(context, key, date, Stream.concat(signers.stream(), Stream.of(signer)).toList());
     }
 
     OtherBanks otherBanks() {
@@ -124,11 +126,22 @@ record Task(TaskContext context, String key, List<Signer> signers) {
         if (outcome instanceof Outcome.Rejected rejected && Set.of(401, 403).contains(rejected.problem().status())) {
             throw new ProblemException(rejected.problem());
         }
+        outcome.refusal().ifPresent(DatedKeys::throwIfOutside);
         return outcome;
     }
 
     static Wire.Instruction claim(Wire.Actor owner, String claimed) {
         return new Wire.Instruction.Idempotency(new Wire.IdempotencyInstruction.Claim(owner, claimed));
+    }
+
+    static Wire.Instruction datedClaim(Wire.Actor owner, LocalDate day, String claimed) {
+        int days = Math.toIntExact(day.toEpochDay());
+        return new Wire.Instruction.Idempotency(new Wire.IdempotencyInstruction.ClaimDated(owner, days, claimed));
+    }
+
+    /** Claims the task's key, or one that is derived from it and so has the same date. */
+    private Wire.Instruction ownClaim(Wire.Actor owner, String claimed) {
+        return date.map(day -> datedClaim(owner, day, claimed)).orElseGet(() -> claim(owner, claimed));
     }
 
     private TaskResult performReviewed(List<Wire.Instruction> all, boolean hasFingerprint, boolean toBank) {
@@ -138,7 +151,7 @@ record Task(TaskContext context, String key, List<Signer> signers) {
     }
 
     private List<Wire.Instruction> claimed(Wire.Actor owner, List<Wire.Instruction> instructions) {
-        return Stream.concat(Stream.of(claim(owner, key)), instructions.stream()).toList();
+        return Stream.concat(Stream.of(ownClaim(owner, key)), instructions.stream()).toList();
     }
 
     private List<Wire.Instruction> fingerprinted(
@@ -146,6 +159,6 @@ record Task(TaskContext context, String key, List<Signer> signers) {
         List<Encodable> hashed = new ArrayList<>(List.of(Hash.text("task"), Hash.integer(unvarying.size() + 1)));
         hashed.addAll(claimed(owner, unvarying));
         String fingerprint = Hash.NAME.of(hashed.toArray(Encodable[]::new)).toString();
-        return claimed(owner, Stream.concat(Stream.of(claim(owner, fingerprint)), instructions.stream()).toList());
+        return claimed(owner, Stream.concat(Stream.of(ownClaim(owner, fingerprint)), instructions.stream()).toList());
     }
 }

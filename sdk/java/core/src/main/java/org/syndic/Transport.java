@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -172,6 +173,11 @@ final class Transport {
             }
             backoff.pause(deadline);
         }
+    }
+
+    /** Reads a record whose fields must have the values in {@code subject}. */
+    <T> T read(Request request, Class<T> type, Map<String, ?> subject) {
+        return read(request, json -> Json.convert(Json.about(json, subject), type));
     }
 
     /** Is like {@link #read}, but returns nothing if the node responds with status 404. */

@@ -86,8 +86,8 @@ class TasksTest {
     @Test
     void aLongKeyHasTheSharedShortForm() {
         assertEquals("9c2815b3ccba36daaacfcd2c0a1d5e7f",
-                new Task(null, "123e4567-e89b-12d3-a456-426614174000", List.of()).shortKey());
-        assertEquals("k".repeat(35), new Task(null, "k".repeat(35), List.of()).shortKey());
+                new Task(null, "123e4567-e89b-12d3-a456-426614174000", Optional.empty(), List.of()).shortKey());
+        assertEquals("k".repeat(35), new Task(null, "k".repeat(35), Optional.empty(), List.of()).shortKey());
     }
 
     @Test

@@ -23,7 +23,8 @@ final class Merkle {
     static Optional<Wire.StateValue> verifyState(Wire.StateProof proof, Digest root) {
         boolean isUsedKey = proof.key() instanceof Wire.StateKey.PaymentOrder family
                 && (family.value() instanceof Wire.PaymentOrderKey.Paid
-                        || family.value() instanceof Wire.PaymentOrderKey.Claimed);
+                        || family.value() instanceof Wire.PaymentOrderKey.Claimed
+                        || family.value() instanceof Wire.PaymentOrderKey.ClaimedOn);
         ProofException.require(!isUsedKey, "an order key or idempotency key is not in the state tree");
         int depth = proof.siblings().size();
         ProofException.require(depth >= BUCKET_BITS && (depth - BUCKET_BITS) % SPLIT_BITS == 0, WRONG_SHAPE);

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
@@ -28,6 +29,7 @@ import org.syndic.CheckoutRequest;
 import org.syndic.Client;
 import org.syndic.CollectRequest;
 import org.syndic.Instructions;
+import org.syndic.KeyOutsideWindowException;
 import org.syndic.OpenAccountRequest;
 import org.syndic.PayOutLine;
 import org.syndic.PayOutRequest;
@@ -218,6 +220,29 @@ class TasksNetworkTest {
         assertResult(TaskOutcome.DONE, "", client.pay(invoice.allowSimilar(true)));
         assertThrows(IllegalArgumentException.class, () -> client.pay(invoice.invoice("RE-1, RE-2")));
         assertReceived("17.50");
+    }
+
+    @Test
+    void aDatedKeyPaysOnceAndIsAnErrorAfterItsWindow() {
+        LocalDate date = client.keyWindow().newest();
+        PayRequest payment = payment().keyDate(date).invoice("RE-7");
+        assertResult(TaskOutcome.DONE, "", client.pay(payment));
+        assertResult(TaskOutcome.ALREADY_DONE, "", client.pay(payment));
+        assertResult(TaskOutcome.KEY_CONFLICT, "idempotency_key_conflict", client.pay(payment.invoice("RE-8")));
+        CheckoutRequest order = checkout().order("order 7").keyDate(LocalDate.EPOCH);
+        asPayer(new Wire.Instruction.RequestPay(
+                id(client.requestPayment(order).requireDone()), payer.id(), Amount.ofMinorUnits(1000)));
+        RefundOrderRequest refund = orderRefund("a").amount("1").keyDate(date);
+        assertResult(TaskOutcome.DONE, "", client.refundOrder(refund));
+        assertResult(TaskOutcome.ALREADY_DONE, "", client.refundOrder(refund));
+
+        NETWORK.advance(Duration.ofDays(client.keyWindow().days() + 2));
+        List<Runnable> calls = List.of(() -> client.pay(payment().keyDate(date)), () -> client.refundOrder(refund),
+                () -> asPayer(Instructions.datedKey(payer.id(), date, "k")));
+        for (Runnable call : calls) {
+            assertEquals("idempotency_key_too_old", assertThrows(KeyOutsideWindowException.class, call::run).code());
+        }
+        assertReceived("21.50");
     }
 
     private CheckoutRequest checkout() {

@@ -18,6 +18,7 @@ import org.syndic.EventQuery;
 import org.syndic.EventStream;
 import org.syndic.Instructions;
 import org.syndic.KeyFile;
+import org.syndic.KeyOutsideWindowException;
 import org.syndic.Outcome;
 import org.syndic.ProblemException;
 import org.syndic.Signer;
@@ -47,6 +48,8 @@ public final class Runner {
                 observation.removeAll().put("error", e.getMessage());
                 if (e instanceof ProblemException failure) {
                     observation.put("status", failure.problem().status()).put("code", failure.problem().code());
+                } else if (e instanceof KeyOutsideWindowException outside) {
+                    observation.put("code", outside.code());
                 }
             }
             byte[] line = (observation.set("name", step.get("name")) + "\n").getBytes(StandardCharsets.UTF_8);

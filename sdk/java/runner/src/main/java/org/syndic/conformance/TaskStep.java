@@ -356,6 +356,7 @@ final class TaskStep {
 
     private <R extends TaskRequest<R>> R common(R request) {
         args.ifText("idempotency_key", request::idempotencyKey);
+        args.ifText("key_date", request::keyDate);
         args.ifDuration("timeout", request::timeout);
         return request.signers(signers);
     }
