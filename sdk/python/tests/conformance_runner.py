@@ -200,6 +200,8 @@ def observe(step: Json) -> Json:
             return OPERATIONS[step["op"]](client, step)
     except syndic.ApiError as error:
         return {"error": str(error), "status": error.status, "code": error.code}
+    except syndic.KeyOutsideWindowError as error:
+        return {"error": str(error), "code": error.code}
     except syndic.SyndicError as error:
         return {"error": str(error)}
 

@@ -18,7 +18,10 @@ def test_a_path_may_be_longer_by_whole_splits() -> None:
         root(19)
 
 
-def test_no_proof_shows_a_used_key_as_absent() -> None:
-    key = ledger.StateKeyPaymentOrder(ledger.PaymentOrderKeyClaimed(bytes(32)))
+@pytest.mark.parametrize(
+    "claim", [ledger.PaymentOrderKeyClaimed(bytes(32)), ledger.PaymentOrderKeyClaimedOn(key_date=1, digest=bytes(32))]
+)
+def test_no_proof_shows_a_used_key_as_absent(claim: ledger.PaymentOrderKey) -> None:
+    key = ledger.StateKeyPaymentOrder(claim)
     with pytest.raises(ProofError, match="not in the state tree"):
         _state_root(ledger.StateProof(key=key, value=None, bucket=[], siblings=[bytes(32)] * 18))

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from syndic import RequestResult, TaskResult
+from syndic import KeyOutsideWindowError, RequestResult, TaskResult
 from syndic.testing import TestNetwork
 
 
@@ -130,6 +130,19 @@ def test_an_order_is_paid_with_a_card_a_voucher_and_money_and_refunded_to_each(s
     assert (shop.order().status, shop.order().refunded) == ("refunded", Decimal(48))
     held = [shop.client.balance(shop.customer.id, asset).available for asset in ("DEM", "CARD", "TEA")]
     assert held == [100_000_000, 3000, 1]
+
+
+def test_a_refund_takes_a_dated_key(shop: Shop) -> None:
+    window = shop.client.key_window()
+    too_old = window.oldest - timedelta(days=1)
+    shop.complete("pay", shop.ask(order="7", key_date=too_old))
+    own: dict[str, Any] = {"payee": shop.own.id, "signers": shop.own.key}
+    refund = partial(shop.client.refund_order, **own, order="7", amount="4", idempotency_key="a")
+    outcomes = [refund(key_date=each).outcome for each in (window.newest, window.newest, None)]
+    assert outcomes == ["done", "already_done", "done"]
+    # The 2.00 DEM that are left would make this a refusal.
+    with pytest.raises(KeyOutsideWindowError):
+        refund(key_date=too_old)
 
 
 def test_refunds_of_an_order_in_money_that_run_at_once_are_each_made_once(shop: Shop) -> None:

@@ -4,17 +4,18 @@ import time
 from collections import deque
 from collections.abc import AsyncIterator, Callable, Iterable, Sequence
 from dataclasses import dataclass
+from datetime import date
 from functools import partial
 from typing import Any, TypeVar
 
-from syndic import _json, codec, wire
+from syndic import _json, _key_dates, codec, wire
 from syndic._identifiers import AccountId
 from syndic._submission import Pending, Submission
 from syndic._transport import Query, Transport, require_subject
-from syndic.errors import ApiError, IncompleteHistoryError, NodeError
+from syndic.errors import ApiError, IncompleteHistoryError, KeyOutsideWindowError, NodeError
 from syndic.events import AsyncStream, _unchanged
 from syndic.keys import Signer
-from syndic.models import Asset, Balance, Booking, Event, Status
+from syndic.models import Asset, Balance, Booking, Event, KeyWindow, Status
 from syndic.outcomes import Applied, Expired, Outcome, Refused, parse_outcome
 from syndic.transactions import DEFAULT_VALIDITY_MS, build_transaction, sign_transaction
 
@@ -22,6 +23,8 @@ T = TypeVar("T")
 
 #: For how many seconds `sign` uses one reading of a node's clock.
 CLOCK_AGE_MAX = 10.0
+#: The refusals which say that a key is used.
+KEY_IS_USED = ("idempotency_key_repeated", "idempotency_key_conflict", "order_repeated")
 
 
 @dataclass(frozen=True)
@@ -170,13 +173,25 @@ class Session:
 
         Set `is_repeat` if another client or process may have submitted it. A node's refusal then does not count as the
         outcome, because the earlier attempt could still be applied. Raises `ApiError` only if nothing was queued.
+
+        A transaction with a dated key is `Refused` or `Expired` only if the key's date is in the window. Otherwise this
+        raises `KeyOutsideWindowError`, or the error that kept it from checking the date.
         """
-        return (await self._submit([signed], timeout, is_repeat=is_repeat, as_batch=False))[0]
+        (outcome,) = await self._submit([signed], timeout, is_repeat=is_repeat, as_batch=False)
+        if isinstance(outcome, Refused) and outcome.code in _key_dates.OUTSIDE_WINDOW:
+            raise KeyOutsideWindowError(outcome.code, outcome.message)
+        says_free = isinstance(outcome, Expired) or (isinstance(outcome, Refused) and outcome.code not in KEY_IS_USED)
+        if says_free and (key_date := _key_dates.oldest(signed.content.instructions)):
+            await self._check_key_date(key_date)
+        return outcome
 
     async def submit_batch(
         self, transactions: Iterable[wire.SignedTransaction], *, timeout: float = 60.0, is_repeat: bool = False
     ) -> list[Outcome]:
-        """Like `submit`, with up to 1,000 transactions per request. Each has its own outcome, in the given order."""
+        """Like `submit`, with up to 1,000 transactions per request. Each has its own outcome, in the given order.
+
+        It does not check the dates of dated keys: compare them with `key_window` before you take a key for free.
+        """
         return await self._submit(transactions, timeout, is_repeat=is_repeat, as_batch=True)
 
     async def _submit(
@@ -225,6 +240,29 @@ class Session:
 
     async def status(self) -> Status:
         return await self._transport.read("/v1/status", {}, partial(_json.parse, Status))
+
+    async def key_window(self) -> KeyWindow:
+        """The dates of the keys that the ledger takes and remembers now. Raises `ApiError` before protocol 7."""
+        return await self._key_window(None)
+
+    async def _key_window(self, key_date: date | None) -> KeyWindow:
+        def convert(window: Any) -> KeyWindow:
+            oldest, newest = (date.fromisoformat(window[name]) for name in ("oldest", "newest"))
+            return KeyWindow(days=_json.whole_number(window["days"]), oldest=oldest, newest=newest)
+
+        return await self._transport.read("/v1/key-window", {"date": key_date}, convert)
+
+    async def _check_key_date(self, key_date: date) -> None:
+        """Raises unless the ledger takes and remembers the keys of this date."""
+        try:
+            await self._key_window(key_date)
+        except ApiError as error:
+            refusal = error.problem.refusal
+            if refusal and refusal.code in _key_dates.OUTSIDE_WINDOW:
+                raise KeyOutsideWindowError(refusal.code, refusal.message) from None
+            if (refusal and refusal.code == "protocol_not_active") or error.status == 404:
+                raise ValueError("key_date: dated keys need protocol 7, which is not in force on this node") from None
+            raise
 
     async def asset(self, asset: str) -> Asset:
         def convert(document: Any) -> Asset:

@@ -123,6 +123,7 @@ class Client:
     outcome = _blocking(Tasks.outcome)
     get = _blocking(Tasks.get)
     status = _blocking(Tasks.status)
+    key_window = _blocking(Tasks.key_window)
     asset = _blocking(Tasks.asset)
     balance = _blocking(Tasks.balance)
     balances = _iterating(Tasks.balances)

@@ -53,6 +53,19 @@ class IncompleteHistoryError(SyndicError):
         self.missing_through = missing_through
 
 
+class KeyOutsideWindowError(SyndicError):
+    """The date of a dated key is outside the ledger's window, so an earlier transaction may have used the key.
+
+    Unlike a refusal, this does not say that the key is free. Look in the owner's history before you use a new key.
+    """
+
+    def __init__(self, code: str, message: str) -> None:
+        super().__init__(message)
+        #: `idempotency_key_too_old` or `idempotency_key_too_new`.
+        self.code = code
+        self.message = message
+
+
 class KeyFileError(SyndicError):
     """A key file is invalid, or cannot be opened without its passphrase or token."""
 

@@ -1,6 +1,7 @@
 """What the API returns. Amounts are in minor units, and times in milliseconds since 1970."""
 
 from dataclasses import dataclass
+from datetime import date
 from typing import Any, Literal
 
 from syndic._identifiers import AccountId
@@ -46,6 +47,18 @@ class Status:
     height: int
     epoch: int
     is_synced: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class KeyWindow:
+    """The dates of the keys that the ledger takes and remembers now."""
+
+    #: A key lasts through so many days after its date.
+    days: int
+    #: After the window has been widened, it is later than `days` alone would make it.
+    oldest: date
+    #: Tomorrow in UTC.
+    newest: date
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -8,7 +8,7 @@ from datetime import timedelta
 from functools import partial, wraps
 from typing import Any, ParamSpec, TypeVar
 
-from syndic import _deadline, instructions, wire
+from syndic import _deadline, _key_dates, instructions, wire
 from syndic._banking import Banking
 from syndic._identifiers import AccountId
 from syndic._session import Moment
@@ -29,6 +29,7 @@ TIMEOUT = timedelta(seconds=30)
 #: How long to wait before asking again for a review that needs the search index, in seconds.
 INDEX_PAUSE = 0.1
 CALL_AGAIN = "call again with the same idempotency key and arguments"
+NOT_CHANGED = "; nothing was changed"
 
 
 def timed(task: Callable[P, Coroutine[Any, Any, T]]) -> Callable[P, Coroutine[Any, Any, T]]:
@@ -56,6 +57,7 @@ class Call:
         key: str,
         timeout: timedelta,
         *,
+        key_date: _key_dates.KeyDate | None = None,
         to_bank: bool = False,
         uses_key: bool = True,
     ) -> None:
@@ -65,6 +67,7 @@ class Call:
         self.session = session
         self.signers = values.signer_list(signers)
         self.key = values.identifier("idempotency_key", key, values.KEY_BYTES_MAX) if uses_key else ""
+        self.key_date = None if key_date is None else _key_dates.parse(key_date)
         self._timeout = values.milliseconds("timeout", timeout) / 1000
 
     @property
@@ -137,9 +140,12 @@ class Call:
                 findings = await self.findings(built)
         return replace(result, findings=findings)
 
+    def _claim(self, by: AccountId | str, key: str) -> wire.Instruction:
+        return instructions.idempotency_key(by, key, key_date=self.key_date)
+
     async def perform(self, by: AccountId | str, *fixed: wire.Instruction, review_first: bool = False) -> TaskResult:
         """For instructions that are the same in every call, so that the ledger recognises a repeat."""
-        claim = instructions.idempotency_key(by, self.key)
+        claim = self._claim(by, self.key)
         return await self.execute(lambda _: [claim, *fixed], review_first=review_first)
 
     async def perform_varying(
@@ -149,11 +155,11 @@ class Call:
 
         The ledger reports the last used key, so a conflict of the second claim means that this request was applied.
         """
-        claim = instructions.idempotency_key(by, self.key)
+        claim = self._claim(by, self.key)
 
         def claimed(moment: Moment) -> list[wire.Instruction]:
             timeless = (request or build)(replace(moment, now=0, start=0))
-            return [claim, instructions.idempotency_key(by, values.fingerprint([claim, *timeless])), *build(moment)]
+            return [claim, self._claim(by, values.fingerprint([claim, *timeless])), *build(moment)]
 
         return await self.execute(claimed, review_first=review_first, has_fingerprint=True)
 
@@ -205,5 +211,5 @@ def key_conflict(transaction: str | None, code: str, differs: tuple[str, ...]) -
 
 
 def refused(code: str, reason: str, transaction: str | None = None, height: int | None = None) -> TaskResult:
-    message = f"{reason}; nothing was changed"
+    message = reason + NOT_CHANGED
     return TaskResult(outcome=TaskOutcome.REFUSED, code=code, transaction=transaction, height=height, message=message)

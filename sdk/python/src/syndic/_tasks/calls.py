@@ -7,6 +7,7 @@ from typing import Any
 
 from syndic import _deadline, codec, wire
 from syndic._identifiers import AccountId, PublicKey
+from syndic._key_dates import KeyDate
 from syndic._session import Moment
 from syndic._tasks import earlier, other_banks, returns, single_payment, values
 from syndic._tasks.call import TIMEOUT, Call, timed
@@ -16,6 +17,7 @@ from syndic._tasks.mandates import MandateTasks
 from syndic._tasks.payout import Payout
 from syndic._tasks.sealing import Names
 from syndic._tasks.values import Account, Amount, Signers
+from syndic._tasks.window import check_undated, keyed
 from syndic._transport import require_subject
 from syndic.amounts import from_minor_units
 from syndic.errors import IncompleteHistoryError
@@ -25,6 +27,7 @@ from syndic.models import AccountAction, Event, TransactionEvent
 from syndic.tasks import AccountEvent, PayeeCheck, PayoutLine, PayoutResult, SplitPart, Statement, TaskResult
 
 PARTS_MAX = 32
+CLAIM_KINDS = ("idempotency-key", "idempotency-dated-key")
 NO_HOLD = (
     "no hold had this reference, so nothing was released, and none can be made with it: "
     "if you expected one, correct the reference and use a new idempotency key"
@@ -42,7 +45,7 @@ def _hold(hold: wire.HoldId, action: wire.HoldAction) -> wire.Instruction:
 class Tasks(CheckoutTasks, MandateTasks):
     """A task that changes the ledger raises an exception only if it has sent nothing that can be applied."""
 
-    @timed
+    @keyed
     async def open_account(
         self,
         *,
@@ -50,18 +53,19 @@ class Tasks(CheckoutTasks, MandateTasks):
         public_key: PublicKey | str,
         signers: Signers,
         idempotency_key: str,
+        key_date: KeyDate | None = None,
         label: str | None = None,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
         """Opens an account with one key. The institution's operator signs."""
-        call = Call(self, signers, idempotency_key, timeout)
+        call = Call(self, signers, idempotency_key, timeout, key_date=key_date)
         opened = AccountId.parse(account)
         key = public_key if isinstance(public_key, PublicKey) else PublicKey.parse(public_key)
         keys = wire.KeySet(threshold=1, keys=[wire.WeightedKey(key=key, weight=1)])
         opening = wire.InstructionAccountOpen(account=opened, keys=keys, label=label or "")
         return await call.perform(opened.institution, opening)
 
-    @timed
+    @keyed
     async def pay(
         self,
         *,
@@ -71,6 +75,7 @@ class Tasks(CheckoutTasks, MandateTasks):
         amount: Amount,
         signers: Signers,
         idempotency_key: str,
+        key_date: KeyDate | None = None,
         remittance: str | None = None,
         end_to_end_id: str | None = None,
         payee_name: str | None = None,
@@ -91,7 +96,7 @@ class Tasks(CheckoutTasks, MandateTasks):
         payer's files declare one, and `part` the number of the instalment. `allow_similar` is a person's answer that
         the invoice is to be paid after the refusal `similar_order` or `invoice_returned`.
         """
-        call = Call(self, signers, idempotency_key, timeout, to_bank=to_bank)
+        call = Call(self, signers, idempotency_key, timeout, key_date=key_date, to_bank=to_bank)
         payment = wire.Transfer(
             from_=AccountId.parse(payer),
             to=AccountId.parse(payee),
@@ -103,7 +108,7 @@ class Tasks(CheckoutTasks, MandateTasks):
         paid = Invoice(number=invoice, supplier=supplier, part=part, allows_similar=allow_similar)
         return await single_payment.pay(call, payment, paid, Names(payer_name or "", payee_name or ""))
 
-    @timed
+    @keyed
     async def split(
         self,
         *,
@@ -112,13 +117,14 @@ class Tasks(CheckoutTasks, MandateTasks):
         parts: Iterable[SplitPart],
         signers: Signers,
         idempotency_key: str,
+        key_date: KeyDate | None = None,
         remittance: str | None = None,
         end_to_end_id: str | None = None,
         to_bank: bool = False,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
         """Pays up to 32 payees, all or none. Each part is a payment of its own, which its payee can return."""
-        call = Call(self, signers, idempotency_key, timeout, to_bank=to_bank)
+        call = Call(self, signers, idempotency_key, timeout, key_date=key_date, to_bank=to_bank)
         debtor = AccountId.parse(payer)
         transfers: dict[AccountId, wire.Instruction] = {}
         for index, part in enumerate(parts):
@@ -158,15 +164,17 @@ class Tasks(CheckoutTasks, MandateTasks):
         lines: Iterable[PayoutLine],
         signers: Signers,
         idempotency_key: str,
+        key_date: None = None,
         to_bank: bool = False,
         timeout: timedelta = TIMEOUT,
     ) -> PayoutResult:
         """Pays up to 10,000 lines, each once. Calling again pays the lines that are still unpaid."""
+        check_undated(key_date)
         call = Call(self, signers, idempotency_key, timeout, to_bank=to_bank)
         with _deadline.within(call.timeout, each_step=True):
             return await Payout(call, AccountId.parse(payer), asset, await self._decimals_of(asset), lines).run()
 
-    @timed
+    @keyed
     async def hold(
         self,
         *,
@@ -177,12 +185,13 @@ class Tasks(CheckoutTasks, MandateTasks):
         amount: Amount,
         signers: Signers,
         idempotency_key: str,
+        key_date: KeyDate | None = None,
         valid_for: timedelta = timedelta(days=7),
         remittance: str | None = None,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
         """Reserves an amount until the payee captures or releases it, or it expires. The payer signs."""
-        call = Call(self, signers, idempotency_key, timeout)
+        call = Call(self, signers, idempotency_key, timeout, key_date=key_date)
         hold, duration = _hold_id(payer, payee, reference), values.milliseconds("valid_for", valid_for)
         units = await self._units("amount", amount, asset)
 
@@ -199,7 +208,7 @@ class Tasks(CheckoutTasks, MandateTasks):
 
         return await call.perform_varying(hold.payer, build)
 
-    @timed
+    @keyed
     async def capture(
         self,
         *,
@@ -209,10 +218,11 @@ class Tasks(CheckoutTasks, MandateTasks):
         amount: Amount,
         signers: Signers,
         idempotency_key: str,
+        key_date: KeyDate | None = None,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
         """Takes an amount from a hold, and frees the rest. The payee signs."""
-        call = Call(self, signers, idempotency_key, timeout)
+        call = Call(self, signers, idempotency_key, timeout, key_date=key_date)
         hold = _hold_id(payer, payee, reference)
         wire.HOLD_ID.encode(hold)
 
@@ -226,7 +236,7 @@ class Tasks(CheckoutTasks, MandateTasks):
         action = wire.HoldActionCapture(sequence=1, amount=await self._units("amount", amount, asset), is_final=True)
         return await call.perform(hold.payee, _hold(hold, action))
 
-    @timed
+    @keyed
     async def release(
         self,
         *,
@@ -235,10 +245,11 @@ class Tasks(CheckoutTasks, MandateTasks):
         reference: str,
         signers: Signers,
         idempotency_key: str,
+        key_date: KeyDate | None = None,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
         """Frees a hold without taking anything. The payee signs. If there was none, the code is `no_hold`."""
-        call = Call(self, signers, idempotency_key, timeout)
+        call = Call(self, signers, idempotency_key, timeout, key_date=key_date)
         hold = _hold_id(payer, payee, reference)
         result = await call.perform(hold.payee, _hold(hold, wire.HoldActionRelease(by=wire.HoldParty.PAYEE)))
         try:
@@ -249,7 +260,7 @@ class Tasks(CheckoutTasks, MandateTasks):
             return replace(result, details_known=False)
         return replace(result, code="no_hold", message=NO_HOLD) if is_fence else result
 
-    @timed
+    @keyed
     async def return_payment(
         self,
         *,
@@ -257,18 +268,19 @@ class Tasks(CheckoutTasks, MandateTasks):
         payment: str,
         signers: Signers,
         idempotency_key: str,
+        key_date: KeyDate | None = None,
         amount: Amount | None = None,
         reason_code: str | None = None,
         reason: str | None = None,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
         """Returns `amount` or the rest of a payment: a transaction id or an entry's `payment`. Its payee signs."""
-        call = Call(self, signers, idempotency_key, timeout)
+        call = Call(self, signers, idempotency_key, timeout, key_date=key_date)
         return await returns.return_payment(
             call, AccountId.parse(payee), payment, amount, reason_code or "", reason or ""
         )
 
-    @timed
+    @keyed
     async def issue_voucher(
         self,
         *,
@@ -282,13 +294,14 @@ class Tasks(CheckoutTasks, MandateTasks):
         count: int,
         signers: Signers,
         idempotency_key: str,
+        key_date: KeyDate | None = None,
         holder: Account | None = None,
         valid_for: timedelta = timedelta(days=365),
         min_purchase: Amount | None = None,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
         """Creates the asset `voucher`, and gives `count` of it to `holder`. The issuer's operator and the fund sign."""
-        call = Call(self, signers, idempotency_key, timeout)
+        call = Call(self, signers, idempotency_key, timeout, key_date=key_date)
         codec.INSTITUTION.encode(issuer)
         if type(count) is not int or count < 1:
             raise ValueError(f"count must be an integer of at least 1, not {count!r}")
@@ -323,7 +336,7 @@ class Tasks(CheckoutTasks, MandateTasks):
 
         return await call.perform_varying(issuer, build)
 
-    @timed
+    @keyed
     async def present_voucher(
         self,
         *,
@@ -332,11 +345,12 @@ class Tasks(CheckoutTasks, MandateTasks):
         code: str,
         signers: Signers,
         idempotency_key: str,
+        key_date: KeyDate | None = None,
         valid_for: timedelta = timedelta(minutes=10),
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
         """Makes one voucher redeemable with a `new_voucher_code()`. The holder signs."""
-        call = Call(self, signers, idempotency_key, timeout)
+        call = Call(self, signers, idempotency_key, timeout, key_date=key_date)
         owner, key = AccountId.parse(holder), values.code_key(code).public_key
         duration = values.milliseconds("valid_for", valid_for)
 
@@ -346,7 +360,7 @@ class Tasks(CheckoutTasks, MandateTasks):
 
         return await call.perform_varying(owner, build)
 
-    @timed
+    @keyed
     async def redeem_voucher(
         self,
         *,
@@ -355,11 +369,12 @@ class Tasks(CheckoutTasks, MandateTasks):
         purchase: Amount,
         signers: Signers,
         idempotency_key: str,
+        key_date: KeyDate | None = None,
         sale: str | None = None,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
         """Redeems a presented voucher for a purchase, and pays the merchant from the fund. The merchant signs."""
-        call = Call(self, signers, idempotency_key, timeout)
+        call = Call(self, signers, idempotency_key, timeout, key_date=key_date)
         by, key = AccountId.parse(merchant), values.code_key(code)
         call.signers.append(key)
 
@@ -424,7 +439,7 @@ class Tasks(CheckoutTasks, MandateTasks):
             if not isinstance(event, TransactionEvent) or event.state != "applied":
                 return None
             own = [each for each in event.bookings if each.account == owner]
-            kinds = (AccountAction(kind=kind) for kind in event.kinds if kind != "idempotency-key")
+            kinds = (AccountAction(kind=kind) for kind in event.kinds if kind not in CLAIM_KINDS)
             entries = [values.entry(each, await self._decimals_of(each.asset), event.unsealed) for each in own]
             return AccountEvent(
                 cursor=event.cursor,

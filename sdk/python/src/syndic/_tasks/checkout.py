@@ -9,10 +9,12 @@ from typing import Any
 
 from syndic import _json, codec, instructions, wire
 from syndic._identifiers import AccountId
+from syndic._key_dates import KeyDate
 from syndic._session import Moment, Session
 from syndic._tasks import values
-from syndic._tasks.call import CALL_AGAIN, TIMEOUT, Call, TaskGroup, already_done, key_conflict, refused, timed
+from syndic._tasks.call import CALL_AGAIN, TIMEOUT, Call, TaskGroup, already_done, key_conflict, refused
 from syndic._tasks.values import Account, Amount, Signers
+from syndic._tasks.window import keyed, keyed_without_order
 from syndic._transport import require_subject
 from syndic.amounts import from_minor_units
 from syndic.errors import ApiError
@@ -160,7 +162,7 @@ async def read_checkout(session: Session, name: str) -> _Checkout:
 
 
 class CheckoutTasks(TaskGroup):
-    @timed
+    @keyed_without_order
     async def request_payment(
         self,
         *,
@@ -170,6 +172,7 @@ class CheckoutTasks(TaskGroup):
         amount: Amount,
         signers: Signers,
         idempotency_key: str | None = None,
+        key_date: KeyDate | None = None,
         note: str | None = None,
         return_url: str | None = None,
         valid_for: timedelta = VALIDITY,
@@ -184,14 +187,14 @@ class CheckoutTasks(TaskGroup):
 
         From protocol 6, `accept_vouchers` lets the customer's vouchers and gift cards pay any part of the amount.
         """
-        call = self._call(signers, idempotency_key, order, timeout)
+        call = self._call(signers, idempotency_key, key_date, order, timeout)
         if not isinstance(accept_vouchers, bool):
             raise TypeError(f"accept_vouchers must be a bool, not {type(accept_vouchers).__name__}")
         kind = wire.CheckoutKindWithVouchers() if accept_vouchers else wire.CheckoutKindPayment()
         terms = await self._terms(payee, reference, asset, amount, note)
         return await self._ask(call, terms, kind, return_url, valid_for, order)
 
-    @timed
+    @keyed_without_order
     async def request_hold(
         self,
         *,
@@ -201,6 +204,7 @@ class CheckoutTasks(TaskGroup):
         amount: Amount,
         signers: Signers,
         idempotency_key: str | None = None,
+        key_date: KeyDate | None = None,
         note: str | None = None,
         return_url: str | None = None,
         valid_for: timedelta = VALIDITY,
@@ -209,12 +213,12 @@ class CheckoutTasks(TaskGroup):
         timeout: timedelta = TIMEOUT,
     ) -> RequestResult:
         """Like `request_payment`, for a hold that lasts for `hold_for` after the request's deadline."""
-        call = self._call(signers, idempotency_key, order, timeout)
+        call = self._call(signers, idempotency_key, key_date, order, timeout)
         kind = wire.CheckoutKindHold(lasts=values.milliseconds("hold_for", hold_for))
         terms = await self._terms(payee, reference, asset, amount, note)
         return await self._ask(call, terms, kind, return_url, valid_for, order)
 
-    @timed
+    @keyed_without_order
     async def request_mandate(
         self,
         *,
@@ -224,6 +228,7 @@ class CheckoutTasks(TaskGroup):
         amount: Amount,
         signers: Signers,
         idempotency_key: str | None = None,
+        key_date: KeyDate | None = None,
         note: str | None = None,
         return_url: str | None = None,
         valid_for: timedelta = VALIDITY,
@@ -238,14 +243,14 @@ class CheckoutTasks(TaskGroup):
         From protocol 6, the periods begin with the days of `time_zone`, such as `Europe/Berlin`. An amount that was not
         collected in its period can then be collected for `arrears` later ones.
         """
-        call = self._call(signers, idempotency_key, order, timeout)
+        call = self._call(signers, idempotency_key, key_date, order, timeout)
         if period not in PERIODS:
             raise ValueError(f"period must be one of {', '.join(PERIODS)}, not {period!r}")
         terms = await self._terms(payee, reference, asset, amount, note)
         kind = wire.CheckoutKindMandate(period=PERIODS[period])
         return await self._ask(call, terms, kind, return_url, valid_for, order, time_zone, arrears)
 
-    @timed
+    @keyed
     async def cancel_request(
         self,
         *,
@@ -253,10 +258,11 @@ class CheckoutTasks(TaskGroup):
         request: str,
         signers: Signers,
         idempotency_key: str,
+        key_date: KeyDate | None = None,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
         """Cancels an open request. Its payee signs."""
-        call = Call(self, signers, idempotency_key, timeout)
+        call = Call(self, signers, idempotency_key, timeout, key_date=key_date)
         return await call.perform(AccountId.parse(payee), wire.InstructionRequestCancel(request=_request_id(request)))
 
     async def request_outcome(self, *, request: str) -> RequestOutcome:
@@ -294,7 +300,7 @@ class CheckoutTasks(TaskGroup):
             refundable=decimal(found.refundable),
         )
 
-    @timed
+    @keyed
     async def refund_order(
         self,
         *,
@@ -302,6 +308,7 @@ class CheckoutTasks(TaskGroup):
         order: str,
         signers: Signers,
         idempotency_key: str,
+        key_date: KeyDate | None = None,
         amount: Amount | None = None,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
@@ -309,7 +316,7 @@ class CheckoutTasks(TaskGroup):
 
         Its gift cards come first, then its money, and last its vouchers, which go back only whole.
         """
-        call = Call(self, signers, idempotency_key, timeout)
+        call = Call(self, signers, idempotency_key, timeout, key_date=key_date)
         found = await self._order(payee, order)
         if not (found.checkout and found.checkout.kind == "payment" and found.payment):
             return refused("order_not_paid", "no payment has paid this order")
@@ -319,6 +326,7 @@ class CheckoutTasks(TaskGroup):
             "payment": found.payment,
             "amount": asked,
             "idempotency_key": call.key,
+            "key_date": call.key_date,
         }
 
         def build(planned: Sequence[wire.Instruction], _: Moment) -> Sequence[wire.Instruction]:
@@ -337,10 +345,12 @@ class CheckoutTasks(TaskGroup):
         query = {"account": AccountId.parse(payee), "order": _order_name(order)}
         return await self._transport.read("/v1/shop-order", query, partial(_json.parse, _Order))
 
-    def _call(self, signers: Signers, key: str | None, order: str | None, timeout: timedelta) -> Call:
+    def _call(
+        self, signers: Signers, key: str | None, key_date: KeyDate | None, order: str | None, timeout: timedelta
+    ) -> Call:
         if key is None and order is None:
             raise TypeError("idempotency_key is required without an order")
-        return Call(self, signers, "" if key is None else key, timeout, uses_key=order is None)
+        return Call(self, signers, "" if key is None else key, timeout, key_date=key_date, uses_key=order is None)
 
     async def _terms(
         self, payee: Account, reference: str, asset: str, amount: Amount, note: str | None

@@ -50,8 +50,8 @@ async def collection_order(session: Session, creditor: AccountId, key: str) -> w
     if first:
         if not (content := (await session._get_current(f"/v1/transactions/{first}")).get("content")):
             raise ValueError(f"this node lacks transaction {first}, which used the key: call an archive node")
-        newer = content.get("instructions_v6") or content.get("instructions_v5") or content.get("all_instructions")
-        for each in newer or content["instructions"]:
+        lists = ("instructions_v7", "instructions_v6", "instructions_v5", "all_instructions", "instructions")
+        for each in (each for name in lists for each in content.get(name) or ()):
             if each["kind"] == "mandate-collect":
                 return wire.Order(run=each["run"], id=each["order"])
     return wire.Order(run="tasks", id=values.short_key(key))

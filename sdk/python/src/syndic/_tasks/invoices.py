@@ -55,6 +55,7 @@ async def check(
         "end_to_end_id": transfer.end_to_end_id,
         "remittance": transfer.remittance,
         "idempotency_key": call.key,
+        "key_date": call.key_date,
         "invoice": invoice.number,
         "supplier": invoice.supplier,
         "part": invoice.part,

@@ -8,10 +8,12 @@ from typing import Any
 
 from syndic import _json, wire
 from syndic._identifiers import AccountId
+from syndic._key_dates import KeyDate
 from syndic._session import Moment
 from syndic._tasks import earlier, other_banks, pulls, values
 from syndic._tasks.call import TIMEOUT, Call, TaskGroup, timed
 from syndic._tasks.values import Account, Amount, Signers
+from syndic._tasks.window import check_undated, keyed
 from syndic._transport import require_subject
 from syndic.amounts import from_minor_units
 from syndic.tasks import MandateInfo, TaskResult
@@ -48,7 +50,7 @@ def _mandate(payer: Account, creditor: Account, reference: str, action: wire.Man
 
 
 class MandateTasks(TaskGroup):
-    @timed
+    @keyed
     async def grant_mandate(
         self,
         *,
@@ -59,6 +61,7 @@ class MandateTasks(TaskGroup):
         max_amount: Amount,
         signers: Signers,
         idempotency_key: str,
+        key_date: KeyDate | None = None,
         max_per_month: Amount | None = None,
         valid_for: timedelta | None = None,
         purpose: str | None = None,
@@ -66,7 +69,7 @@ class MandateTasks(TaskGroup):
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
         """Lets the creditor collect up to `max_amount` at a time, only for `payees` if given. The payer signs."""
-        call = Call(self, signers, idempotency_key, timeout)
+        call = Call(self, signers, idempotency_key, timeout, key_date=key_date)
         duration = None if valid_for is None else values.milliseconds("valid_for", valid_for)
         if isinstance(payees, str | AccountId):
             raise TypeError("payees must be a list of accounts")
@@ -105,6 +108,7 @@ class MandateTasks(TaskGroup):
         amount: Amount,
         signers: Signers,
         idempotency_key: str,
+        key_date: None = None,
         remittance: str | None = None,
         end_to_end_id: str | None = None,
         payee: Account | None = None,
@@ -114,6 +118,7 @@ class MandateTasks(TaskGroup):
 
         For a payer on another bank's private ledger, it waits until that bank has paid or declined.
         """
+        check_undated(key_date)
         call = Call(self, signers, idempotency_key, timeout)
         debit = wire.MandateCollect(
             payee=AccountId.parse(creditor if payee is None else payee),
@@ -131,7 +136,7 @@ class MandateTasks(TaskGroup):
         collection = _mandate(payer, creditor, reference, wire.MandateActionCollect(debit))
         return await call.execute(lambda _: [collection])
 
-    @timed
+    @keyed
     async def revoke_mandate(
         self,
         *,
@@ -140,15 +145,16 @@ class MandateTasks(TaskGroup):
         reference: str,
         signers: Signers,
         idempotency_key: str,
+        key_date: KeyDate | None = None,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
         """Ends a mandate. The payer signs."""
-        call = Call(self, signers, idempotency_key, timeout)
+        call = Call(self, signers, idempotency_key, timeout, key_date=key_date)
         return await call.perform(
             AccountId.parse(payer), _mandate(payer, creditor, reference, wire.MandateActionRevoke())
         )
 
-    @timed
+    @keyed
     async def surrender_mandate(
         self,
         *,
@@ -157,10 +163,11 @@ class MandateTasks(TaskGroup):
         reference: str,
         signers: Signers,
         idempotency_key: str,
+        key_date: KeyDate | None = None,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
         """Ends a mandate. The creditor signs."""
-        call = Call(self, signers, idempotency_key, timeout)
+        call = Call(self, signers, idempotency_key, timeout, key_date=key_date)
         return await call.perform(
             AccountId.parse(creditor), _mandate(payer, creditor, reference, wire.MandateActionSurrender())
         )

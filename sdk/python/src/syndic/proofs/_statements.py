@@ -68,7 +68,7 @@ def _bucket_of(key: bytes, depth: int) -> int:
 
 
 def _state_root(proof: ledger.StateProof) -> bytes:
-    used_keys = (ledger.PaymentOrderKeyPaid, ledger.PaymentOrderKeyClaimed)
+    used_keys = (ledger.PaymentOrderKeyPaid, ledger.PaymentOrderKeyClaimed, ledger.PaymentOrderKeyClaimedOn)
     if isinstance(proof.key, ledger.StateKeyPaymentOrder) and isinstance(proof.key.value, used_keys):
         raise ProofError("an order key or idempotency key is not in the state tree")
     key = digest("state key", ledger.STATE_KEY.encode(proof.key))
