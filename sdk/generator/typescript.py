@@ -130,12 +130,12 @@ def declaration(schema: Schema, definition: Definition) -> str:
     return f"export type {name} =\n" + "\n".join(members) + ";\n"
 
 
-def call(function: str, entries: list[str], indent: str) -> str:
-    """A call with an object literal, on one line if that is short."""
-    line = f"{function}({{ {', '.join(entries)} }})" if entries else f"{function}({{}})"
+def call(function: str, entries: list[str], indent: str, rest: str = "") -> str:
+    """A call with an object literal and the `rest` of its arguments, on one line if that is short."""
+    line = f"{function}({{ {', '.join(entries)} }}{rest})" if entries else f"{function}({{}})"
     if "\n" not in line and len(line) <= WIDTH - 40:
         return line
-    return f"{function}({{\n" + "".join(f"{indent}  {entry},\n" for entry in entries) + f"{indent}}})"
+    return f"{function}({{\n" + "".join(f"{indent}  {entry},\n" for entry in entries) + f"{indent}}}{rest})"
 
 
 def struct_codec(fields: Iterable[Field], owner: tuple[str, ...], indent: str) -> str:
@@ -148,9 +148,18 @@ def struct_codec(fields: Iterable[Field], owner: tuple[str, ...], indent: str) -
 
 def variant_codec(schema: Schema, owner: str, variant: Variant) -> str:
     if not variant.fields:
-        return f"{variant.name}: [{variant.tag}]"
+        return f"{variant.name}: null"
     fields = inlined(schema, variant) or struct_codec(variant.fields, (owner, variant.name), " " * 4)
-    return f"{variant.name}: [{variant.tag}, {fields}]"
+    return f"{variant.name}: {fields}"
+
+
+def first_tag(definition: Definition) -> str:
+    """The argument for an enum whose tags do not count from 0."""
+    tags = [each.tag for each in definition.variants]
+    first = min(tags, default=0)
+    if tags != list(range(first, first + len(tags))):
+        raise ValueError(f"the tags of {definition.name} are not consecutive")
+    return f", {first}" if first else ""
 
 
 def codec(schema: Schema, definition: Definition) -> str:
@@ -162,9 +171,10 @@ def codec(schema: Schema, definition: Definition) -> str:
     elif definition.kind == "struct":
         body = struct_codec(definition.fields, (name,), "  ")
     elif has_only_names(definition):
-        body = call("c.names", [f"{each.name}: {each.tag}" for each in definition.variants], "  ")
+        body = f"c.names({[each.name for each in definition.variants]}{first_tag(definition)})"
     else:
-        body = call("c.union", [variant_codec(schema, name, each) for each in definition.variants], "  ")
+        variants = [variant_codec(schema, name, each) for each in definition.variants]
+        body = call("c.union", variants, "  ", first_tag(definition))
     return f"export const {name}: c.Codec<t.{name}> = /* @__PURE__ */ c.lazy(() =>\n  {body},\n);\n"
 
 

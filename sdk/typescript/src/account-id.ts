@@ -5,9 +5,11 @@ export interface AccountParts {
   number: bigint;
 }
 
+export const INSTITUTION = /^[A-Z]{2,8}$/;
+
 /** Writes an account with its check digits (ISO 7064 MOD 97-10). */
 export function accountId(institution: string, number: bigint): string {
-  if (!/^[A-Z]{2,8}$/.test(institution) || !/^\d{1,20}$/.test(String(number))) {
+  if (!INSTITUTION.test(institution) || !/^\d{1,20}$/.test(String(number))) {
     throw new InputError('account-format', 'an account needs 2 to 8 capital letters and a number of up to 20 digits');
   }
   const digits = `${number}${institution}00`.replace(/[A-Z]/g, (letter) => String(parseInt(letter, 36)));

@@ -1,6 +1,6 @@
 /** The types of the HTTP API's routes, and the URLs of requests. */
 
-import { InputError } from './errors.js';
+import { invalid } from './codec.js';
 import type { components, paths } from './generated/http.js';
 
 /** The models of the HTTP API by name, such as `Api['Gift']`. */
@@ -54,7 +54,7 @@ export function routeOf(template: string, path: Values = {}, query: Values = {})
   const filled = template.replace(/\{(\w+)\}/g, (_, name: string) => {
     const value = String(path[name] ?? '');
     // These would select another route, even if they were escaped.
-    if (/^\.{0,2}$/.test(value)) throw new InputError('encoding', `the path parameter ${name} is empty or invalid`);
+    if (/^\.{0,2}$/.test(value)) invalid(`the path parameter ${name} is empty or invalid`);
     return encodeURIComponent(value);
   });
   const pairs = Object.entries(query).flatMap(([name, value]) =>

@@ -1,4 +1,4 @@
-import { parseAccount } from './account-id.js';
+import { INSTITUTION, parseAccount } from './account-id.js';
 import type { Api, GetArguments, GetPath, GetResult, ListItem, ListName, Values } from './api.js';
 import { type PostBody, type PostOptions, type PostPath, type PostResult, routeOf } from './api.js';
 import type { Deadline } from './deadline.js';
@@ -6,14 +6,15 @@ import { ConnectionError, ProblemError } from './errors.js';
 import { type EventOptions, EventStream } from './events.js';
 import { CURSOR_PARAMETERS } from './generated/pagination.js';
 import type { Instruction } from './generated/types.js';
-import { idempotencyKey } from './instructions.js';
+import { type KeyClaim, idempotencyKey } from './instructions.js';
+import { checkKeyDate, oldestKeyDate, rejectOutsideWindow } from './key-dates.js';
 import { checkOptions } from './misplaced.js';
 import { otherCount, otherSubject } from './responses.js';
 import { type ExceptionsRequest, type ReviewRequest, isLocationOf, locatePayees, review } from './reviews.js';
 import { type Reader, bodyDigest } from './signed-read.js';
 import type { Signer } from './signer.js';
 import { isTimeless } from './staleness.js';
-import { type SubmitOptions, type SubmitOutcome, Submission } from './submission.js';
+import { type SubmitOptions, type SubmitOutcome, Submission, earlierPayment } from './submission.js';
 import { type Signed, decodeTransaction, signTransaction } from './transaction.js';
 import { type Call, type NodeInfo, Transport, type TransportOptions } from './transport.js';
 
@@ -28,7 +29,7 @@ export interface SignOptions {
   /** Milliseconds from the node's present time, at most an hour. The default is five minutes. */
   validFor?: number | undefined;
   /** Becomes the first instruction. `by` is an account or institution that signs. */
-  idempotencyKey?: { by: string; key: string } | undefined;
+  idempotencyKey?: KeyClaim | undefined;
   signal?: AbortSignal | undefined;
 }
 
@@ -40,6 +41,15 @@ interface UntypedOptions {
 
 const isClaim = ({ type }: Instruction): boolean => type === 'Idempotency';
 
+/** Bytes of a later release may not decode. */
+function keyDateOf(signed: Signed): string | undefined {
+  try {
+    return oldestKeyDate(decodeTransaction(signed).instructions);
+  } catch {
+    return undefined;
+  }
+}
+
 export class Client {
   protected transport: Transport;
   /** Whether reads fail if no node is current, as those of tasks do. */
@@ -50,7 +60,7 @@ export class Client {
   private readonly readOptions: () => ClientOptions;
 
   constructor(options: ClientOptions) {
-    if (options.readAs && !/^[A-Z]{2,8}$/.test(options.readAs.account)) parseAccount(options.readAs.account);
+    if (options.readAs && !INSTITUTION.test(options.readAs.account)) parseAccount(options.readAs.account);
     this.transport = new Transport(options);
     this.readOptions = () => options;
   }
@@ -85,6 +95,11 @@ export class Client {
       async (node, stale) => (await this.transport.status(node, signal, stale))[0],
       signal,
     );
+  }
+
+  /** The dates of the keys that the ledger takes and remembers now. It throws a `ProblemError` before protocol 7. */
+  keyWindow(signal?: AbortSignal): Promise<Api['KeyWindow']> {
+    return this.get('/v1/key-window', { signal });
   }
 
   /** The node's time in milliseconds since 1970. The local clock can be wrong. */
@@ -180,16 +195,17 @@ export class Client {
     return signTransaction({ chain, validUntil, instructions: all }, signers);
   }
 
-  /** Submits a transaction for the first time. Throws only if no node can have queued it. */
-  async submit(signed: Signed, options: SubmitOptions = {}): Promise<SubmitOutcome> {
-    checkOptions(options, () => decodeTransaction(signed).instructions.some(isClaim));
-    return new Submission(this.transport, signed, options, false).run();
+  /**
+   * Submits a transaction for the first time. Throws only if no node can have queued it, or in place of `refused` or
+   * `expired` if the date of a dated key is outside the window (`KeyOutsideWindowError`) or cannot be checked.
+   */
+  submit(signed: Signed, options: SubmitOptions = {}): Promise<SubmitOutcome> {
+    return this.submitAndCheck(signed, options, false);
   }
 
   /** Submits a transaction that may have been submitted before, by any client and to any node. */
-  async resubmit(signed: Signed, options: SubmitOptions = {}): Promise<SubmitOutcome> {
-    checkOptions(options, () => decodeTransaction(signed).instructions.some(isClaim));
-    return new Submission(this.transport, signed, options, true).run();
+  resubmit(signed: Signed, options: SubmitOptions = {}): Promise<SubmitOutcome> {
+    return this.submitAndCheck(signed, options, true);
   }
 
   /** Signs and submits. After the outcome `unknown`, call it again only with the same idempotency key. */
@@ -205,6 +221,16 @@ export class Client {
   events(options: EventOptions = {}): EventStream {
     const chain = options.chain ?? this.options.chain;
     return new EventStream(this.transport, { ...options, chain }, this.options.readAs);
+  }
+
+  private async submitAndCheck(signed: Signed, options: SubmitOptions, isRepeat: boolean): Promise<SubmitOutcome> {
+    checkOptions(options, () => decodeTransaction(signed).instructions.some(isClaim));
+    const outcome = await new Submission(this.transport, signed, options, isRepeat).run();
+    if (outcome.state === 'refused') rejectOutsideWindow(outcome.refusal.code, outcome.refusal.message);
+    const saysFree = outcome.state === 'expired' || (outcome.state === 'refused' && !earlierPayment(outcome.refusal));
+    const date = saysFree && keyDateOf(signed);
+    if (date) await checkKeyDate(this.currentOnly(), date, options.signal);
+    return outcome;
   }
 
   private info(signal?: AbortSignal): Promise<NodeInfo> {

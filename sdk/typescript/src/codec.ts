@@ -256,29 +256,28 @@ export function struct(fields: Record<string, Codec<unknown>>): Codec<Fields> {
   };
 }
 
-/** An enum without fields, as the names of its variants. */
-export function names(tags: Record<string, number>): Codec<string> {
-  const byName = new Map(Object.entries(tags));
-  const byTag = new Map(Array.from(byName, ([name, tag]) => [tag, name]));
+/** An enum without fields, as the names of its variants. Their tags are consecutive. */
+export function names(variants: readonly string[], firstTag = 0): Codec<string> {
+  const tags = new Map(variants.map((name, index) => [name, firstTag + index]));
   return mapped(
     u32,
-    (name: string) => byName.get(name) ?? invalid(`unknown variant ${name}`),
-    (tag) => byTag.get(tag) ?? invalid(`unknown tag ${tag}`),
+    (name: string) => tags.get(name) ?? invalid(`unknown variant ${name}`),
+    (tag) => variants[tag - firstTag] ?? invalid(`unknown tag ${tag}`),
   );
 }
 
 /** An enum whose values have the variant's name in `type`, beside the variant's fields. */
-export function union(variants: Record<string, [tag: number, fields?: Codec<object>]>): Codec<{ type: string }> {
-  const type = names(Object.fromEntries(Object.entries(variants).map(([name, [tag]]) => [name, tag])));
+export function union(variants: Record<string, Codec<object> | null>, firstTag = 0): Codec<{ type: string }> {
+  const type = names(Object.keys(variants), firstTag);
   return {
     write(output, value: { type: string } | undefined) {
       if (typeof value?.type !== 'string') invalid('expected an object with a type');
       type.write(output, value.type);
-      variants[value.type]?.[1]?.write(output, value);
+      variants[value.type]?.write(output, value);
     },
     read(input) {
       const name = type.read(input);
-      return { type: name, ...variants[name]?.[1]?.read(input) };
+      return { type: name, ...variants[name]?.read(input) };
     },
   };
 }

@@ -35,6 +35,10 @@ export class Deadline {
     this.started = performance.now();
   }
 
+  restart(): void {
+    this.start(this.timeout);
+  }
+
   left(grace = 0): number {
     const spent = this.isPerStep ? 0 : performance.now() - this.started;
     return Math.max(0, Math.ceil(this.timeout + grace - spent));

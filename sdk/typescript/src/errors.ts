@@ -78,5 +78,19 @@ export class MissingHistoryError extends Error {
   }
 }
 
+/**
+ * The date of a dated key is outside the ledger's window, so an earlier transaction may have used the key. Unlike a
+ * refusal, this does not say that the key is free. Look in the owner's history before you use a new key.
+ */
+export class KeyOutsideWindowError extends Error {
+  override readonly name = 'KeyOutsideWindowError';
+  readonly code: 'idempotency_key_too_old' | 'idempotency_key_too_new';
+
+  constructor(code: KeyOutsideWindowError['code'], message: string) {
+    super(message);
+    this.code = code;
+  }
+}
+
 /** The message of anything that was thrown. */
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

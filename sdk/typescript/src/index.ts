@@ -10,6 +10,7 @@ export {
   CursorError,
   InputError,
   type InputErrorCode,
+  KeyOutsideWindowError,
   MissingHistoryError,
   ProblemError,
 } from './errors.js';

@@ -4,6 +4,7 @@ import { compare } from './account-id.js';
 import { encode } from './codec.js';
 import * as codecs from './generated/codecs.js';
 import type * as wire from './generated/types.js';
+import { parseKeyDate } from './key-dates.js';
 import { checkInstruction } from './misplaced.js';
 
 export type Permission = wire.RestrictedKeyPermission;
@@ -15,9 +16,18 @@ export function transfer(payment: Omit<wire.Transfer, 'amount'> & { amount: bigi
   return instruction;
 }
 
+export interface KeyClaim {
+  /** An account or institution that signs. */
+  by: string;
+  key: string;
+  /** Makes it a dated key, such as `'2027-01-05'`, which needs protocol 7. Repeat the date in every retry. */
+  keyDate?: string | undefined;
+}
+
 /** Lets the ledger apply only one transaction with this owner and key. */
-export function idempotencyKey({ by, key }: { by: string; key: string }): wire.Instruction {
-  return { type: 'Idempotency', value: { type: 'Claim', by, key } };
+export function idempotencyKey({ by, key, keyDate }: KeyClaim): wire.Instruction {
+  if (keyDate === undefined) return { type: 'Idempotency', value: { type: 'Claim', by, key } };
+  return { type: 'Idempotency', value: { type: 'ClaimDated', by, date: parseKeyDate(keyDate), key } };
 }
 
 export interface RestrictedKeyGrant {

@@ -1,6 +1,6 @@
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { fromHex, randomBytes, toHex } from './bytes.js';
-import { InputError } from './errors.js';
+import { invalid } from './codec.js';
 import { type FullKey, isFingerprint, parseFullKey, publicKeyOf } from './keys/scheme.js';
 import { ed25519Text } from './well-known.js';
 
@@ -26,7 +26,7 @@ export interface LocalSigner extends Signer {
 /** The full key of a P-256 or SM2 signer, or `undefined` for Ed25519. */
 export function fullKeyOf({ publicKey, fullKey }: Signer): FullKey | undefined {
   if (fullKey ? publicKeyOf(fullKey) !== publicKey : publicKeyOf(publicKey) !== publicKey || isFingerprint(publicKey)) {
-    throw new InputError('encoding', `the signer ${publicKey} needs a fullKey and its fingerprint: use externalSigner`);
+    invalid(`the signer ${publicKey} needs a fullKey and its fingerprint: use externalSigner`);
   }
   return fullKey && fullKey !== publicKey ? parseFullKey(fullKey) : undefined;
 }
@@ -52,7 +52,7 @@ const nobleSigner = (seed: Uint8Array): Signer => ({
 
 /** Uses WebCrypto, or @noble/curves in older browsers and on pages without TLS, which have no `crypto.subtle`. */
 export async function signerFromSeed(seed: Uint8Array): Promise<LocalSigner> {
-  if (seed.length !== SEED_BYTES) throw new InputError('encoding', `a private key has ${SEED_BYTES} bytes`);
+  if (seed.length !== SEED_BYTES) invalid(`a private key has ${SEED_BYTES} bytes`);
   const copy = new Uint8Array(seed);
   const signer = await webCryptoSigner(copy).catch(() => nobleSigner(copy));
   return Object.defineProperty(signer, 'seed', { get: () => copy }) as LocalSigner;

@@ -47,8 +47,6 @@ export interface SubmitOptions {
 
 /** The longest that one request asks a node to wait for the outcome, in milliseconds. */
 const WAIT_MAX = 10_000;
-/** After these refusals, the transaction cannot be applied if another one used the key. */
-const KEY_WAS_USED = ['order_repeated', 'idempotency_key_repeated', 'idempotency_key_conflict'];
 
 export class Submission {
   /** The height of the transaction's receipt, once a node has shown it. */
@@ -123,7 +121,8 @@ export class Submission {
       this.retryAfter = error.retryAfter;
       return undefined;
     }
-    const user = refusal && KEY_WAS_USED.includes(refusal.code) ? refusal.payment_transaction : undefined;
+    // After such a refusal, the transaction cannot be applied if another one used the key.
+    const user = refusal && earlierPayment(refusal) ? refusal.payment_transaction : undefined;
     if (refusal && user !== undefined && user !== this.signed.id) return this.refused(node, refusal, false);
     this.mayBeQueued ||= code === 'duplicate' || user !== undefined;
     // An earlier attempt may be on its way into a block, and may even be the cause of this refusal.

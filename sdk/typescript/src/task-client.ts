@@ -13,6 +13,7 @@ import type { PayoutResult, TaskResult } from './tasks/result.js';
 import { returnPayment } from './tasks/returns.js';
 import type { Ledger } from './tasks/task.js';
 import * as vouchers from './tasks/vouchers.js';
+import { runKeyed } from './tasks/window.js';
 
 /** A `Client` with the tasks. It is a subclass so that bundlers can omit the tasks from programs that use none. */
 export class TaskClient extends Client {
@@ -24,17 +25,17 @@ export class TaskClient extends Client {
 
   /** Opens an account with one key. The operator of its institution signs. */
   openAccount(request: requests.OpenAccountRequest): Promise<TaskResult> {
-    return payments.openAccount(this.ledger(), request);
+    return runKeyed(payments.openAccount, this.ledger(), request);
   }
 
   /** Pays an exact amount once. For a customer of another bank, it waits until the payment is settled or returned. */
   pay(request: requests.PayRequest): Promise<TaskResult> {
-    return payments.pay(this.ledger(), request);
+    return runKeyed(payments.pay, this.ledger(), request);
   }
 
   /** Pays several payees, all or none. The payer signs. */
   split(request: requests.SplitRequest): Promise<TaskResult> {
-    return payments.split(this.ledger(), request);
+    return runKeyed(payments.split, this.ledger(), request);
   }
 
   /** Pays each line of a list once. Calling it again pays only the lines that are still unpaid. */
@@ -54,22 +55,22 @@ export class TaskClient extends Client {
 
   /** Reserves an amount for a payee. The payer signs. */
   hold(request: requests.HoldRequest): Promise<TaskResult> {
-    return payments.hold(this.ledger(), request);
+    return runKeyed(payments.hold, this.ledger(), request);
   }
 
   /** Pays a part or all of a hold, and releases the rest. The payee signs. */
   capture(request: requests.CaptureRequest): Promise<TaskResult> {
-    return payments.capture(this.ledger(), request);
+    return runKeyed(payments.capture, this.ledger(), request);
   }
 
   /** Ends a hold without a payment. The payee signs. */
   release(request: requests.ReleaseRequest): Promise<TaskResult> {
-    return payments.release(this.ledger(), request);
+    return runKeyed(payments.release, this.ledger(), request);
   }
 
   /** Allows a creditor to collect direct debits. The payer signs. */
   grantMandate(request: requests.GrantMandateRequest): Promise<TaskResult> {
-    return mandates.grantMandate(this.ledger(), request);
+    return runKeyed(mandates.grantMandate, this.ledger(), request);
   }
 
   /** Collects a direct debit once. The creditor signs. For a payer on another ledger, it waits for the answer. */
@@ -79,12 +80,12 @@ export class TaskClient extends Client {
 
   /** Ends a mandate. The payer signs. */
   revokeMandate(request: requests.EndMandateRequest): Promise<TaskResult> {
-    return mandates.revokeMandate(this.ledger(), request);
+    return runKeyed(mandates.revokeMandate, this.ledger(), request);
   }
 
   /** Ends a mandate. The creditor signs. */
   surrenderMandate(request: requests.EndMandateRequest): Promise<TaskResult> {
-    return mandates.surrenderMandate(this.ledger(), request);
+    return runKeyed(mandates.surrenderMandate, this.ledger(), request);
   }
 
   /** The state and limits of a mandate, if there is one. Throws `InputError` if the payer's own bank keeps it. */
@@ -94,17 +95,17 @@ export class TaskClient extends Client {
 
   /** Asks for a payment, and returns the link for the customer. The payee signs. */
   requestPayment(request: requests.KeyOrOrder<requests.RequestPaymentRequest>): Promise<checkout.RequestResult> {
-    return checkout.requestPayment(this.ledger(), request);
+    return runKeyed(checkout.requestPayment, this.ledger(), request);
   }
 
   /** Like `requestPayment`, for a hold with the same reference. */
   requestHold(request: requests.KeyOrOrder<requests.RequestHoldRequest>): Promise<checkout.RequestResult> {
-    return checkout.requestHold(this.ledger(), request);
+    return runKeyed(checkout.requestHold, this.ledger(), request);
   }
 
   /** Like `requestPayment`, for a mandate with the same reference. Accepting it pays nothing. */
   requestMandate(request: requests.KeyOrOrder<requests.RequestMandateRequest>): Promise<checkout.RequestResult> {
-    return checkout.requestMandate(this.ledger(), request);
+    return runKeyed(checkout.requestMandate, this.ledger(), request);
   }
 
   /** What became of a request. Fulfil an order only if its status is `done`. */
@@ -119,32 +120,32 @@ export class TaskClient extends Client {
 
   /** Refunds a paid order: first its gift cards, then its money, and last its vouchers, whole. The payee signs. */
   refundOrder(request: requests.RefundOrderRequest): Promise<TaskResult> {
-    return checkout.refundOrder(this.ledger(), request);
+    return runKeyed(checkout.refundOrder, this.ledger(), request);
   }
 
   /** Ends an open request. The payee signs. */
   cancelRequest(request: requests.CancelRequestRequest): Promise<TaskResult> {
-    return checkout.cancelRequest(this.ledger(), request);
+    return runKeyed(checkout.cancelRequest, this.ledger(), request);
   }
 
   /** Returns a part or all of a payment. Its payee signs. */
   returnPayment(request: requests.ReturnPaymentRequest): Promise<TaskResult> {
-    return returnPayment(this.ledger(), request);
+    return runKeyed(returnPayment, this.ledger(), request);
   }
 
   /** Creates a voucher with its terms, and mints it. */
   issueVoucher(request: requests.IssueVoucherRequest): Promise<TaskResult> {
-    return vouchers.issueVoucher(this.ledger(), request);
+    return runKeyed(vouchers.issueVoucher, this.ledger(), request);
   }
 
   /** Makes one voucher redeemable with a code. Its holder signs. */
   presentVoucher(request: requests.PresentVoucherRequest): Promise<TaskResult> {
-    return vouchers.presentVoucher(this.ledger(), request);
+    return runKeyed(vouchers.presentVoucher, this.ledger(), request);
   }
 
   /** Redeems a presented voucher for a purchase. The merchant signs. */
   redeemVoucher(request: requests.RedeemVoucherRequest): Promise<TaskResult> {
-    return vouchers.redeemVoucher(this.ledger(), request);
+    return runKeyed(vouchers.redeemVoucher, this.ledger(), request);
   }
 
   /** The bookings of a period, with the opening and closing balance. */

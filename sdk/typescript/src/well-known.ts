@@ -1,6 +1,6 @@
 /** Codecs of the wire types that this SDK represents by their usual text. */
 
-import { accountId, parseAccount } from './account-id.js';
+import { INSTITUTION, accountId, parseAccount } from './account-id.js';
 import { fromHex, toHex } from './bytes.js';
 import { type Codec, constrained, fixed, integer, invalid, lazy, mapped, text, tuple, u8, u32 } from './codec.js';
 import { publicKeyOf } from './keys/scheme.js';
@@ -10,7 +10,7 @@ const code = (pattern: RegExp, expected: string): Codec<string> =>
     if (!pattern.test(value)) invalid(`expected ${expected}`);
   });
 
-export const institution = /* @__PURE__ */ code(/^[A-Z]{2,8}$/, 'an institution code of 2 to 8 capital letters');
+export const institution = /* @__PURE__ */ code(INSTITUTION, 'an institution code of 2 to 8 capital letters');
 
 export const asset = /* @__PURE__ */ code(
   /^[A-Z][A-Z0-9]{1,11}$/,

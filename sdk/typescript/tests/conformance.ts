@@ -208,6 +208,7 @@ async function observe(step: Step): Promise<object> {
 
 function describeError(error: unknown): object {
   if (error instanceof sdk.ProblemError) return { error: error.message, status: error.status, code: error.code };
+  if (error instanceof sdk.KeyOutsideWindowError) return { error: error.message, code: error.code };
   const isFromSdk = [sdk.ConnectionError, sdk.InputError, sdk.MissingHistoryError, sdk.ProofError].some(
     (type) => error instanceof type,
   );

@@ -11,3 +11,8 @@ test('a path may be longer by whole splits', () => {
   assert.equal(root(63), '8b565d2643445795ad78992c9887a2cb9de078d64917f1c1a4d126b99885c159');
   assert.throws(() => root(19), /siblings/);
 });
+
+test('no proof shows a dated key as absent', () => {
+  const key = { type: 'PaymentOrder', value: { type: 'ClaimedOn', keyDate: 1, digest: '00'.repeat(32) } } as const;
+  assert.throws(() => stateRoot({ key, bucket: [], siblings: [] }), /not in the state tree/);
+});

@@ -21,9 +21,9 @@ export const AccountState: c.Codec<t.AccountState> = /* @__PURE__ */ c.lazy(() =
 
 export const AccountStatus: c.Codec<t.AccountStatus> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Active: [0],
-    Frozen: [1, c.struct({ grade: FreezeGrade, reason: c.text(140) })],
-    Closed: [2],
+    Active: null,
+    Frozen: c.struct({ grade: FreezeGrade, reason: c.text(140) }),
+    Closed: null,
   }),
 );
 
@@ -68,15 +68,7 @@ export const Agreement: c.Codec<t.Agreement> = /* @__PURE__ */ c.lazy(() =>
 );
 
 export const AgreementChange: c.Codec<t.AgreementChange> = /* @__PURE__ */ c.lazy(() =>
-  c.names({
-    Signed: 0,
-    Activated: 1,
-    Approved: 2,
-    Revealed: 3,
-    CancelRequested: 4,
-    Completed: 5,
-    Cancelled: 6,
-  }),
+  c.names(['Signed', 'Activated', 'Approved', 'Revealed', 'CancelRequested', 'Completed', 'Cancelled']),
 );
 
 export const AgreementClause: c.Codec<t.AgreementClause> = /* @__PURE__ */ c.lazy(() =>
@@ -91,36 +83,36 @@ export const AgreementClause: c.Codec<t.AgreementClause> = /* @__PURE__ */ c.laz
 
 export const AgreementCondition: c.Codec<t.AgreementCondition> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    After: [0, c.struct({ time: Timestamp })],
-    Preimage: [1, c.struct({ sha256: Digest })],
-    Approved: [2, c.struct({ by: c.list(8, AccountId), atLeast: c.u8 })],
-    Attested: [3, c.struct({
+    After: c.struct({ time: Timestamp }),
+    Preimage: c.struct({ sha256: Digest }),
+    Approved: c.struct({ by: c.list(8, AccountId), atLeast: c.u8 }),
+    Attested: c.struct({
       institution: w.institution,
       topic: c.text(70),
       min: c.u64,
       max: c.u64,
-    })],
-    Paid: [4, c.struct({ payment: AgreementPayment, endToEndId: c.text(36) })],
-    Performed: [5, c.struct({ clause: c.u8 })],
+    }),
+    Paid: c.struct({ payment: AgreementPayment, endToEndId: c.text(36) }),
+    Performed: c.struct({ clause: c.u8 }),
   }),
 );
 
 export const AgreementEvent: c.Codec<t.AgreementEvent> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Changed: [0, c.struct({
+    Changed: c.struct({
       agreement: Digest,
       accounts: c.list(264, AccountId),
       change: AgreementChange,
       account: c.option(AccountId),
       clause: c.option(c.u8),
-    })],
-    Decided: [1, c.struct({
+    }),
+    Decided: c.struct({
       agreement: Digest,
       accounts: c.list(264, AccountId),
       clause: c.u8,
       decision: AgreementOutcome,
       failure: c.option(Failure),
-    })],
+    }),
   }),
 );
 
@@ -129,46 +121,39 @@ export const AgreementExpected: c.Codec<t.AgreementExpected> = /* @__PURE__ */ c
 );
 
 export const AgreementFault: c.Codec<t.AgreementFault> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Parties: 0, TooLarge: 1, Deadline: 2, Payer: 3, Condition: 4 }),
+  c.names(['Parties', 'TooLarge', 'Deadline', 'Payer', 'Condition']),
 );
 
 export const AgreementInstruction: c.Codec<t.AgreementInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Sign: [0, c.struct({
+    Sign: c.struct({
       terms: AgreementTerms,
       party: AccountId,
       keys: c.list(16, PublicKey),
-    })],
-    Withdraw: [1, c.struct({ agreement: Digest, party: AccountId })],
-    Approve: [2, c.struct({ agreement: Digest, clause: c.u8, by: AccountId })],
-    Reveal: [3, c.struct({ agreement: Digest, preimage: c.fixed(32) })],
-    Divide: [4, c.struct({ agreement: Digest, clause: c.u8, by: AccountId, basisPoints: c.u16 })],
-    Cancel: [5, c.struct({ agreement: Digest, by: AccountId })],
-    Run: [6, c.struct({ agreement: Digest })],
-    Refund: [7, c.struct({ agreement: Digest, by: AccountId })],
+    }),
+    Withdraw: c.struct({ agreement: Digest, party: AccountId }),
+    Approve: c.struct({ agreement: Digest, clause: c.u8, by: AccountId }),
+    Reveal: c.struct({ agreement: Digest, preimage: c.fixed(32) }),
+    Divide: c.struct({ agreement: Digest, clause: c.u8, by: AccountId, basisPoints: c.u16 }),
+    Cancel: c.struct({ agreement: Digest, by: AccountId }),
+    Run: c.struct({ agreement: Digest }),
+    Refund: c.struct({ agreement: Digest, by: AccountId }),
   }),
 );
 
 export const AgreementKey: c.Codec<t.AgreementKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Agreement: [0, c.struct({ value: Digest })],
-    Expected: [1, c.struct({ account: AccountId, digest: Digest })],
-    Counted: [2, c.struct({ value: Digest })],
-    Party: [3, c.struct({ value: AccountId })],
-    Award: [4, c.struct({ digest: Digest, value: c.u8 })],
-    HeldRefunds: [5, c.struct({ account: AccountId, digest: Digest })],
+    Agreement: c.struct({ value: Digest }),
+    Expected: c.struct({ account: AccountId, digest: Digest }),
+    Counted: c.struct({ value: Digest }),
+    Party: c.struct({ value: AccountId }),
+    Award: c.struct({ digest: Digest, value: c.u8 }),
+    HeldRefunds: c.struct({ account: AccountId, digest: Digest }),
   }),
 );
 
 export const AgreementOutcome: c.Codec<t.AgreementOutcome> = /* @__PURE__ */ c.lazy(() =>
-  c.names({
-    Open: 0,
-    Blocked: 1,
-    Performed: 2,
-    Lapsed: 3,
-    Divided: 4,
-    Returned: 5,
-  }),
+  c.names(['Open', 'Blocked', 'Performed', 'Lapsed', 'Divided', 'Returned']),
 );
 
 export const AgreementPayment: c.Codec<t.AgreementPayment> = /* @__PURE__ */ c.lazy(() =>
@@ -185,33 +170,33 @@ export const AgreementProgress: c.Codec<t.AgreementProgress> = /* @__PURE__ */ c
 
 export const AgreementRefusal: c.Codec<t.AgreementRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Malformed: [0, c.struct({ value: AgreementFault })],
-    Unknown: [1],
-    NoRole: [2, c.struct({ value: AccountId })],
-    Repeated: [3],
-    NoDraft: [4],
-    NotActive: [5],
-    Ended: [6],
-    ClauseClosed: [7, c.struct({ value: c.u8 })],
-    WrongPreimage: [8],
-    NotDue: [9, c.struct({ value: Timestamp })],
-    AttestedBefore: [10],
-    PaymentExpected: [11],
-    UnevenDivision: [12],
-    NotOnlyPayee: [13, c.struct({ value: AccountId })],
-    Party: [14, c.struct({ value: c.u64 })],
+    Malformed: c.struct({ value: AgreementFault }),
+    Unknown: null,
+    NoRole: c.struct({ value: AccountId }),
+    Repeated: null,
+    NoDraft: null,
+    NotActive: null,
+    Ended: null,
+    ClauseClosed: c.struct({ value: c.u8 }),
+    WrongPreimage: null,
+    NotDue: c.struct({ value: Timestamp }),
+    AttestedBefore: null,
+    PaymentExpected: null,
+    UnevenDivision: null,
+    NotOnlyPayee: c.struct({ value: AccountId }),
+    Party: c.struct({ value: c.u64 }),
   }),
 );
 
 export const AgreementState: c.Codec<t.AgreementState> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Agreement: [0, Agreement],
-    Expected: [1, AgreementExpected],
-    Counted: [2, c.struct({ value: c.list(8, AccountId) })],
-    Party: [3, c.struct({ value: c.u64 })],
-    Award: [4, c.struct({ value: c.u16 })],
-    HeldRefunds: [5, c.struct({ value: c.list(32, c.tuple(PaymentId, MandateCollection)) })],
-    NoLongerAwaited: [6],
+    Agreement: Agreement,
+    Expected: AgreementExpected,
+    Counted: c.struct({ value: c.list(8, AccountId) }),
+    Party: c.struct({ value: c.u64 }),
+    Award: c.struct({ value: c.u16 }),
+    HeldRefunds: c.struct({ value: c.list(32, c.tuple(PaymentId, MandateCollection)) }),
+    NoLongerAwaited: null,
   }),
 );
 
@@ -226,11 +211,11 @@ export const AgreementTerms: c.Codec<t.AgreementTerms> = /* @__PURE__ */ c.lazy(
 );
 
 export const AliasAction: c.Codec<t.AliasAction> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Add: 0, Remove: 1 }),
+  c.names(['Add', 'Remove']),
 );
 
 export const AliasEvent: c.Codec<t.AliasEvent> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const AliasInstruction: c.Codec<t.AliasInstruction> = /* @__PURE__ */ c.lazy(() =>
@@ -239,27 +224,27 @@ export const AliasInstruction: c.Codec<t.AliasInstruction> = /* @__PURE__ */ c.l
 
 export const AliasKey: c.Codec<t.AliasKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Alias: [0, c.struct({ digest: Digest, institution: w.institution })],
-    Owner: [1, c.struct({ value: Actor })],
-    BankCode: [2, c.struct({ value: Digest })],
+    Alias: c.struct({ digest: Digest, institution: w.institution }),
+    Owner: c.struct({ value: Actor }),
+    BankCode: c.struct({ value: Digest }),
   }),
 );
 
 export const AliasRefusal: c.Codec<t.AliasRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Malformed: [0],
-    Taken: [1, c.struct({ value: Actor })],
-    TooMany: [2],
-    Unknown: [3],
-    ForeignBankCode: [4, c.struct({ value: w.institution })],
+    Malformed: null,
+    Taken: c.struct({ value: Actor }),
+    TooMany: null,
+    Unknown: null,
+    ForeignBankCode: c.struct({ value: w.institution }),
   }),
 );
 
 export const AliasState: c.Codec<t.AliasState> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Alias: [0, c.struct({ value: Actor })],
-    Owner: [1, c.struct({ value: c.list(8, c.text(34)) })],
-    BankCode: [2, c.struct({ value: w.institution })],
+    Alias: c.struct({ value: Actor }),
+    Owner: c.struct({ value: c.list(8, c.text(34)) }),
+    BankCode: c.struct({ value: w.institution }),
   }),
 );
 
@@ -268,15 +253,15 @@ export const Amount: c.Codec<t.Amount> = /* @__PURE__ */ c.lazy(() =>
 );
 
 export const ApprovalsEvent: c.Codec<t.ApprovalsEvent> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const ApprovalsInstruction: c.Codec<t.ApprovalsInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Submit: [0, c.struct({ terms: ApprovalsTerms, by: PublicKey })],
-    Approve: [1, c.struct({ terms: ApprovalsTerms, keys: c.list(16, PublicKey) })],
-    Reject: [2, c.struct({ owner: Actor, reference: c.text(64), by: PublicKey })],
-    Execute: [3, c.struct({ owner: Actor, reference: c.text(64) })],
+    Submit: c.struct({ terms: ApprovalsTerms, by: PublicKey }),
+    Approve: c.struct({ terms: ApprovalsTerms, keys: c.list(16, PublicKey) }),
+    Reject: c.struct({ owner: Actor, reference: c.text(64), by: PublicKey }),
+    Execute: c.struct({ owner: Actor, reference: c.text(64) }),
   }),
 );
 
@@ -286,17 +271,17 @@ export const ApprovalsKey: c.Codec<t.ApprovalsKey> = /* @__PURE__ */ c.lazy(() =
 
 export const ApprovalsRefusal: c.Codec<t.ApprovalsRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Malformed: [0],
-    Unknown: [1],
-    Repeated: [2, c.struct({ value: TransactionId })],
-    Conflict: [3, c.struct({ value: TransactionId })],
-    Executed: [4, c.struct({ value: TransactionId })],
-    Rejected: [5, c.struct({ value: PublicKey })],
-    Expired: [6, c.struct({ value: Timestamp })],
-    Void: [7],
-    AlreadyGiven: [8],
-    Incomplete: [9],
-    NotAsApproved: [10],
+    Malformed: null,
+    Unknown: null,
+    Repeated: c.struct({ value: TransactionId }),
+    Conflict: c.struct({ value: TransactionId }),
+    Executed: c.struct({ value: TransactionId }),
+    Rejected: c.struct({ value: PublicKey }),
+    Expired: c.struct({ value: Timestamp }),
+    Void: null,
+    AlreadyGiven: null,
+    Incomplete: null,
+    NotAsApproved: null,
   }),
 );
 
@@ -316,11 +301,11 @@ export const ApprovalsState: c.Codec<t.ApprovalsState> = /* @__PURE__ */ c.lazy(
 
 export const ApprovalsStatus: c.Codec<t.ApprovalsStatus> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Pending: [0],
-    Approved: [1, c.struct({ value: Timestamp })],
-    Executed: [2, c.struct({ value: TransactionId })],
-    Rejected: [3, c.struct({ value: PublicKey })],
-    Expired: [4],
+    Pending: null,
+    Approved: c.struct({ value: Timestamp }),
+    Executed: c.struct({ value: TransactionId }),
+    Rejected: c.struct({ value: PublicKey }),
+    Expired: null,
   }),
 );
 
@@ -339,7 +324,7 @@ export const AssetCodeState: c.Codec<t.AssetCodeState> = /* @__PURE__ */ c.lazy(
 );
 
 export const AssetKind: c.Codec<t.AssetKind> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Currency: 0, Points: 1, Voucher: 2 }),
+  c.names(['Currency', 'Points', 'Voucher']),
 );
 
 export const AssetState: c.Codec<t.AssetState> = /* @__PURE__ */ c.lazy(() =>
@@ -374,13 +359,13 @@ export const AttestationCertificate: c.Codec<t.AttestationCertificate> = /* @__P
 
 export const AttestationEvent: c.Codec<t.AttestationEvent> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Published: [0, c.struct({ by: w.institution, topic: c.text(70), value: c.u64 })],
+    Published: c.struct({ by: w.institution, topic: c.text(70), value: c.u64 }),
   }),
 );
 
 export const AttestationInstruction: c.Codec<t.AttestationInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Publish: [0, c.struct({ by: w.institution, topic: c.text(70), value: c.u64 })],
+    Publish: c.struct({ by: w.institution, topic: c.text(70), value: c.u64 }),
   }),
 );
 
@@ -389,7 +374,7 @@ export const AttestationKey: c.Codec<t.AttestationKey> = /* @__PURE__ */ c.lazy(
 );
 
 export const AttestationRefusal: c.Codec<t.AttestationRefusal> = /* @__PURE__ */ c.lazy(() =>
-  c.union({ NoTopic: [0], Exists: [1, c.struct({ value: c.u64 })] }),
+  c.union({ NoTopic: null, Exists: c.struct({ value: c.u64 }) }),
 );
 
 export const AttestationState: c.Codec<t.AttestationState> = /* @__PURE__ */ c.lazy(() =>
@@ -415,9 +400,9 @@ export const Auction: c.Codec<t.Auction> = /* @__PURE__ */ c.lazy(() =>
 
 export const AuctionKind: c.Codec<t.AuctionKind> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    English: [0, c.struct({ step: Amount, extension: c.u64 })],
-    Dutch: [1, c.struct({ start: Amount, drop: Amount, every: c.u64 })],
-    Sealed: [2, c.struct({ deposit: Amount, revealUntil: Timestamp, isSecondPrice: c.bool })],
+    English: c.struct({ step: Amount, extension: c.u64 }),
+    Dutch: c.struct({ start: Amount, drop: Amount, every: c.u64 }),
+    Sealed: c.struct({ deposit: Amount, revealUntil: Timestamp, isSecondPrice: c.bool }),
   }),
 );
 
@@ -434,33 +419,33 @@ export const AuctionState: c.Codec<t.AuctionState> = /* @__PURE__ */ c.lazy(() =
 );
 
 export const AuthorityEvent: c.Codec<t.AuthorityEvent> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const AuthorityInstruction: c.Codec<t.AuthorityInstruction> = /* @__PURE__ */ c.lazy(() =>
-  c.union({ Suspend: [0, c.struct({ account: AccountId })] }),
+  c.union({ Suspend: c.struct({ account: AccountId }) }),
 );
 
 export const AuthorityKey: c.Codec<t.AuthorityKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    KeyChanges: [0, c.struct({ value: Actor })],
-    Suspensions: [1, c.struct({ value: AccountId })],
-    Confirmed: [2, c.struct({ account: AccountId, digest: Digest })],
-    Successor: [3, c.struct({ value: w.institution })],
+    KeyChanges: c.struct({ value: Actor }),
+    Suspensions: c.struct({ value: AccountId }),
+    Confirmed: c.struct({ account: AccountId, digest: Digest }),
+    Successor: c.struct({ value: w.institution }),
   }),
 );
 
 export const AuthorityRefusal: c.Codec<t.AuthorityRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Suspended: [0, c.struct({ value: AccountId })],
-    NotRemoved: [1, c.struct({ value: w.institution })],
+    Suspended: c.struct({ value: AccountId }),
+    NotRemoved: c.struct({ value: w.institution }),
   }),
 );
 
 export const AuthorityState: c.Codec<t.AuthorityState> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Count: [0, c.struct({ value: c.u64 })],
-    Successor: [1, c.struct({ value: w.institution })],
+    Count: c.struct({ value: c.u64 }),
+    Successor: c.struct({ value: w.institution }),
   }),
 );
 
@@ -484,15 +469,15 @@ export const Block: c.Codec<t.Block> = /* @__PURE__ */ c.lazy(() =>
 
 export const CampaignEvent: c.Codec<t.CampaignEvent> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Paused: [0, c.struct({ by: AccountId, asset: w.asset })],
-    Resumed: [1, c.struct({ by: AccountId, asset: w.asset })],
+    Paused: c.struct({ by: AccountId, asset: w.asset }),
+    Resumed: c.struct({ by: AccountId, asset: w.asset }),
   }),
 );
 
 export const CampaignInstruction: c.Codec<t.CampaignInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Pause: [0, c.struct({ by: AccountId, asset: w.asset })],
-    Resume: [1, c.struct({ by: AccountId, asset: w.asset })],
+    Pause: c.struct({ by: AccountId, asset: w.asset }),
+    Resume: c.struct({ by: AccountId, asset: w.asset }),
   }),
 );
 
@@ -501,7 +486,7 @@ export const CampaignKey: c.Codec<t.CampaignKey> = /* @__PURE__ */ c.lazy(() =>
 );
 
 export const CampaignRefusal: c.Codec<t.CampaignRefusal> = /* @__PURE__ */ c.lazy(() =>
-  c.union({ Paused: [0, c.struct({ value: Timestamp })], NotPaused: [1] }),
+  c.union({ Paused: c.struct({ value: Timestamp }), NotPaused: null }),
 );
 
 export const CampaignState: c.Codec<t.CampaignState> = /* @__PURE__ */ c.lazy(() =>
@@ -514,47 +499,47 @@ export const Candidate: c.Codec<t.Candidate> = /* @__PURE__ */ c.lazy(() =>
 
 export const CardEnding: c.Codec<t.CardEnding> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Moved: [0, c.struct({ value: AccountId })],
-    Cancelled: [1],
-    Replaced: [2, c.struct({ value: PublicKey })],
-    Expired: [3],
+    Moved: c.struct({ value: AccountId }),
+    Cancelled: null,
+    Replaced: c.struct({ value: PublicKey }),
+    Expired: null,
   }),
 );
 
 export const CardEvent: c.Codec<t.CardEvent> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const CardInstruction: c.Codec<t.CardInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Issue: [0, c.struct({
+    Issue: c.struct({
       card: PublicKey,
       from: AccountId,
       asset: w.asset,
       amount: Amount,
       sale: c.text(35),
       till: c.option(PublicKey),
-    })],
-    Pay: [1, c.struct({
+    }),
+    Pay: c.struct({
       card: PublicKey,
       code: PublicKey,
       by: AccountId,
       amount: Amount,
       spend: Amount,
       sale: c.text(35),
-    })],
-    Refund: [2, c.struct({ code: PublicKey, amount: Amount, paid: Amount })],
-    Cancel: [3, c.struct({ card: PublicKey, left: Amount })],
-    Reissue: [4, c.struct({ card: PublicKey, left: Amount, replacement: PublicKey })],
-    Convert: [5, c.struct({ card: PublicKey, from: AccountId, asset: w.asset, amount: Amount })],
+    }),
+    Refund: c.struct({ code: PublicKey, amount: Amount, paid: Amount }),
+    Cancel: c.struct({ card: PublicKey, left: Amount }),
+    Reissue: c.struct({ card: PublicKey, left: Amount, replacement: PublicKey }),
+    Convert: c.struct({ card: PublicKey, from: AccountId, asset: w.asset, amount: Amount }),
   }),
 );
 
 export const CardKey: c.Codec<t.CardKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Card: [0, c.struct({ value: PublicKey })],
-    Listed: [1, c.struct({ account: AccountId, value: c.fixed(8), publicKey: PublicKey })],
-    Purchase: [2, c.struct({ value: PublicKey })],
+    Card: c.struct({ value: PublicKey }),
+    Listed: c.struct({ account: AccountId, value: c.fixed(8), publicKey: PublicKey }),
+    Purchase: c.struct({ value: PublicKey }),
   }),
 );
 
@@ -576,20 +561,20 @@ export const CardPaper: c.Codec<t.CardPaper> = /* @__PURE__ */ c.lazy(() =>
 
 export const CardRefusal: c.Codec<t.CardRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Unknown: [0],
-    Unsuitable: [1],
-    Ended: [2],
-    Short: [3, c.struct({ value: Amount })],
-    Changed: [4, c.struct({ value: Amount })],
-    RefundExceeded: [5, c.struct({ value: Amount })],
+    Unknown: null,
+    Unsuitable: null,
+    Ended: null,
+    Short: c.struct({ value: Amount }),
+    Changed: c.struct({ value: Amount }),
+    RefundExceeded: c.struct({ value: Amount }),
   }),
 );
 
 export const CardState: c.Codec<t.CardState> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Card: [0, CardPaper],
-    Listed: [1],
-    Purchase: [2, c.struct({ first: PublicKey, until: Timestamp })],
+    Card: CardPaper,
+    Listed: null,
+    Purchase: c.struct({ first: PublicKey, until: Timestamp }),
   }),
 );
 
@@ -611,8 +596,8 @@ export const ChainState: c.Codec<t.ChainState> = /* @__PURE__ */ c.lazy(() =>
 
 export const Change: c.Codec<t.Change> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Credit: [0, c.struct({ value: Amount })],
-    Debit: [1, c.struct({ value: Amount })],
+    Credit: c.struct({ value: Amount }),
+    Debit: c.struct({ value: Amount }),
   }),
 );
 
@@ -621,13 +606,13 @@ export const CheckoutCompletion: c.Codec<t.CheckoutCompletion> = /* @__PURE__ */
 );
 
 export const CheckoutEvent: c.Codec<t.CheckoutEvent> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const CheckoutInstruction: c.Codec<t.CheckoutInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Offer: [0, c.struct({ payee: AccountId, kind: CheckoutKind, returnUrl: c.text(140) })],
-    Accept: [1, c.struct({ request: PaymentId, by: AccountId })],
+    Offer: c.struct({ payee: AccountId, kind: CheckoutKind, returnUrl: c.text(140) }),
+    Accept: c.struct({ request: PaymentId, by: AccountId }),
   }),
 );
 
@@ -637,16 +622,16 @@ export const CheckoutKey: c.Codec<t.CheckoutKey> = /* @__PURE__ */ c.lazy(() =>
 
 export const CheckoutKind: c.Codec<t.CheckoutKind> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Payment: [0],
-    Hold: [1, c.struct({ lasts: c.u64 })],
-    Mandate: [2, c.struct({ period: Period })],
-    Subscription: [3, c.struct({ period: Period, utcOffset: c.i16, arrears: c.u8 })],
-    WithVouchers: [4],
+    Payment: null,
+    Hold: c.struct({ lasts: c.u64 }),
+    Mandate: c.struct({ period: Period }),
+    Subscription: c.struct({ period: Period, utcOffset: c.i16, arrears: c.u8 }),
+    WithVouchers: null,
   }),
 );
 
 export const CheckoutRefusal: c.Codec<t.CheckoutRefusal> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Malformed: 0, ReturnUrlInvalid: 1, TermsDiffer: 2 }),
+  c.names(['Malformed', 'ReturnUrlInvalid', 'TermsDiffer']),
 );
 
 export const CheckoutState: c.Codec<t.CheckoutState> = /* @__PURE__ */ c.lazy(() =>
@@ -705,14 +690,7 @@ export const ContractCap: c.Codec<t.ContractCap> = /* @__PURE__ */ c.lazy(() =>
 );
 
 export const ContractChange: c.Codec<t.ContractChange> = /* @__PURE__ */ c.lazy(() =>
-  c.names({
-    Signed: 0,
-    Activated: 1,
-    CancelRequested: 2,
-    Stalled: 3,
-    Completed: 4,
-    Cancelled: 5,
-  }),
+  c.names(['Signed', 'Activated', 'CancelRequested', 'Stalled', 'Completed', 'Cancelled']),
 );
 
 export const ContractDeposit: c.Codec<t.ContractDeposit> = /* @__PURE__ */ c.lazy(() =>
@@ -721,64 +699,64 @@ export const ContractDeposit: c.Codec<t.ContractDeposit> = /* @__PURE__ */ c.laz
 
 export const ContractEvent: c.Codec<t.ContractEvent> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Uploaded: [0, c.struct({ by: w.institution, module: Digest })],
-    Changed: [1, c.struct({
+    Uploaded: c.struct({ by: w.institution, module: Digest }),
+    Changed: c.struct({
       contract: Digest,
       accounts: c.list(8, AccountId),
       stage: ContractChange,
       account: c.option(AccountId),
-    })],
-    Ran: [2, c.struct({
+    }),
+    Ran: c.struct({
       contract: Digest,
       accounts: c.list(8, AccountId),
       account: c.option(AccountId),
       fuel: c.u32,
       logs: c.list(8, ContractLog),
       error: c.option(ContractFailure),
-    })],
+    }),
   }),
 );
 
 export const ContractFailure: c.Codec<t.ContractFailure> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Rejected: [0, c.struct({ value: c.u32 })],
-    OutOfFuel: [1],
-    OutOfSpace: [2],
-    Trapped: [3],
-    BadOutput: [4],
-    OverCap: [5],
-    Payment: [6, c.struct({ value: Failure })],
+    Rejected: c.struct({ value: c.u32 }),
+    OutOfFuel: null,
+    OutOfSpace: null,
+    Trapped: null,
+    BadOutput: null,
+    OverCap: null,
+    Payment: c.struct({ value: Failure }),
   }),
 );
 
 export const ContractInput: c.Codec<t.ContractInput> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Balance: [0, c.struct({ account: AccountId, asset: w.asset })],
-    Attestation: [1, c.struct({ institution: w.institution, topic: c.text(70) })],
+    Balance: c.struct({ account: AccountId, asset: w.asset }),
+    Attestation: c.struct({ institution: w.institution, topic: c.text(70) }),
   }),
 );
 
 export const ContractInstruction: c.Codec<t.ContractInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Upload: [0, c.struct({ by: w.institution, code: c.bytes(49152) })],
-    Sign: [1, c.struct({
+    Upload: c.struct({ by: w.institution, code: c.bytes(49152) }),
+    Sign: c.struct({
       terms: ContractTerms,
       party: AccountId,
       keys: c.list(16, PublicKey),
-    })],
-    Withdraw: [2, c.struct({ contract: Digest, party: AccountId })],
-    Call: [3, c.struct({ contract: Digest, call: ContractCall })],
-    Cancel: [4, c.struct({ contract: Digest, party: AccountId })],
-    Stop: [5, c.struct({ contract: Digest, by: w.institution })],
-    Run: [6, c.struct({ contract: Digest })],
+    }),
+    Withdraw: c.struct({ contract: Digest, party: AccountId }),
+    Call: c.struct({ contract: Digest, call: ContractCall }),
+    Cancel: c.struct({ contract: Digest, party: AccountId }),
+    Stop: c.struct({ contract: Digest, by: w.institution }),
+    Run: c.struct({ contract: Digest }),
   }),
 );
 
 export const ContractKey: c.Codec<t.ContractKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Contract: [0, c.struct({ value: Digest })],
-    Code: [1, c.struct({ value: Digest })],
-    Record: [2, c.struct({ digest: Digest, account: AccountId })],
+    Contract: c.struct({ value: Digest }),
+    Code: c.struct({ value: Digest }),
+    Record: c.struct({ digest: Digest, account: AccountId }),
   }),
 );
 
@@ -788,28 +766,28 @@ export const ContractLog: c.Codec<t.ContractLog> = /* @__PURE__ */ c.lazy(() =>
 
 export const ContractParameter: c.Codec<t.ContractParameter> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Number: [0, c.struct({ name: c.text(32), value: c.u64 })],
-    Money: [1, c.struct({ name: c.text(32), asset: w.asset, amount: Amount })],
-    Account: [2, c.struct({ name: c.text(32), account: AccountId })],
-    Time: [3, c.struct({ name: c.text(32), time: Timestamp })],
+    Number: c.struct({ name: c.text(32), value: c.u64 }),
+    Money: c.struct({ name: c.text(32), asset: w.asset, amount: Amount }),
+    Account: c.struct({ name: c.text(32), account: AccountId }),
+    Time: c.struct({ name: c.text(32), time: Timestamp }),
   }),
 );
 
 export const ContractRefusal: c.Codec<t.ContractRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    InvalidCode: [0],
-    CodeExists: [1],
-    NoCode: [2],
-    Malformed: [3],
-    Unknown: [4],
-    NoParty: [5],
-    Repeated: [6],
-    NoDraft: [7],
-    NotActive: [8],
-    Ended: [9],
-    NotDue: [10],
-    DepositsFull: [11],
-    Failed: [12, c.struct({ failure: ContractFailure, value: c.u32 })],
+    InvalidCode: null,
+    CodeExists: null,
+    NoCode: null,
+    Malformed: null,
+    Unknown: null,
+    NoParty: null,
+    Repeated: null,
+    NoDraft: null,
+    NotActive: null,
+    Ended: null,
+    NotDue: null,
+    DepositsFull: null,
+    Failed: c.struct({ failure: ContractFailure, value: c.u32 }),
   }),
 );
 
@@ -819,9 +797,9 @@ export const ContractSpent: c.Codec<t.ContractSpent> = /* @__PURE__ */ c.lazy(()
 
 export const ContractState: c.Codec<t.ContractState> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Contract: [0, Contract],
-    Code: [1, c.struct({ institution: w.institution, value: c.bytes(49152) })],
-    Record: [2, c.struct({ timestamp: Timestamp, value: c.bytes(256) })],
+    Contract: Contract,
+    Code: c.struct({ institution: w.institution, value: c.bytes(49152) }),
+    Record: c.struct({ timestamp: Timestamp, value: c.bytes(256) }),
   }),
 );
 
@@ -887,23 +865,23 @@ export const DirectDeposit: c.Codec<t.DirectDeposit> = /* @__PURE__ */ c.lazy(()
 
 export const DirectEvent: c.Codec<t.DirectEvent> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Credited: [0, c.struct({ payer: AccountId, payee: AccountId, code: c.option(c.text(4)) })],
-    Opened: [1, c.struct({
+    Credited: c.struct({ payer: AccountId, payee: AccountId, code: c.option(c.text(4)) }),
+    Opened: c.struct({
       deposit: PaymentId,
       payer: AccountId,
       payee: AccountId,
       currency: w.asset,
       amount: Amount,
       expires: Timestamp,
-    })],
-    Closed: [2, c.struct({
+    }),
+    Closed: c.struct({
       deposit: PaymentId,
       payer: AccountId,
       payee: AccountId,
       currency: w.asset,
       code: c.option(c.text(4)),
-    })],
-    Delivered: [3, c.struct({
+    }),
+    Delivered: c.struct({
       delivery: c.u64,
       subject: DirectSubject,
       payment: PaymentId,
@@ -913,13 +891,13 @@ export const DirectEvent: c.Codec<t.DirectEvent> = /* @__PURE__ */ c.lazy(() =>
       currency: w.asset,
       amount: Amount,
       code: c.option(c.text(4)),
-    })],
+    }),
   }),
 );
 
 export const DirectInstruction: c.Codec<t.DirectInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Credit: [0, c.struct({
+    Credit: c.struct({
       payer: AccountId,
       payee: AccountId,
       currency: w.asset,
@@ -930,57 +908,57 @@ export const DirectInstruction: c.Codec<t.DirectInstruction> = /* @__PURE__ */ c
       code: c.option(c.text(4)),
       request: c.option(PaymentId),
       line: DirectSealedLine,
-    })],
-    Deposit: [1, c.struct({
+    }),
+    Deposit: c.struct({
       payer: AccountId,
       payee: AccountId,
       lasts: c.u64,
       line: DirectSealedLine,
-    })],
-    Message: [2, c.struct({
+    }),
+    Message: c.struct({
       payer: AccountId,
       payee: AccountId,
       currency: w.asset,
       reference: c.text(36),
       lasts: c.u64,
       line: DirectSealedLine,
-    })],
-    Claim: [3, c.struct({
+    }),
+    Claim: c.struct({
       gift: PublicKey,
       claimant: Digest,
       payee: AccountId,
       lasts: c.u64,
       line: DirectSealedLine,
-    })],
-    Accept: [4, c.struct({ deposit: PaymentId })],
-    Reject: [5, c.struct({ deposit: PaymentId, code: c.text(4) })],
-    Expire: [6, c.struct({ deposit: PaymentId })],
-    Refuse: [7, c.struct({ credit: PaymentId, by: AccountId, code: c.text(4) })],
+    }),
+    Accept: c.struct({ deposit: PaymentId }),
+    Reject: c.struct({ deposit: PaymentId, code: c.text(4) }),
+    Expire: c.struct({ deposit: PaymentId }),
+    Refuse: c.struct({ credit: PaymentId, by: AccountId, code: c.text(4) }),
   }),
 );
 
 export const DirectKey: c.Codec<t.DirectKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Deposit: [0, c.struct({ value: c.fixed(16) })],
-    Open: [1, c.struct({ institution: w.institution, value: c.fixed(16) })],
-    Depositor: [2, c.struct({ value: AccountId })],
-    Deliveries: [3, c.struct({ value: w.institution })],
-    Credit: [4, c.struct({ value: PaymentId })],
-    Used: [5, c.struct({ institution: w.institution, value: c.fixed(16) })],
+    Deposit: c.struct({ value: c.fixed(16) }),
+    Open: c.struct({ institution: w.institution, value: c.fixed(16) }),
+    Depositor: c.struct({ value: AccountId }),
+    Deliveries: c.struct({ value: w.institution }),
+    Credit: c.struct({ value: PaymentId }),
+    Used: c.struct({ institution: w.institution, value: c.fixed(16) }),
   }),
 );
 
 export const DirectRefusal: c.Codec<t.DirectRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Malformed: [0],
-    NotSettlementAccount: [1, c.struct({ value: AccountId })],
-    WrongReaders: [2, c.struct({ value: w.institution })],
-    NoDeposit: [3],
-    Closed: [4],
-    Expired: [5, c.struct({ value: Timestamp })],
-    StillOpen: [6, c.struct({ value: Timestamp })],
-    HasDeposits: [7, c.struct({ value: AccountId })],
-    NoRecall: [8],
+    Malformed: null,
+    NotSettlementAccount: c.struct({ value: AccountId }),
+    WrongReaders: c.struct({ value: w.institution }),
+    NoDeposit: null,
+    Closed: null,
+    Expired: c.struct({ value: Timestamp }),
+    StillOpen: c.struct({ value: Timestamp }),
+    HasDeposits: c.struct({ value: AccountId }),
+    NoRecall: null,
   }),
 );
 
@@ -990,28 +968,28 @@ export const DirectSealedLine: c.Codec<t.DirectSealedLine> = /* @__PURE__ */ c.l
 
 export const DirectState: c.Codec<t.DirectState> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Deposit: [0, DirectDeposit],
-    Open: [1],
-    Count: [2, c.struct({ value: c.u64 })],
-    Credit: [3, DirectCredit],
-    Used: [4, c.struct({ value: PaymentId })],
+    Deposit: DirectDeposit,
+    Open: null,
+    Count: c.struct({ value: c.u64 }),
+    Credit: DirectCredit,
+    Used: c.struct({ value: PaymentId }),
   }),
 );
 
 export const DirectStatus: c.Codec<t.DirectStatus> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Open: 0, Accepted: 1, Rejected: 2 }),
+  c.names(['Open', 'Accepted', 'Rejected']),
 );
 
 export const DirectSubject: c.Codec<t.DirectSubject> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Payment: 0, Return: 1, Recall: 2, Refusal: 3 }),
+  c.names(['Payment', 'Return', 'Recall', 'Refusal']),
 );
 
 export const DirectoryBooksKind: c.Codec<t.DirectoryBooksKind> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ None: 0, PrivateLedger: 1, Core: 2 }),
+  c.names(['None', 'PrivateLedger', 'Core']),
 );
 
 export const DirectoryEvent: c.Codec<t.DirectoryEvent> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const DirectoryHome: c.Codec<t.DirectoryHome> = /* @__PURE__ */ c.lazy(() =>
@@ -1020,21 +998,21 @@ export const DirectoryHome: c.Codec<t.DirectoryHome> = /* @__PURE__ */ c.lazy(()
 
 export const DirectoryInstruction: c.Codec<t.DirectoryInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Publish: [0, c.struct({ institution: w.institution, profile: DirectoryProfile })],
-    Announce: [1, c.struct({
+    Publish: c.struct({ institution: w.institution, profile: DirectoryProfile }),
+    Announce: c.struct({
       institution: w.institution,
       currency: w.asset,
       books: DirectoryBooksKind,
       lineVersion: c.u8,
       bic: c.option(c.text(34)),
       iban: c.option(c.text(34)),
-    })],
-    Adopt: [2, c.struct({
+    }),
+    Adopt: c.struct({
       institution: w.institution,
       profile: DirectoryProfile,
       isFinal: c.bool,
-    })],
-    OpenProxy: [3, c.struct({ account: AccountId, label: c.text(70) })],
+    }),
+    OpenProxy: c.struct({ account: AccountId, label: c.text(70) }),
   }),
 );
 
@@ -1060,13 +1038,13 @@ export const DirectoryProfile: c.Codec<t.DirectoryProfile> = /* @__PURE__ */ c.l
 
 export const DirectoryRefusal: c.Codec<t.DirectoryRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    LineVersion: [0],
-    Numbers: [1],
-    Name: [2],
-    Url: [3],
-    IbansTaken: [4, c.struct({ value: w.institution })],
-    PrivateNumber: [5, c.struct({ value: AccountId })],
-    SharedNumber: [6, c.struct({ value: AccountId })],
+    LineVersion: null,
+    Numbers: null,
+    Name: null,
+    Url: null,
+    IbansTaken: c.struct({ value: w.institution }),
+    PrivateNumber: c.struct({ value: AccountId }),
+    SharedNumber: c.struct({ value: AccountId }),
   }),
 );
 
@@ -1080,17 +1058,17 @@ export const DirectoryState: c.Codec<t.DirectoryState> = /* @__PURE__ */ c.lazy(
 
 export const DistributionEvent: c.Codec<t.DistributionEvent> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Announced: [0, c.struct({ asset: w.asset, payer: AccountId, recordDate: Timestamp })],
-    Unfunded: [1, c.struct({ asset: w.asset, payer: AccountId, recordDate: Timestamp })],
-    Unpaid: [2, c.struct({
+    Announced: c.struct({ asset: w.asset, payer: AccountId, recordDate: Timestamp }),
+    Unfunded: c.struct({ asset: w.asset, payer: AccountId, recordDate: Timestamp }),
+    Unpaid: c.struct({
       asset: w.asset,
       payer: AccountId,
       account: AccountId,
       currency: w.asset,
       amount: Amount,
       failure: Failure,
-    })],
-    Paid: [3, c.struct({
+    }),
+    Paid: c.struct({
       asset: w.asset,
       payer: AccountId,
       recordDate: Timestamp,
@@ -1098,18 +1076,18 @@ export const DistributionEvent: c.Codec<t.DistributionEvent> = /* @__PURE__ */ c
       amount: Amount,
       unpaid: Amount,
       holders: c.u32,
-    })],
-    Cancelled: [4, c.struct({ asset: w.asset, payer: AccountId })],
+    }),
+    Cancelled: c.struct({ asset: w.asset, payer: AccountId }),
   }),
 );
 
 export const DistributionInstruction: c.Codec<t.DistributionInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Announce: [0, c.struct({ asset: w.asset, terms: DistributionTerms })],
-    Cancel: [1, c.struct({ asset: w.asset })],
-    Pay: [2, c.struct({ asset: w.asset, reference: c.text(36) })],
-    Limit: [3, c.struct({ asset: w.asset, perDate: Amount, lastDate: Amount })],
-    Defer: [4, c.struct({ asset: w.asset, delay: c.u64 })],
+    Announce: c.struct({ asset: w.asset, terms: DistributionTerms }),
+    Cancel: c.struct({ asset: w.asset }),
+    Pay: c.struct({ asset: w.asset, reference: c.text(36) }),
+    Limit: c.struct({ asset: w.asset, perDate: Amount, lastDate: Amount }),
+    Defer: c.struct({ asset: w.asset, delay: c.u64 }),
   }),
 );
 
@@ -1131,16 +1109,16 @@ export const DistributionProgress: c.Codec<t.DistributionProgress> = /* @__PURE_
 
 export const DistributionRefusal: c.Codec<t.DistributionRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Malformed: [0],
-    NoSecurity: [1, c.struct({ value: w.asset })],
-    Exists: [2],
-    Unknown: [3],
-    NotDue: [4, c.struct({ value: Timestamp })],
-    InProgress: [5],
-    NotLast: [6],
-    NotRedeemable: [7, c.struct({ value: w.asset })],
-    OverLimit: [8, c.struct({ asset: w.asset, amount: Amount })],
-    BadDelay: [9],
+    Malformed: null,
+    NoSecurity: c.struct({ value: w.asset }),
+    Exists: null,
+    Unknown: null,
+    NotDue: c.struct({ value: Timestamp }),
+    InProgress: null,
+    NotLast: null,
+    NotRedeemable: c.struct({ value: w.asset }),
+    OverLimit: c.struct({ asset: w.asset, amount: Amount }),
+    BadDelay: null,
   }),
 );
 
@@ -1172,13 +1150,13 @@ export const DistributionTerms: c.Codec<t.DistributionTerms> = /* @__PURE__ */ c
 
 export const DocumentHash: c.Codec<t.DocumentHash> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Sha256: [0, c.struct({ value: c.fixed(32) })],
-    Blake3: [1, c.struct({ value: c.fixed(32) })],
+    Sha256: c.struct({ value: c.fixed(32) }),
+    Blake3: c.struct({ value: c.fixed(32) }),
   }),
 );
 
 export const ElectionMethod: c.Codec<t.ElectionMethod> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Top: 0, Proportional: 1 }),
+  c.names(['Top', 'Proportional']),
 );
 
 export const EndingItemState: c.Codec<t.EndingItemState> = /* @__PURE__ */ c.lazy(() =>
@@ -1187,17 +1165,17 @@ export const EndingItemState: c.Codec<t.EndingItemState> = /* @__PURE__ */ c.laz
 
 export const EndingKey: c.Codec<t.EndingKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Order: [0, c.struct({ account: AccountId, digest: Digest })],
-    Payment: [1, c.struct({ value: PaymentId })],
-    Proposal: [2, c.struct({ value: ProposalNumber })],
-    Gift: [3, c.struct({ value: PublicKey })],
-    Offer: [4, c.struct({ value: PaymentId })],
-    Shown: [5, c.struct({ value: PublicKey })],
-    Auction: [6, c.struct({ value: PaymentId })],
-    VoucherHolder: [7, c.struct({ account: AccountId, asset: w.asset })],
-    Sale: [8, c.struct({ account: AccountId, digest: Digest })],
-    Request: [9, c.struct({ value: PaymentId })],
-    Entry: [10, c.struct({ value: StateKey })],
+    Order: c.struct({ account: AccountId, digest: Digest }),
+    Payment: c.struct({ value: PaymentId }),
+    Proposal: c.struct({ value: ProposalNumber }),
+    Gift: c.struct({ value: PublicKey }),
+    Offer: c.struct({ value: PaymentId }),
+    Shown: c.struct({ value: PublicKey }),
+    Auction: c.struct({ value: PaymentId }),
+    VoucherHolder: c.struct({ account: AccountId, asset: w.asset }),
+    Sale: c.struct({ account: AccountId, digest: Digest }),
+    Request: c.struct({ value: PaymentId }),
+    Entry: c.struct({ value: StateKey }),
   }),
 );
 
@@ -1219,21 +1197,21 @@ export const EntitlementClaimId: c.Codec<t.EntitlementClaimId> = /* @__PURE__ */
 );
 
 export const EntitlementEvent: c.Codec<t.EntitlementEvent> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const EntitlementInstruction: c.Codec<t.EntitlementInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Claim: [0, c.struct({ claim: EntitlementClaimId, to: c.option(AccountId) })],
+    Claim: c.struct({ claim: EntitlementClaimId, to: c.option(AccountId) }),
   }),
 );
 
 export const EntitlementKey: c.Codec<t.EntitlementKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Limits: [0, c.struct({ value: w.asset })],
-    Delay: [1, c.struct({ value: w.asset })],
-    Principal: [2, c.struct({ value: w.asset })],
-    Claim: [3, c.struct({ account: AccountId, digest: Digest })],
+    Limits: c.struct({ value: w.asset }),
+    Delay: c.struct({ value: w.asset }),
+    Principal: c.struct({ value: w.asset }),
+    Claim: c.struct({ account: AccountId, digest: Digest }),
   }),
 );
 
@@ -1253,18 +1231,18 @@ export const EntitlementPrincipal: c.Codec<t.EntitlementPrincipal> = /* @__PURE_
 
 export const EntitlementRefusal: c.Codec<t.EntitlementRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Unknown: [0],
-    UnitsNotFree: [1],
-    PrincipalDue: [2, c.struct({ value: w.asset })],
+    Unknown: null,
+    UnitsNotFree: null,
+    PrincipalDue: c.struct({ value: w.asset }),
   }),
 );
 
 export const EntitlementState: c.Codec<t.EntitlementState> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Limits: [0, EntitlementLimits],
-    Delay: [1, c.struct({ value: c.u64 })],
-    Principal: [2, EntitlementPrincipal],
-    Claim: [3, EntitlementClaim],
+    Limits: EntitlementLimits,
+    Delay: c.struct({ value: c.u64 }),
+    Principal: EntitlementPrincipal,
+    Claim: EntitlementClaim,
   }),
 );
 
@@ -1286,68 +1264,68 @@ export const Event: c.Codec<t.Event> = /* @__PURE__ */ c.lazy(() =>
 
 export const EventKind: c.Codec<t.EventKind> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Idempotency: [0, c.struct({ value: IdempotencyEvent })],
-    Hold: [1, HoldEvent],
-    RestrictedKey: [2, c.struct({ value: RestrictedKeyEvent })],
-    KeyRecovery: [3, c.struct({ value: KeyRecoveryEvent })],
-    Alias: [4, c.struct({ value: AliasEvent })],
-    Payout: [5, PayoutEvent],
-    PaymentReturn: [6, PaymentReturnEvent],
-    Mandate: [7, MandateEvent],
-    StandingOrder: [8, StandingOrderEvent],
-    Attestation: [9, c.struct({ value: AttestationEvent })],
-    Agreement: [10, c.struct({ value: AgreementEvent })],
-    Settlement: [11, c.struct({ value: SettlementEvent })],
-    Fx: [12, c.struct({ value: FxEvent })],
-    Policy: [13, c.struct({ value: PolicyEvent })],
-    Distribution: [14, c.struct({ value: DistributionEvent })],
-    Kyc: [15, c.struct({ value: KycEvent })],
-    Sealed: [16, c.struct({ value: SealedEvent })],
-    Contract: [17, c.struct({ value: ContractEvent })],
-    Campaign: [18, c.struct({ value: CampaignEvent })],
-    Authority: [19, c.struct({ value: AuthorityEvent })],
-    Entitlement: [20, c.struct({ value: EntitlementEvent })],
-    FirmQuote: [21, c.struct({ value: FirmQuoteEvent })],
-    Approvals: [22, c.struct({ value: ApprovalsEvent })],
-    PaymentOrder: [23, c.struct({ value: PaymentOrderEvent })],
-    Standby: [24, c.struct({ value: StandbyEvent })],
-    Interbank: [25, c.struct({ value: InterbankEvent })],
-    Rights: [26, c.struct({ value: RightsEvent })],
-    Checkout: [27, c.struct({ value: CheckoutEvent })],
-    Card: [28, c.struct({ value: CardEvent })],
-    Directory: [29, c.struct({ value: DirectoryEvent })],
-    Notice: [30, c.struct({ value: NoticeEvent })],
-    Direct: [31, c.struct({ value: DirectEvent })],
+    Idempotency: c.struct({ value: IdempotencyEvent }),
+    Hold: HoldEvent,
+    RestrictedKey: c.struct({ value: RestrictedKeyEvent }),
+    KeyRecovery: c.struct({ value: KeyRecoveryEvent }),
+    Alias: c.struct({ value: AliasEvent }),
+    Payout: PayoutEvent,
+    PaymentReturn: PaymentReturnEvent,
+    Mandate: MandateEvent,
+    StandingOrder: StandingOrderEvent,
+    Attestation: c.struct({ value: AttestationEvent }),
+    Agreement: c.struct({ value: AgreementEvent }),
+    Settlement: c.struct({ value: SettlementEvent }),
+    Fx: c.struct({ value: FxEvent }),
+    Policy: c.struct({ value: PolicyEvent }),
+    Distribution: c.struct({ value: DistributionEvent }),
+    Kyc: c.struct({ value: KycEvent }),
+    Sealed: c.struct({ value: SealedEvent }),
+    Contract: c.struct({ value: ContractEvent }),
+    Campaign: c.struct({ value: CampaignEvent }),
+    Authority: c.struct({ value: AuthorityEvent }),
+    Entitlement: c.struct({ value: EntitlementEvent }),
+    FirmQuote: c.struct({ value: FirmQuoteEvent }),
+    Approvals: c.struct({ value: ApprovalsEvent }),
+    PaymentOrder: c.struct({ value: PaymentOrderEvent }),
+    Standby: c.struct({ value: StandbyEvent }),
+    Interbank: c.struct({ value: InterbankEvent }),
+    Rights: c.struct({ value: RightsEvent }),
+    Checkout: c.struct({ value: CheckoutEvent }),
+    Card: c.struct({ value: CardEvent }),
+    Directory: c.struct({ value: DirectoryEvent }),
+    Notice: c.struct({ value: NoticeEvent }),
+    Direct: c.struct({ value: DirectEvent }),
   }),
 );
 
 export const Failure: c.Codec<t.Failure> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    NoAccount: [0, c.struct({ value: AccountId })],
-    Closed: [1, c.struct({ value: AccountId })],
-    Frozen: [2, c.struct({ value: AccountId })],
-    InsufficientFunds: [3],
-    OrderRepeated: [4, c.struct({ value: TransactionId })],
-    OrderPending: [5, c.struct({ value: TransactionId })],
-    NotAllowed: [6],
-    IdentityPaid: [7, c.struct({ value: TransactionId })],
-    Mandate: [8, c.struct({ value: MandateRefusal })],
+    NoAccount: c.struct({ value: AccountId }),
+    Closed: c.struct({ value: AccountId }),
+    Frozen: c.struct({ value: AccountId }),
+    InsufficientFunds: null,
+    OrderRepeated: c.struct({ value: TransactionId }),
+    OrderPending: c.struct({ value: TransactionId }),
+    NotAllowed: null,
+    IdentityPaid: c.struct({ value: TransactionId }),
+    Mandate: c.struct({ value: MandateRefusal }),
   }),
 );
 
 export const FirmQuoteEvent: c.Codec<t.FirmQuoteEvent> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const FirmQuoteInstruction: c.Codec<t.FirmQuoteInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Publish: [0, c.struct({
+    Publish: c.struct({
       provider: AccountId,
       fromAsset: w.asset,
       toAsset: w.asset,
       quote: FxQuote,
-    })],
-    Expire: [1, c.struct({ provider: AccountId, fromAsset: w.asset, toAsset: w.asset })],
+    }),
+    Expire: c.struct({ provider: AccountId, fromAsset: w.asset, toAsset: w.asset }),
   }),
 );
 
@@ -1356,7 +1334,7 @@ export const FirmQuoteKey: c.Codec<t.FirmQuoteKey> = /* @__PURE__ */ c.lazy(() =
 );
 
 export const FirmQuoteRefusal: c.Codec<t.FirmQuoteRefusal> = /* @__PURE__ */ c.lazy(() =>
-  c.union({ Unknown: [0], Firm: [1, c.struct({ value: Timestamp })] }),
+  c.union({ Unknown: null, Firm: c.struct({ value: Timestamp }) }),
 );
 
 export const FirmQuoteState: c.Codec<t.FirmQuoteState> = /* @__PURE__ */ c.lazy(() =>
@@ -1374,25 +1352,25 @@ export const FormerVoteKeysState: c.Codec<t.FormerVoteKeysState> = /* @__PURE__ 
 );
 
 export const FreezeGrade: c.Codec<t.FreezeGrade> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ HoldNew: 0, HoldAll: 1 }),
+  c.names(['HoldNew', 'HoldAll']),
 );
 
 export const FxEvent: c.Codec<t.FxEvent> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Quoted: [0, c.struct({
+    Quoted: c.struct({
       provider: AccountId,
       fromAsset: w.asset,
       toAsset: w.asset,
       expires: c.option(Timestamp),
-    })],
-    Paid: [1, c.struct({
+    }),
+    Paid: c.struct({
       payer: AccountId,
       payee: AccountId,
       fromAsset: w.asset,
       paid: Amount,
       toAsset: w.asset,
       received: Amount,
-    })],
+    }),
   }),
 );
 
@@ -1402,14 +1380,14 @@ export const FxHop: c.Codec<t.FxHop> = /* @__PURE__ */ c.lazy(() =>
 
 export const FxInstruction: c.Codec<t.FxInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Quote: [0, c.struct({
+    Quote: c.struct({
       provider: AccountId,
       fromAsset: w.asset,
       toAsset: w.asset,
       quote: FxQuote,
-    })],
-    Withdraw: [1, c.struct({ provider: AccountId, fromAsset: w.asset, toAsset: w.asset })],
-    Pay: [2, c.struct({
+    }),
+    Withdraw: c.struct({ provider: AccountId, fromAsset: w.asset, toAsset: w.asset }),
+    Pay: c.struct({
       from: AccountId,
       to: AccountId,
       asset: w.asset,
@@ -1419,7 +1397,7 @@ export const FxInstruction: c.Codec<t.FxInstruction> = /* @__PURE__ */ c.lazy(()
       isReceiveExact: c.bool,
       endToEndId: c.option(c.text(36)),
       remittance: c.option(c.text(560)),
-    })],
+    }),
   }),
 );
 
@@ -1440,11 +1418,11 @@ export const FxQuote: c.Codec<t.FxQuote> = /* @__PURE__ */ c.lazy(() =>
 
 export const FxRefusal: c.Codec<t.FxRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Malformed: [0],
-    NoQuote: [1, c.struct({ account: AccountId, asset: w.asset, asset3: w.asset })],
-    OverLimit: [2, c.struct({ account: AccountId, asset: w.asset, amount: Amount })],
-    NoAmount: [3],
-    RateWorse: [4, c.struct({ asset: w.asset, amount: Amount, asset3: w.asset, amount4: Amount })],
+    Malformed: null,
+    NoQuote: c.struct({ account: AccountId, asset: w.asset, asset3: w.asset }),
+    OverLimit: c.struct({ account: AccountId, asset: w.asset, amount: Amount }),
+    NoAmount: null,
+    RateWorse: c.struct({ asset: w.asset, amount: Amount, asset3: w.asset, amount4: Amount }),
   }),
 );
 
@@ -1511,7 +1489,7 @@ export const Gift: c.Codec<t.Gift> = /* @__PURE__ */ c.lazy(() =>
 );
 
 export const GiftDivision: c.Codec<t.GiftDivision> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Equal: 0, Random: 1 }),
+  c.names(['Equal', 'Random']),
 );
 
 export const GiftState: c.Codec<t.GiftState> = /* @__PURE__ */ c.lazy(() =>
@@ -1533,18 +1511,19 @@ export const GiftState: c.Codec<t.GiftState> = /* @__PURE__ */ c.lazy(() =>
 
 export const GovernanceChange: c.Codec<t.GovernanceChange> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Admit: [0, Admission],
-    Suspend: [1, c.struct({ institution: w.institution })],
-    Reinstate: [2, c.struct({ institution: w.institution })],
-    Remove: [3, c.struct({ institution: w.institution })],
-    SetStake: [4, c.struct({ institution: w.institution, stake: Weight })],
-    SetNodeKey: [5, c.struct({ institution: w.institution, nodeKey: c.option(PublicKey) })],
-    SetOperatorKeys: [6, c.struct({ institution: w.institution, operator: KeySet })],
-    SetParameters: [7, Parameters],
-    UpdateParameters: [8, c.struct({ from: Parameters, to: Parameters })],
-    ReserveAssetCode: [9, c.struct({ asset: w.asset, issuer: c.option(w.institution) })],
-    Succeed: [10, c.struct({ institution: w.institution, successor: w.institution })],
-    AssignBankCode: [11, c.struct({ code: c.text(34), institution: w.institution })],
+    Admit: Admission,
+    Suspend: c.struct({ institution: w.institution }),
+    Reinstate: c.struct({ institution: w.institution }),
+    Remove: c.struct({ institution: w.institution }),
+    SetStake: c.struct({ institution: w.institution, stake: Weight }),
+    SetNodeKey: c.struct({ institution: w.institution, nodeKey: c.option(PublicKey) }),
+    SetOperatorKeys: c.struct({ institution: w.institution, operator: KeySet }),
+    SetParameters: Parameters,
+    UpdateParameters: c.struct({ from: Parameters, to: Parameters }),
+    ReserveAssetCode: c.struct({ asset: w.asset, issuer: c.option(w.institution) }),
+    Succeed: c.struct({ institution: w.institution, successor: w.institution }),
+    AssignBankCode: c.struct({ code: c.text(34), institution: w.institution }),
+    SetKeyWindow: c.struct({ days: c.u16 }),
   }),
 );
 
@@ -1569,23 +1548,23 @@ export const Hold: c.Codec<t.Hold> = /* @__PURE__ */ c.lazy(() =>
 
 export const HoldAction: c.Codec<t.HoldAction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Reserve: [0, c.struct({ amount: Amount, terms: HoldTerms })],
-    Increase: [1, c.struct({ total: Amount })],
-    Capture: [2, c.struct({ sequence: c.u32, amount: Amount, isFinal: c.bool })],
-    Release: [3, c.struct({ by: HoldParty })],
-    Expire: [4],
-    Defer: [5, c.struct({ sequence: c.u32, amount: Amount })],
+    Reserve: c.struct({ amount: Amount, terms: HoldTerms }),
+    Increase: c.struct({ total: Amount }),
+    Capture: c.struct({ sequence: c.u32, amount: Amount, isFinal: c.bool }),
+    Release: c.struct({ by: HoldParty }),
+    Expire: null,
+    Defer: c.struct({ sequence: c.u32, amount: Amount }),
   }),
 );
 
 export const HoldChange: c.Codec<t.HoldChange> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Reserved: [0, c.struct({ asset: w.asset, amount: Amount, timestamp: Timestamp })],
-    Increased: [1, c.struct({ asset: w.asset, amount: Amount })],
-    Captured: [2, c.struct({ asset: w.asset, amount: Amount, value: c.u32 })],
-    Released: [3, c.struct({ asset: w.asset, amount: Amount })],
-    Expired: [4, c.struct({ asset: w.asset, amount: Amount })],
-    Fenced: [5],
+    Reserved: c.struct({ asset: w.asset, amount: Amount, timestamp: Timestamp }),
+    Increased: c.struct({ asset: w.asset, amount: Amount }),
+    Captured: c.struct({ asset: w.asset, amount: Amount, value: c.u32 }),
+    Released: c.struct({ asset: w.asset, amount: Amount }),
+    Expired: c.struct({ asset: w.asset, amount: Amount }),
+    Fenced: null,
   }),
 );
 
@@ -1607,49 +1586,49 @@ export const HoldInstruction: c.Codec<t.HoldInstruction> = /* @__PURE__ */ c.laz
 
 export const HoldKey: c.Codec<t.HoldKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Hold: [0, c.struct({ account: AccountId, digest: Digest })],
-    Incoming: [1, c.struct({ value: AccountId })],
-    Deferred: [2, c.struct({ account: AccountId, digest: Digest })],
+    Hold: c.struct({ account: AccountId, digest: Digest }),
+    Incoming: c.struct({ value: AccountId }),
+    Deferred: c.struct({ account: AccountId, digest: Digest }),
   }),
 );
 
 export const HoldParty: c.Codec<t.HoldParty> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Payer: 0, Payee: 1 }),
+  c.names(['Payer', 'Payee']),
 );
 
 export const HoldRefusal: c.Codec<t.HoldRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    NoReference: [0],
-    Unknown: [1],
-    Exists: [2, c.struct({ value: TransactionId })],
-    ReleasedBefore: [3, c.struct({ value: Timestamp })],
-    Captured: [4],
-    Released: [5],
-    Expired: [6, c.struct({ value: Timestamp })],
-    NotExpired: [7, c.struct({ value: Timestamp })],
-    PayeeReleases: [8, c.struct({ value: Timestamp })],
-    CaptureRepeated: [9, c.struct({ value: c.u32 })],
-    CaptureMissing: [10, c.struct({ value: c.u32 })],
-    CaptureExceeds: [11, c.struct({ asset: w.asset, amount: Amount })],
-    FixedAmount: [12],
-    TotalNotHigher: [13, c.struct({ asset: w.asset, amount: Amount })],
-    Incoming: [14, c.struct({ value: c.u64 })],
-    NotPaused: [15],
-    CaptureDeferred: [16],
+    NoReference: null,
+    Unknown: null,
+    Exists: c.struct({ value: TransactionId }),
+    ReleasedBefore: c.struct({ value: Timestamp }),
+    Captured: null,
+    Released: null,
+    Expired: c.struct({ value: Timestamp }),
+    NotExpired: c.struct({ value: Timestamp }),
+    PayeeReleases: c.struct({ value: Timestamp }),
+    CaptureRepeated: c.struct({ value: c.u32 }),
+    CaptureMissing: c.struct({ value: c.u32 }),
+    CaptureExceeds: c.struct({ asset: w.asset, amount: Amount }),
+    FixedAmount: null,
+    TotalNotHigher: c.struct({ asset: w.asset, amount: Amount }),
+    Incoming: c.struct({ value: c.u64 }),
+    NotPaused: null,
+    CaptureDeferred: null,
   }),
 );
 
 export const HoldState: c.Codec<t.HoldState> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Hold: [0, Hold],
-    Fence: [1, HoldFence],
-    Incoming: [2, c.struct({ value: c.u64 })],
-    Deferred: [3, c.struct({ holdId: HoldId, asset: w.asset, amount: Amount })],
+    Hold: Hold,
+    Fence: HoldFence,
+    Incoming: c.struct({ value: c.u64 }),
+    Deferred: c.struct({ holdId: HoldId, asset: w.asset, amount: Amount }),
   }),
 );
 
 export const HoldStatus: c.Codec<t.HoldStatus> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Open: 0, Captured: 1, Released: 2, Expired: 3 }),
+  c.names(['Open', 'Captured', 'Released', 'Expired']),
 );
 
 export const HoldTerms: c.Codec<t.HoldTerms> = /* @__PURE__ */ c.lazy(() =>
@@ -1673,11 +1652,14 @@ export const HoldingState: c.Codec<t.HoldingState> = /* @__PURE__ */ c.lazy(() =
 );
 
 export const IdempotencyEvent: c.Codec<t.IdempotencyEvent> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const IdempotencyInstruction: c.Codec<t.IdempotencyInstruction> = /* @__PURE__ */ c.lazy(() =>
-  c.union({ Claim: [0, c.struct({ by: Actor, key: c.text(64) })] }),
+  c.union({
+    Claim: c.struct({ by: Actor, key: c.text(64) }),
+    ClaimDated: c.struct({ by: Actor, date: KeyDate, key: c.text(64) }),
+  }),
 );
 
 export const IdempotencyKey: c.Codec<t.IdempotencyKey> = /* @__PURE__ */ c.lazy(() =>
@@ -1686,11 +1668,14 @@ export const IdempotencyKey: c.Codec<t.IdempotencyKey> = /* @__PURE__ */ c.lazy(
 
 export const IdempotencyRefusal: c.Codec<t.IdempotencyRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Repeated: [0, c.struct({ value: TransactionId })],
-    Conflict: [1, c.struct({ value: TransactionId })],
-    Malformed: [2],
-    IdentityPaid: [3, c.struct({ value: TransactionId })],
-    IdentityMalformed: [4],
+    Repeated: c.struct({ value: TransactionId }),
+    Conflict: c.struct({ value: TransactionId }),
+    Malformed: null,
+    IdentityPaid: c.struct({ value: TransactionId }),
+    IdentityMalformed: null,
+    TooOld: c.struct({ value: KeyDate }),
+    TooNew: c.struct({ value: KeyDate }),
+    DatedKeyCannotWait: null,
   }),
 );
 
@@ -1730,18 +1715,18 @@ export const InstitutionState: c.Codec<t.InstitutionState> = /* @__PURE__ */ c.l
 );
 
 export const InstitutionStatus: c.Codec<t.InstitutionStatus> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Active: 0, Suspended: 1, Removed: 2 }),
+  c.names(['Active', 'Suspended', 'Removed']),
 );
 
 export const Instruction: c.Codec<t.Instruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    AccountOpen: [0, c.struct({ account: AccountId, keys: KeySet, label: c.text(70) })],
-    AccountSetKeys: [1, c.struct({ account: AccountId, keys: KeySet })],
-    AccountFreeze: [2, c.struct({ account: AccountId, grade: FreezeGrade, reason: c.text(140) })],
-    AccountUnfreeze: [3, c.struct({ account: AccountId })],
-    AccountClose: [4, c.struct({ account: AccountId })],
-    AccountLabel: [5, c.struct({ account: AccountId, label: c.text(70) })],
-    AssetCreate: [6, c.struct({
+    AccountOpen: c.struct({ account: AccountId, keys: KeySet, label: c.text(70) }),
+    AccountSetKeys: c.struct({ account: AccountId, keys: KeySet }),
+    AccountFreeze: c.struct({ account: AccountId, grade: FreezeGrade, reason: c.text(140) }),
+    AccountUnfreeze: c.struct({ account: AccountId }),
+    AccountClose: c.struct({ account: AccountId }),
+    AccountLabel: c.struct({ account: AccountId, label: c.text(70) }),
+    AssetCreate: c.struct({
       asset: w.asset,
       issuer: w.institution,
       kind: AssetKind,
@@ -1749,105 +1734,105 @@ export const Instruction: c.Codec<t.Instruction> = /* @__PURE__ */ c.lazy(() =>
       name: c.text(64),
       supplyMax: c.option(Amount),
       powers: Powers,
-    })],
-    AssetMint: [7, c.struct({ asset: w.asset, to: AccountId, amount: Amount })],
-    AssetBurn: [8, c.struct({ asset: w.asset, from: AccountId, amount: Amount })],
-    AssetFreezeHolder: [9, c.struct({ asset: w.asset, account: AccountId, grade: c.option(FreezeGrade) })],
-    Transfer: [10, Transfer],
-    Split: [11, c.struct({
+    }),
+    AssetMint: c.struct({ asset: w.asset, to: AccountId, amount: Amount }),
+    AssetBurn: c.struct({ asset: w.asset, from: AccountId, amount: Amount }),
+    AssetFreezeHolder: c.struct({ asset: w.asset, account: AccountId, grade: c.option(FreezeGrade) }),
+    Transfer: Transfer,
+    Split: c.struct({
       from: AccountId,
       asset: w.asset,
       amount: Amount,
       parts: c.list(64, SplitPart),
-    })],
-    Refund: [12, c.struct({
+    }),
+    Refund: c.struct({
       payment: PaymentId,
       amount: Amount,
       sequence: c.u32,
       reason: c.text(140),
-    })],
-    Require: [13, c.struct({ value: Requirement })],
-    RecordPut: [14, c.struct({
+    }),
+    Require: c.struct({ value: Requirement }),
+    RecordPut: c.struct({
       by: Actor,
       document: DocumentHash,
       topic: c.text(70),
       supersedes: c.option(DocumentHash),
-    })],
-    RecordBatch: [15, c.struct({ by: Actor, root: DocumentHash, count: c.u64, topic: c.text(70) })],
-    Delegate: [16, c.struct({ by: w.institution, approvals: c.list(256, w.institution) })],
-    Propose: [17, c.struct({
+    }),
+    RecordBatch: c.struct({ by: Actor, root: DocumentHash, count: c.u64, topic: c.text(70) }),
+    Delegate: c.struct({ by: w.institution, approvals: c.list(256, w.institution) }),
+    Propose: c.struct({
       by: w.institution,
       changes: c.list(16, GovernanceChange),
       reason: c.text(140),
-    })],
-    Vote: [18, c.struct({ by: w.institution, proposal: ProposalNumber, approves: c.bool })],
-    Stand: [19, c.struct({ by: w.institution, candidate: c.option(Candidate) })],
-    Ready: [20, c.struct({ by: w.institution, protocol: c.u32, reveal: RevealAnchor })],
-    Unjail: [21, c.struct({ by: w.institution })],
-    Accuse: [22, Accusation],
-    GiftCreate: [23, Gift],
-    GiftClaim: [24, c.struct({ gift: PublicKey, to: Receiver })],
-    GiftReturn: [25, c.struct({ gift: PublicKey })],
-    Sponsor: [26, c.struct({ by: w.institution, accounts: c.u32 })],
-    OfferCreate: [27, Offer],
-    OfferTake: [28, c.struct({ offer: PaymentId, by: AccountId, pay: c.option(Amount) })],
-    OfferReturn: [29, c.struct({ offer: PaymentId })],
-    VoucherTerms: [30, c.struct({ asset: w.asset, terms: VoucherTerms })],
-    VoucherShow: [31, c.struct({
+    }),
+    Vote: c.struct({ by: w.institution, proposal: ProposalNumber, approves: c.bool }),
+    Stand: c.struct({ by: w.institution, candidate: c.option(Candidate) }),
+    Ready: c.struct({ by: w.institution, protocol: c.u32, reveal: RevealAnchor }),
+    Unjail: c.struct({ by: w.institution }),
+    Accuse: Accusation,
+    GiftCreate: Gift,
+    GiftClaim: c.struct({ gift: PublicKey, to: Receiver }),
+    GiftReturn: c.struct({ gift: PublicKey }),
+    Sponsor: c.struct({ by: w.institution, accounts: c.u32 }),
+    OfferCreate: Offer,
+    OfferTake: c.struct({ offer: PaymentId, by: AccountId, pay: c.option(Amount) }),
+    OfferReturn: c.struct({ offer: PaymentId }),
+    VoucherTerms: c.struct({ asset: w.asset, terms: VoucherTerms }),
+    VoucherShow: c.struct({
       from: AccountId,
       asset: w.asset,
       amount: Amount,
       code: PublicKey,
       until: Timestamp,
-    })],
-    VoucherAccept: [32, c.struct({ code: PublicKey, by: AccountId, spend: Amount, sale: c.text(35) })],
-    VoucherReverse: [33, c.struct({ code: PublicKey })],
-    VoucherWithdraw: [34, c.struct({ code: PublicKey })],
-    AuctionCreate: [35, Auction],
-    AuctionBid: [36, c.struct({ auction: PaymentId, by: AccountId, amount: Amount })],
-    AuctionSettle: [37, c.struct({ auction: PaymentId })],
-    AuctionSeal: [38, c.struct({ auction: PaymentId, by: AccountId, seal: Digest })],
-    AuctionReveal: [39, c.struct({
+    }),
+    VoucherAccept: c.struct({ code: PublicKey, by: AccountId, spend: Amount, sale: c.text(35) }),
+    VoucherReverse: c.struct({ code: PublicKey }),
+    VoucherWithdraw: c.struct({ code: PublicKey }),
+    AuctionCreate: Auction,
+    AuctionBid: c.struct({ auction: PaymentId, by: AccountId, amount: Amount }),
+    AuctionSettle: c.struct({ auction: PaymentId }),
+    AuctionSeal: c.struct({ auction: PaymentId, by: AccountId, seal: Digest }),
+    AuctionReveal: c.struct({
       auction: PaymentId,
       by: AccountId,
       amount: Amount,
       salt: c.fixed(32),
-    })],
-    RequestCreate: [40, PaymentRequest],
-    RequestPay: [41, c.struct({ request: PaymentId, by: AccountId, amount: Amount })],
-    RequestCancel: [42, c.struct({ request: PaymentId })],
-    Idempotency: [43, c.struct({ value: IdempotencyInstruction })],
-    Hold: [44, HoldInstruction],
-    RestrictedKey: [45, c.struct({ value: RestrictedKeyInstruction })],
-    KeyRecovery: [46, KeyRecoveryInstruction],
-    Alias: [47, AliasInstruction],
-    Payout: [48, c.struct({ value: PayoutInstruction })],
-    PaymentReturn: [49, PaymentReturnInstruction],
-    Mandate: [50, c.struct({ value: MandateInstruction })],
-    StandingOrder: [51, StandingOrderInstruction],
-    Attestation: [52, c.struct({ value: AttestationInstruction })],
-    Agreement: [53, c.struct({ value: AgreementInstruction })],
-    Settlement: [54, c.struct({ value: SettlementInstruction })],
-    Fx: [55, c.struct({ value: FxInstruction })],
-    Policy: [56, c.struct({ value: PolicyInstruction })],
-    Distribution: [57, c.struct({ value: DistributionInstruction })],
-    Kyc: [58, c.struct({ value: KycInstruction })],
-    Sealed: [59, c.struct({ value: SealedInstruction })],
-    Contract: [60, c.struct({ value: ContractInstruction })],
-    Campaign: [61, c.struct({ value: CampaignInstruction })],
-    Authority: [62, c.struct({ value: AuthorityInstruction })],
-    Entitlement: [63, c.struct({ value: EntitlementInstruction })],
-    FirmQuote: [64, c.struct({ value: FirmQuoteInstruction })],
-    Approvals: [65, c.struct({ value: ApprovalsInstruction })],
-    PaymentOrder: [66, c.struct({ value: PaymentOrderInstruction })],
-    Standby: [67, c.struct({ value: StandbyInstruction })],
-    Interbank: [68, c.struct({ value: InterbankInstruction })],
-    Rights: [69, c.struct({ value: RightsInstruction })],
-    Checkout: [70, c.struct({ value: CheckoutInstruction })],
-    Card: [71, c.struct({ value: CardInstruction })],
-    Directory: [72, c.struct({ value: DirectoryInstruction })],
-    Notice: [73, c.struct({ value: NoticeInstruction })],
-    Direct: [74, c.struct({ value: DirectInstruction })],
+    }),
+    RequestCreate: PaymentRequest,
+    RequestPay: c.struct({ request: PaymentId, by: AccountId, amount: Amount }),
+    RequestCancel: c.struct({ request: PaymentId }),
+    Idempotency: c.struct({ value: IdempotencyInstruction }),
+    Hold: HoldInstruction,
+    RestrictedKey: c.struct({ value: RestrictedKeyInstruction }),
+    KeyRecovery: KeyRecoveryInstruction,
+    Alias: AliasInstruction,
+    Payout: c.struct({ value: PayoutInstruction }),
+    PaymentReturn: PaymentReturnInstruction,
+    Mandate: c.struct({ value: MandateInstruction }),
+    StandingOrder: StandingOrderInstruction,
+    Attestation: c.struct({ value: AttestationInstruction }),
+    Agreement: c.struct({ value: AgreementInstruction }),
+    Settlement: c.struct({ value: SettlementInstruction }),
+    Fx: c.struct({ value: FxInstruction }),
+    Policy: c.struct({ value: PolicyInstruction }),
+    Distribution: c.struct({ value: DistributionInstruction }),
+    Kyc: c.struct({ value: KycInstruction }),
+    Sealed: c.struct({ value: SealedInstruction }),
+    Contract: c.struct({ value: ContractInstruction }),
+    Campaign: c.struct({ value: CampaignInstruction }),
+    Authority: c.struct({ value: AuthorityInstruction }),
+    Entitlement: c.struct({ value: EntitlementInstruction }),
+    FirmQuote: c.struct({ value: FirmQuoteInstruction }),
+    Approvals: c.struct({ value: ApprovalsInstruction }),
+    PaymentOrder: c.struct({ value: PaymentOrderInstruction }),
+    Standby: c.struct({ value: StandbyInstruction }),
+    Interbank: c.struct({ value: InterbankInstruction }),
+    Rights: c.struct({ value: RightsInstruction }),
+    Checkout: c.struct({ value: CheckoutInstruction }),
+    Card: c.struct({ value: CardInstruction }),
+    Directory: c.struct({ value: DirectoryInstruction }),
+    Notice: c.struct({ value: NoticeInstruction }),
+    Direct: c.struct({ value: DirectInstruction }),
   }),
 );
 
@@ -1885,12 +1870,12 @@ export const InterbankChannelState: c.Codec<t.InterbankChannelState> = /* @__PUR
 );
 
 export const InterbankClosing: c.Codec<t.InterbankClosing> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Accepted: 0, Rejected: 1, Expired: 2, Cancelled: 3, Empty: 4 }),
+  c.names(['Accepted', 'Rejected', 'Expired', 'Cancelled', 'Empty']),
 );
 
 export const InterbankEvent: c.Codec<t.InterbankEvent> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Sent: [0, c.struct({
+    Sent: c.struct({
       channel: InterbankChannel,
       sequence: c.u64,
       payer: AccountId,
@@ -1901,8 +1886,8 @@ export const InterbankEvent: c.Codec<t.InterbankEvent> = /* @__PURE__ */ c.lazy(
       expires: Timestamp,
       previousBookmark: c.bytes(64),
       bookmark: c.bytes(64),
-    })],
-    Closed: [1, c.struct({
+    }),
+    Closed: c.struct({
       channel: InterbankChannel,
       sequence: c.u64,
       sent: PaymentId,
@@ -1917,13 +1902,13 @@ export const InterbankEvent: c.Codec<t.InterbankEvent> = /* @__PURE__ */ c.lazy(
       code: c.option(c.text(4)),
       obligation: c.option(c.u64),
       accepted: c.u64,
-    })],
+    }),
   }),
 );
 
 export const InterbankInstruction: c.Codec<t.InterbankInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Send: [0, c.struct({
+    Send: c.struct({
       channel: InterbankChannel,
       sequence: c.u64,
       total: Amount,
@@ -1933,46 +1918,46 @@ export const InterbankInstruction: c.Codec<t.InterbankInstruction> = /* @__PURE_
       bookmark: c.bytes(64),
       note: c.option(SealedNote),
       body: c.bytes(49152),
-    })],
-    Accept: [1, c.struct({
+    }),
+    Accept: c.struct({
       channel: InterbankChannel,
       sequence: c.u64,
       rejected: c.list(128, InterbankRejectedLine),
       note: c.option(SealedNote),
-    })],
-    Reject: [2, c.struct({ channel: InterbankChannel, sequence: c.u64, code: c.text(4) })],
-    Expire: [3, c.struct({ channel: InterbankChannel, sequence: c.u64 })],
+    }),
+    Reject: c.struct({ channel: InterbankChannel, sequence: c.u64, code: c.text(4) }),
+    Expire: c.struct({ channel: InterbankChannel, sequence: c.u64 }),
   }),
 );
 
 export const InterbankKey: c.Codec<t.InterbankKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Channel: [0, InterbankChannel],
-    Bundle: [1, c.struct({ channel: InterbankChannel, value: c.u64 })],
-    Sender: [2, c.struct({ asset: w.asset, institution: w.institution })],
-    Charge: [3, c.struct({ channel: InterbankChannel, value: c.u64 })],
-    Spender: [4, c.struct({ account: AccountId, publicKey: PublicKey })],
+    Channel: InterbankChannel,
+    Bundle: c.struct({ channel: InterbankChannel, value: c.u64 }),
+    Sender: c.struct({ asset: w.asset, institution: w.institution }),
+    Charge: c.struct({ channel: InterbankChannel, value: c.u64 }),
+    Spender: c.struct({ account: AccountId, publicKey: PublicKey }),
   }),
 );
 
 export const InterbankMode: c.Codec<t.InterbankMode> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Gross: 0, Net: 1 }),
+  c.names(['Gross', 'Net']),
 );
 
 export const InterbankRefusal: c.Codec<t.InterbankRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Malformed: [0],
-    WrongSequence: [1, c.struct({ value: c.u64 })],
-    ChannelFull: [2],
-    NoSealingKey: [3, c.struct({ value: w.institution })],
-    WrongReaders: [4],
-    NoBundle: [5, c.struct({ value: c.u64 })],
-    AlreadyClosed: [6, c.struct({ value: c.u64 })],
-    Expired: [7, c.struct({ value: Timestamp })],
-    NotExpired: [8, c.struct({ value: Timestamp })],
-    LineRepeated: [9, c.struct({ value: c.u8 })],
-    LineNotProved: [10, c.struct({ value: c.u8 })],
-    RejectedAboveTotal: [11],
+    Malformed: null,
+    WrongSequence: c.struct({ value: c.u64 }),
+    ChannelFull: null,
+    NoSealingKey: c.struct({ value: w.institution }),
+    WrongReaders: null,
+    NoBundle: c.struct({ value: c.u64 }),
+    AlreadyClosed: c.struct({ value: c.u64 }),
+    Expired: c.struct({ value: Timestamp }),
+    NotExpired: c.struct({ value: Timestamp }),
+    LineRepeated: c.struct({ value: c.u8 }),
+    LineNotProved: c.struct({ value: c.u8 }),
+    RejectedAboveTotal: null,
   }),
 );
 
@@ -1991,55 +1976,37 @@ export const InterbankSender: c.Codec<t.InterbankSender> = /* @__PURE__ */ c.laz
 
 export const InterbankState: c.Codec<t.InterbankState> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Channel: [0, InterbankChannelState],
-    Bundle: [1, InterbankBundle],
-    Sender: [2, InterbankSender],
-    Charge: [3, c.struct({ key: PublicKey, day: c.u64, series: PaymentId })],
-    Spender: [4, c.struct({ series: PaymentId, open: c.u64 })],
+    Channel: InterbankChannelState,
+    Bundle: InterbankBundle,
+    Sender: InterbankSender,
+    Charge: c.struct({ key: PublicKey, day: c.u64, series: PaymentId }),
+    Spender: c.struct({ series: PaymentId, open: c.u64 }),
   }),
 );
 
 export const Invariant: c.Codec<t.Invariant> = /* @__PURE__ */ c.lazy(() =>
-  c.names({
-    SupplyIsConserved: 0,
-    PostingsExplainChanges: 1,
-    SupplyIsBounded: 2,
-    RefundsAreBounded: 3,
-    TerminalStatesStay: 4,
-    HoldingsAreCounted: 5,
-    InstitutionsAreGoverned: 6,
-    ReservesAreExplained: 7,
-    CodesServeOnce: 8,
-    TermsAreKept: 9,
-    VouchersAreCounted: 10,
-    SalesAreBounded: 11,
-    RequestsAreKept: 12,
-    PaymentsArePosted: 13,
-    FamilyRulesHold: 14,
-  }),
+  c.names(['SupplyIsConserved', 'PostingsExplainChanges', 'SupplyIsBounded', 'RefundsAreBounded', 'TerminalStatesStay', 'HoldingsAreCounted', 'InstitutionsAreGoverned', 'ReservesAreExplained', 'CodesServeOnce', 'TermsAreKept', 'VouchersAreCounted', 'SalesAreBounded', 'RequestsAreKept', 'PaymentsArePosted', 'FamilyRulesHold']),
+);
+
+export const KeyDate: c.Codec<t.KeyDate> = /* @__PURE__ */ c.lazy(() =>
+  c.u16,
 );
 
 export const KeyFault: c.Codec<t.KeyFault> = /* @__PURE__ */ c.lazy(() =>
-  c.names({
-    ThresholdZero: 0,
-    Unreachable: 1,
-    Duplicate: 2,
-    WeightZero: 3,
-    Unusable: 4,
-  }),
+  c.names(['ThresholdZero', 'Unreachable', 'Duplicate', 'WeightZero', 'Unusable']),
 );
 
 export const KeyRecoveryAction: c.Codec<t.KeyRecoveryAction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Start: [0, c.struct({ keys: KeySet, delay: c.u64 })],
-    Object: [1],
-    Withdraw: [2],
-    Complete: [3],
+    Start: c.struct({ keys: KeySet, delay: c.u64 }),
+    Object: null,
+    Withdraw: null,
+    Complete: null,
   }),
 );
 
 export const KeyRecoveryEvent: c.Codec<t.KeyRecoveryEvent> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const KeyRecoveryInstruction: c.Codec<t.KeyRecoveryInstruction> = /* @__PURE__ */ c.lazy(() =>
@@ -2052,11 +2019,11 @@ export const KeyRecoveryKey: c.Codec<t.KeyRecoveryKey> = /* @__PURE__ */ c.lazy(
 
 export const KeyRecoveryRefusal: c.Codec<t.KeyRecoveryRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Unknown: [0, c.struct({ value: AccountId })],
-    Pending: [1, c.struct({ value: AccountId })],
-    Delay: [2],
-    TooEarly: [3, c.struct({ value: Timestamp })],
-    NewKeysMissing: [4],
+    Unknown: c.struct({ value: AccountId }),
+    Pending: c.struct({ value: AccountId }),
+    Delay: null,
+    TooEarly: c.struct({ value: Timestamp }),
+    NewKeysMissing: null,
   }),
 );
 
@@ -2066,6 +2033,10 @@ export const KeyRecoveryState: c.Codec<t.KeyRecoveryState> = /* @__PURE__ */ c.l
 
 export const KeySet: c.Codec<t.KeySet> = /* @__PURE__ */ c.lazy(() =>
   c.struct({ threshold: c.u32, keys: c.list(16, WeightedKey) }),
+);
+
+export const KeyWindow: c.Codec<t.KeyWindow> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({ version: c.version(1), days: c.u16, floor: KeyDate }),
 );
 
 export const KycCheck: c.Codec<t.KycCheck> = /* @__PURE__ */ c.lazy(() =>
@@ -2081,51 +2052,51 @@ export const KycCheck: c.Codec<t.KycCheck> = /* @__PURE__ */ c.lazy(() =>
 
 export const KycEvent: c.Codec<t.KycEvent> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Checked: [0, c.struct({
+    Checked: c.struct({
       account: AccountId,
       level: c.u8,
       expires: Timestamp,
       reliesOn: c.option(AccountId),
-    })],
-    Revoked: [1, c.struct({ account: AccountId })],
-    Consented: [2, c.struct({ account: AccountId, to: AccountId, expires: c.option(Timestamp) })],
+    }),
+    Revoked: c.struct({ account: AccountId }),
+    Consented: c.struct({ account: AccountId, to: AccountId, expires: c.option(Timestamp) }),
   }),
 );
 
 export const KycInstruction: c.Codec<t.KycInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Attest: [0, c.struct({
+    Attest: c.struct({
       account: AccountId,
       level: c.u8,
       expires: Timestamp,
       documents: Digest,
-    })],
-    Rely: [1, c.struct({ account: AccountId, on: AccountId, documents: Digest })],
-    Revoke: [2, c.struct({ account: AccountId })],
-    Consent: [3, c.struct({ account: AccountId, to: AccountId, expires: Timestamp })],
-    Withdraw: [4, c.struct({ account: AccountId, to: AccountId })],
+    }),
+    Rely: c.struct({ account: AccountId, on: AccountId, documents: Digest }),
+    Revoke: c.struct({ account: AccountId }),
+    Consent: c.struct({ account: AccountId, to: AccountId, expires: Timestamp }),
+    Withdraw: c.struct({ account: AccountId, to: AccountId }),
   }),
 );
 
 export const KycKey: c.Codec<t.KycKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Check: [0, c.struct({ value: AccountId })],
-    Consent: [1, c.struct({ account: AccountId, account2: AccountId })],
+    Check: c.struct({ value: AccountId }),
+    Consent: c.struct({ account: AccountId, account2: AccountId }),
   }),
 );
 
 export const KycRefusal: c.Codec<t.KycRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Malformed: [0],
-    NoCheck: [1, c.struct({ value: AccountId })],
-    NoConsent: [2],
-    OtherDocuments: [3],
-    LevelTooLow: [4, c.struct({ account: AccountId, value: c.u8 })],
+    Malformed: null,
+    NoCheck: c.struct({ value: AccountId }),
+    NoConsent: null,
+    OtherDocuments: null,
+    LevelTooLow: c.struct({ account: AccountId, value: c.u8 }),
   }),
 );
 
 export const KycState: c.Codec<t.KycState> = /* @__PURE__ */ c.lazy(() =>
-  c.union({ Check: [0, KycCheck], Consent: [1, c.struct({ value: Timestamp })] }),
+  c.union({ Check: KycCheck, Consent: c.struct({ value: Timestamp }) }),
 );
 
 export const LastChangeState: c.Codec<t.LastChangeState> = /* @__PURE__ */ c.lazy(() =>
@@ -2165,16 +2136,16 @@ export const Mandate: c.Codec<t.Mandate> = /* @__PURE__ */ c.lazy(() =>
 
 export const MandateAction: c.Codec<t.MandateAction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Grant: [0, c.struct({ terms: MandateTerms, limits: MandateLimits })],
-    Amend: [1, MandateLimits],
-    Announce: [2, c.struct({ order: Order, amount: Amount, timestamp: Timestamp })],
-    Refuse: [3, Order],
-    Collect: [4, MandateCollect],
-    Pause: [5],
-    Resume: [6],
-    Revoke: [7],
-    Surrender: [8],
-    Refund: [9, c.struct({ value: PaymentId })],
+    Grant: c.struct({ terms: MandateTerms, limits: MandateLimits }),
+    Amend: MandateLimits,
+    Announce: c.struct({ order: Order, amount: Amount, timestamp: Timestamp }),
+    Refuse: Order,
+    Collect: MandateCollect,
+    Pause: null,
+    Resume: null,
+    Revoke: null,
+    Surrender: null,
+    Refund: c.struct({ value: PaymentId }),
   }),
 );
 
@@ -2193,21 +2164,21 @@ export const MandateArrears: c.Codec<t.MandateArrears> = /* @__PURE__ */ c.lazy(
 
 export const MandateChange: c.Codec<t.MandateChange> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Granted: [0],
-    Amended: [1],
-    Announced: [2, c.struct({ asset: w.asset, amount: Amount, timestamp: Timestamp })],
-    Refused: [3],
-    Collected: [4, c.struct({ asset: w.asset, amount: Amount })],
-    Paused: [5],
-    Resumed: [6],
-    Revoked: [7],
-    Refunded: [8, c.struct({ asset: w.asset, amount: Amount, paymentId: PaymentId })],
-    Guaranteed: [9, c.struct({
+    Granted: null,
+    Amended: null,
+    Announced: c.struct({ asset: w.asset, amount: Amount, timestamp: Timestamp }),
+    Refused: null,
+    Collected: c.struct({ asset: w.asset, amount: Amount }),
+    Paused: null,
+    Resumed: null,
+    Revoked: null,
+    Refunded: c.struct({ asset: w.asset, amount: Amount, paymentId: PaymentId }),
+    Guaranteed: c.struct({
       asset: w.asset,
       amount: Amount,
       paymentId: PaymentId,
       account: AccountId,
-    })],
+    }),
   }),
 );
 
@@ -2242,29 +2213,29 @@ export const MandateId: c.Codec<t.MandateId> = /* @__PURE__ */ c.lazy(() =>
 
 export const MandateInstruction: c.Codec<t.MandateInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Mandate: [0, c.struct({ mandateId: MandateId, action: MandateAction })],
-    Ceiling: [1, c.struct({
+    Mandate: c.struct({ mandateId: MandateId, action: MandateAction }),
+    Ceiling: c.struct({
       account: AccountId,
       asset: w.asset,
       limit: c.option(c.tuple(Period, Amount)),
       utcOffset: c.i16,
-    })],
-    Guarantee: [2, c.struct({
+    }),
+    Guarantee: c.struct({
       creditor: AccountId,
       account: AccountId,
       asset: w.asset,
       amount: Amount,
-    })],
+    }),
   }),
 );
 
 export const MandateKey: c.Codec<t.MandateKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Mandate: [0, c.struct({ account: AccountId, digest: Digest })],
-    Collection: [1, c.struct({ value: PaymentId })],
-    Ceiling: [2, c.struct({ account: AccountId, asset: w.asset })],
-    Guarantee: [3, c.struct({ account: AccountId, asset: w.asset })],
-    Arrears: [4, c.struct({ account: AccountId, digest: Digest })],
+    Mandate: c.struct({ account: AccountId, digest: Digest }),
+    Collection: c.struct({ value: PaymentId }),
+    Ceiling: c.struct({ account: AccountId, asset: w.asset }),
+    Guarantee: c.struct({ account: AccountId, asset: w.asset }),
+    Arrears: c.struct({ account: AccountId, digest: Digest }),
   }),
 );
 
@@ -2287,59 +2258,55 @@ export const MandateMeter: c.Codec<t.MandateMeter> = /* @__PURE__ */ c.lazy(() =
 
 export const MandateRefusal: c.Codec<t.MandateRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Malformed: [0],
-    Exists: [1],
-    Unknown: [2],
-    Revoked: [3, c.struct({ value: Timestamp })],
-    Paused: [4],
-    NotYet: [5, c.struct({ value: Timestamp })],
-    Expired: [6, c.struct({ value: Timestamp })],
-    Dormant: [7, c.struct({ value: Timestamp })],
-    Used: [8],
-    OtherAsset: [9, c.struct({ value: w.asset })],
-    OtherPayee: [10, c.struct({ value: AccountId })],
-    NoticeTooShort: [11, c.struct({ value: Timestamp })],
-    Announced: [12],
-    NotAnnounced: [13],
-    NotDue: [14, c.struct({ value: Timestamp })],
-    CollectionRefused: [15],
-    OverEach: [16, c.struct({ asset: w.asset, amount: Amount })],
-    TooSoon: [17, c.struct({ value: Timestamp })],
-    OverAmount: [18, c.struct({
+    Malformed: null,
+    Exists: null,
+    Unknown: null,
+    Revoked: c.struct({ value: Timestamp }),
+    Paused: null,
+    NotYet: c.struct({ value: Timestamp }),
+    Expired: c.struct({ value: Timestamp }),
+    Dormant: c.struct({ value: Timestamp }),
+    Used: null,
+    OtherAsset: c.struct({ value: w.asset }),
+    OtherPayee: c.struct({ value: AccountId }),
+    NoticeTooShort: c.struct({ value: Timestamp }),
+    Announced: null,
+    NotAnnounced: null,
+    NotDue: c.struct({ value: Timestamp }),
+    CollectionRefused: null,
+    OverEach: c.struct({ asset: w.asset, amount: Amount }),
+    TooSoon: c.struct({ value: Timestamp }),
+    OverAmount: c.struct({
       asset: w.asset,
       amount: Amount,
       period: Period,
       timestamp: Timestamp,
-    })],
-    OverCount: [19, c.struct({ period: Period, timestamp: Timestamp })],
-    OverCeiling: [20, c.struct({ value: Timestamp })],
-    NoRefund: [21],
-    RefundUnfunded: [22, c.struct({ value: AccountId })],
-    DueTooLate: [23, c.struct({ value: Timestamp })],
-    LimitsWithCollection: [24],
+    }),
+    OverCount: c.struct({ period: Period, timestamp: Timestamp }),
+    OverCeiling: c.struct({ value: Timestamp }),
+    NoRefund: null,
+    RefundUnfunded: c.struct({ value: AccountId }),
+    DueTooLate: c.struct({ value: Timestamp }),
+    LimitsWithCollection: null,
   }),
 );
 
 export const MandateScheme: c.Codec<t.MandateScheme> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Core: 0, Business: 1, Once: 2 }),
+  c.names(['Core', 'Business', 'Once']),
 );
 
 export const MandateState: c.Codec<t.MandateState> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Mandate: [0, Mandate],
-    Collection: [1, MandateCollection],
-    Ceiling: [2, c.struct({ meter: MandateMeter, value: c.i16 })],
-    Guarantee: [3, c.struct({ account: AccountId, amount: Amount })],
-    Arrears: [4, MandateArrears],
+    Mandate: Mandate,
+    Collection: MandateCollection,
+    Ceiling: c.struct({ meter: MandateMeter, value: c.i16 }),
+    Guarantee: c.struct({ account: AccountId, amount: Amount }),
+    Arrears: MandateArrears,
   }),
 );
 
 export const MandateStatus: c.Codec<t.MandateStatus> = /* @__PURE__ */ c.lazy(() =>
-  c.union({
-    Active: [0],
-    Paused: [1],
-    Revoked: [2, c.struct({ value: Timestamp })],
-  }),
+  c.union({ Active: null, Paused: null, Revoked: c.struct({ value: Timestamp }) }),
 );
 
 export const MandateTerms: c.Codec<t.MandateTerms> = /* @__PURE__ */ c.lazy(() =>
@@ -2359,20 +2326,20 @@ export const MandateTerms: c.Codec<t.MandateTerms> = /* @__PURE__ */ c.lazy(() =
 );
 
 export const NoticeEvent: c.Codec<t.NoticeEvent> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const NoticeInstruction: c.Codec<t.NoticeInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    PullCode: [0, c.struct({
+    PullCode: c.struct({
       from: AccountId,
       to: AccountId,
       asset: w.asset,
       amount: Amount,
       request: PaymentId,
       transfer: c.bytes(2048),
-    })],
-    PullMandate: [1, c.struct({
+    }),
+    PullMandate: c.struct({
       from: AccountId,
       to: AccountId,
       asset: w.asset,
@@ -2383,28 +2350,28 @@ export const NoticeInstruction: c.Codec<t.NoticeInstruction> = /* @__PURE__ */ c
       order: c.text(36),
       endToEndId: c.option(c.text(36)),
       remittance: c.option(c.text(560)),
-    })],
-    Refuse: [2, c.struct({
+    }),
+    Refuse: c.struct({
       from: AccountId,
       to: AccountId,
       asset: w.asset,
       original: c.fixed(16),
       code: c.text(4),
       reason: c.text(140),
-    })],
+    }),
   }),
 );
 
 export const NoticeKey: c.Codec<t.NoticeKey> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const NoticeRefusal: c.Codec<t.NoticeRefusal> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ RequestDiffers: 0 }),
+  c.names(['RequestDiffers']),
 );
 
 export const NoticeState: c.Codec<t.NoticeState> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const Offence: c.Codec<t.Offence> = /* @__PURE__ */ c.lazy(() =>
@@ -2443,8 +2410,8 @@ export const OrderState: c.Codec<t.OrderState> = /* @__PURE__ */ c.lazy(() =>
 
 export const Outcome: c.Codec<t.Outcome> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Applied: [0, c.struct({ postings: c.list(4160, Posting) })],
-    Refused: [1, Refusal],
+    Applied: c.struct({ postings: c.list(4160, Posting) }),
+    Refused: Refusal,
   }),
 );
 
@@ -2508,25 +2475,28 @@ export const PaymentOrderEnded: c.Codec<t.PaymentOrderEnded> = /* @__PURE__ */ c
 );
 
 export const PaymentOrderEvent: c.Codec<t.PaymentOrderEvent> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const PaymentOrderInstruction: c.Codec<t.PaymentOrderInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    CreateDated: [0, c.struct({
+    CreateDated: c.struct({
       order: StandingOrderId,
       terms: StandingOrderTerms,
       dates: c.list(520, Timestamp),
-    })],
+    }),
   }),
 );
 
 export const PaymentOrderKey: c.Codec<t.PaymentOrderKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Ended: [0, c.struct({ account: AccountId, digest: Digest })],
-    Paid: [1, c.struct({ account: AccountId, digest: Digest })],
-    Claimed: [2, c.struct({ value: Digest })],
-    Day: [3, c.struct({ value: c.u64 })],
+    Ended: c.struct({ account: AccountId, digest: Digest }),
+    Paid: c.struct({ account: AccountId, digest: Digest }),
+    Claimed: c.struct({ value: Digest }),
+    Day: c.struct({ value: c.u64 }),
+    ClaimedOn: c.struct({ keyDate: KeyDate, digest: Digest }),
+    Date: c.struct({ value: KeyDate }),
+    Window: null,
   }),
 );
 
@@ -2543,19 +2513,20 @@ export const PaymentOrderPaid: c.Codec<t.PaymentOrderPaid> = /* @__PURE__ */ c.l
 
 export const PaymentOrderRefusal: c.Codec<t.PaymentOrderRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    DatesMalformed: [0],
-    Repeated: [1, c.struct({ value: Timestamp })],
-    Conflict: [2, c.struct({ value: Timestamp })],
+    DatesMalformed: null,
+    Repeated: c.struct({ value: Timestamp }),
+    Conflict: c.struct({ value: Timestamp }),
   }),
 );
 
 export const PaymentOrderState: c.Codec<t.PaymentOrderState> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Paid: [0, PaymentOrderPaid],
-    Dated: [1, PaymentOrderDated],
-    Ended: [2, PaymentOrderEnded],
-    Day: [3, PaymentOrderUsedKeys],
-    Identified: [4, c.struct({ paid: PaymentOrderPaid, identity: Identity })],
+    Paid: PaymentOrderPaid,
+    Dated: PaymentOrderDated,
+    Ended: PaymentOrderEnded,
+    Day: PaymentOrderUsedKeys,
+    Identified: c.struct({ paid: PaymentOrderPaid, identity: Identity }),
+    Window: KeyWindow,
   }),
 );
 
@@ -2583,9 +2554,9 @@ export const PaymentRequest: c.Codec<t.PaymentRequest> = /* @__PURE__ */ c.lazy(
 
 export const PaymentReturnAction: c.Codec<t.PaymentReturnAction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Return: [0, c.struct({ amount: Amount, sequence: c.u32 })],
-    Recall: [1],
-    ReturnPart: [2, c.struct({ part: c.u16, amount: Amount, sequence: c.u32 })],
+    Return: c.struct({ amount: Amount, sequence: c.u32 }),
+    Recall: null,
+    ReturnPart: c.struct({ part: c.u16, amount: Amount, sequence: c.u32 }),
   }),
 );
 
@@ -2625,12 +2596,12 @@ export const PaymentReturnOriginal: c.Codec<t.PaymentReturnOriginal> = /* @__PUR
 
 export const PaymentReturnRefusal: c.Codec<t.PaymentReturnRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    TooLate: [0, c.struct({ value: Timestamp })],
-    Differs: [1],
-    Returned: [2],
-    Sequence: [3, c.struct({ value: c.u32 })],
-    Exceeds: [4, c.struct({ asset: w.asset, amount: Amount })],
-    Repeated: [5, c.struct({ value: c.u32 })],
+    TooLate: c.struct({ value: Timestamp }),
+    Differs: null,
+    Returned: null,
+    Sequence: c.struct({ value: c.u32 }),
+    Exceeds: c.struct({ asset: w.asset, amount: Amount }),
+    Repeated: c.struct({ value: c.u32 }),
   }),
 );
 
@@ -2672,9 +2643,9 @@ export const Payout: c.Codec<t.Payout> = /* @__PURE__ */ c.lazy(() =>
 
 export const PayoutChange: c.Codec<t.PayoutChange> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Status: [0, c.struct({ value: PayoutStatus })],
-    LineRefused: [1, c.struct({ value: Failure })],
-    Discarded: [2],
+    Status: c.struct({ value: PayoutStatus }),
+    LineRefused: c.struct({ value: Failure }),
+    Discarded: null,
   }),
 );
 
@@ -2733,15 +2704,7 @@ export const PayoutFileChunk: c.Codec<t.PayoutFileChunk> = /* @__PURE__ */ c.laz
 );
 
 export const PayoutFileStatus: c.Codec<t.PayoutFileStatus> = /* @__PURE__ */ c.lazy(() =>
-  c.names({
-    Prepared: 0,
-    Released: 1,
-    Committed: 2,
-    Completed: 3,
-    Cancelled: 4,
-    Expired: 5,
-    Void: 6,
-  }),
+  c.names(['Prepared', 'Released', 'Committed', 'Completed', 'Cancelled', 'Expired', 'Void']),
 );
 
 export const PayoutHeader: c.Codec<t.PayoutHeader> = /* @__PURE__ */ c.lazy(() =>
@@ -2764,33 +2727,33 @@ export const PayoutId: c.Codec<t.PayoutId> = /* @__PURE__ */ c.lazy(() =>
 
 export const PayoutInstruction: c.Codec<t.PayoutInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Open: [0, PayoutHeader],
-    Chunk: [1, PayoutChunk],
-    Line: [2, PayoutLine],
-    Cancel: [3, PayoutId],
-    Prepare: [4, c.struct({ header: PayoutHeader, by: PublicKey })],
-    Store: [5, PayoutFileChunk],
-    Release: [6, c.struct({ payout: PayoutId, header: PayoutHeader })],
-    IdentifiedChunk: [7, c.struct({ chunk: PayoutChunk, identities: c.list(63, Identity) })],
-    IdentifiedStore: [8, c.struct({ chunk: PayoutFileChunk, identities: c.list(63, Identity) })],
-    StoreDebits: [9, c.struct({
+    Open: PayoutHeader,
+    Chunk: PayoutChunk,
+    Line: PayoutLine,
+    Cancel: PayoutId,
+    Prepare: c.struct({ header: PayoutHeader, by: PublicKey }),
+    Store: PayoutFileChunk,
+    Release: c.struct({ payout: PayoutId, header: PayoutHeader }),
+    IdentifiedChunk: c.struct({ chunk: PayoutChunk, identities: c.list(63, Identity) }),
+    IdentifiedStore: c.struct({ chunk: PayoutFileChunk, identities: c.list(63, Identity) }),
+    StoreDebits: c.struct({
       chunk: PayoutFileChunk,
       mandates: c.list(63, c.text(36)),
       identities: c.list(63, Identity),
-    })],
-    Debit: [10, PayoutDebit],
+    }),
+    Debit: PayoutDebit,
   }),
 );
 
 export const PayoutKey: c.Codec<t.PayoutKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Payout: [0, PayoutId],
-    Chunk: [1, c.struct({ paymentId: PaymentId, value: c.u32 })],
-    Claim: [2, c.struct({ account: AccountId, digest: Digest })],
-    Incoming: [3, c.struct({ value: AccountId })],
-    File: [4, PayoutId],
-    Stored: [5, c.struct({ paymentId: PaymentId, value: c.u32 })],
-    Identities: [6, c.struct({ paymentId: PaymentId, value: c.u32 })],
+    Payout: PayoutId,
+    Chunk: c.struct({ paymentId: PaymentId, value: c.u32 }),
+    Claim: c.struct({ account: AccountId, digest: Digest }),
+    Incoming: c.struct({ value: AccountId }),
+    File: PayoutId,
+    Stored: c.struct({ paymentId: PaymentId, value: c.u32 }),
+    Identities: c.struct({ paymentId: PaymentId, value: c.u32 }),
   }),
 );
 
@@ -2807,42 +2770,42 @@ export const PayoutLine: c.Codec<t.PayoutLine> = /* @__PURE__ */ c.lazy(() =>
 );
 
 export const PayoutMode: c.Codec<t.PayoutMode> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ LineByLine: 0, AllOrNothing: 1, Collect: 2 }),
+  c.names(['LineByLine', 'AllOrNothing', 'Collect']),
 );
 
 export const PayoutProgress: c.Codec<t.PayoutProgress> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Waiting: [0],
-    Due: [1, c.struct({ step: PayoutStep, at: Timestamp })],
-    Ran: [2, c.struct({
+    Waiting: null,
+    Due: c.struct({ step: PayoutStep, at: Timestamp }),
+    Ran: c.struct({
       transaction: TransactionId,
       refused: c.list(63, c.tuple(c.u8, Failure)),
-    })],
+    }),
   }),
 );
 
 export const PayoutRefusal: c.Codec<t.PayoutRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    HeaderMalformed: [0],
-    Unknown: [1],
-    ChunkMalformed: [2],
-    NotSigned: [3],
-    ChunkRepeated: [4, c.struct({ value: TransactionId })],
-    NotYet: [5, c.struct({ value: Timestamp })],
-    Expired: [6, c.struct({ value: Timestamp })],
-    Cancelled: [7],
-    KeysChanged: [8],
-    TotalsDiffer: [9],
-    NotCommitted: [10],
-    Final: [11],
-    OrderPending: [12, c.struct({ value: TransactionId })],
-    Incoming: [13, c.struct({ value: c.u64 })],
-    TooManyLines: [14, c.struct({ value: c.u32 })],
-    AlreadyStored: [15],
-    NotStored: [16, c.struct({ value: c.u32 })],
-    HeaderDiffers: [17],
-    Released: [18],
-    NotDue: [19],
+    HeaderMalformed: null,
+    Unknown: null,
+    ChunkMalformed: null,
+    NotSigned: null,
+    ChunkRepeated: c.struct({ value: TransactionId }),
+    NotYet: c.struct({ value: Timestamp }),
+    Expired: c.struct({ value: Timestamp }),
+    Cancelled: null,
+    KeysChanged: null,
+    TotalsDiffer: null,
+    NotCommitted: null,
+    Final: null,
+    OrderPending: c.struct({ value: TransactionId }),
+    Incoming: c.struct({ value: c.u64 }),
+    TooManyLines: c.struct({ value: c.u32 }),
+    AlreadyStored: null,
+    NotStored: c.struct({ value: c.u32 }),
+    HeaderDiffers: null,
+    Released: null,
+    NotDue: null,
   }),
 );
 
@@ -2857,24 +2820,24 @@ export const PayoutStaged: c.Codec<t.PayoutStaged> = /* @__PURE__ */ c.lazy(() =
 
 export const PayoutState: c.Codec<t.PayoutState> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Payout: [0, Payout],
-    Staged: [1, PayoutStaged],
-    Done: [2, PayoutDone],
-    Claim: [3, c.struct({ value: PaymentId })],
-    Incoming: [4, c.struct({ value: c.u64 })],
-    File: [5, PayoutFile],
-    Stored: [6, PayoutStored],
-    Identities: [7, PayoutChunkIdentities],
-    StoredDebits: [8, c.struct({ stored: PayoutStored, items: c.list(63, c.text(36)) })],
+    Payout: Payout,
+    Staged: PayoutStaged,
+    Done: PayoutDone,
+    Claim: c.struct({ value: PaymentId }),
+    Incoming: c.struct({ value: c.u64 }),
+    File: PayoutFile,
+    Stored: PayoutStored,
+    Identities: PayoutChunkIdentities,
+    StoredDebits: c.struct({ stored: PayoutStored, items: c.list(63, c.text(36)) }),
   }),
 );
 
 export const PayoutStatus: c.Codec<t.PayoutStatus> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Open: 0, Committed: 1, Completed: 2, Cancelled: 3 }),
+  c.names(['Open', 'Committed', 'Completed', 'Cancelled']),
 );
 
 export const PayoutStep: c.Codec<t.PayoutStep> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Pay: 0, Stage: 1, Settle: 2 }),
+  c.names(['Pay', 'Stage', 'Settle']),
 );
 
 export const PayoutStored: c.Codec<t.PayoutStored> = /* @__PURE__ */ c.lazy(() =>
@@ -2887,19 +2850,11 @@ export const PayoutStored: c.Codec<t.PayoutStored> = /* @__PURE__ */ c.lazy(() =
 );
 
 export const Period: c.Codec<t.Period> = /* @__PURE__ */ c.lazy(() =>
-  c.names({
-    Day: 0,
-    Week: 1,
-    Fortnight: 2,
-    Month: 3,
-    Quarter: 4,
-    HalfYear: 5,
-    Year: 6,
-  }),
+  c.names(['Day', 'Week', 'Fortnight', 'Month', 'Quarter', 'HalfYear', 'Year']),
 );
 
 export const Place: c.Codec<t.Place> = /* @__PURE__ */ c.lazy(() =>
-  c.union({ Account: [0, c.struct({ value: AccountId })], Issue: [1] }),
+  c.union({ Account: c.struct({ value: AccountId }), Issue: null }),
 );
 
 export const Policy: c.Codec<t.Policy> = /* @__PURE__ */ c.lazy(() =>
@@ -2916,11 +2871,11 @@ export const Policy: c.Codec<t.Policy> = /* @__PURE__ */ c.lazy(() =>
 
 export const PolicyEvent: c.Codec<t.PolicyEvent> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Set: [0, c.struct({ asset: w.asset, issuer: w.institution, rules: PolicyTerms })],
-    Allowed: [1, c.struct({ asset: w.asset, account: AccountId, isAllowed: c.bool })],
-    Paused: [2, c.struct({ asset: w.asset, issuer: w.institution, isPaused: c.bool })],
-    ClawedBack: [3, c.struct({ asset: w.asset, account: AccountId, amount: Amount })],
-    Expired: [4, c.struct({ asset: w.asset, account: AccountId, amount: Amount })],
+    Set: c.struct({ asset: w.asset, issuer: w.institution, rules: PolicyTerms }),
+    Allowed: c.struct({ asset: w.asset, account: AccountId, isAllowed: c.bool }),
+    Paused: c.struct({ asset: w.asset, issuer: w.institution, isPaused: c.bool }),
+    ClawedBack: c.struct({ asset: w.asset, account: AccountId, amount: Amount }),
+    Expired: c.struct({ asset: w.asset, account: AccountId, amount: Amount }),
   }),
 );
 
@@ -2937,35 +2892,35 @@ export const PolicyHolder: c.Codec<t.PolicyHolder> = /* @__PURE__ */ c.lazy(() =
 
 export const PolicyInstruction: c.Codec<t.PolicyInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Declare: [0, c.struct({ asset: w.asset, terms: PolicyTerms })],
-    Allow: [1, c.struct({ asset: w.asset, account: AccountId, isAllowed: c.bool })],
-    Pause: [2, c.struct({ asset: w.asset, isPaused: c.bool })],
-    ClawBack: [3, c.struct({
+    Declare: c.struct({ asset: w.asset, terms: PolicyTerms }),
+    Allow: c.struct({ asset: w.asset, account: AccountId, isAllowed: c.bool }),
+    Pause: c.struct({ asset: w.asset, isPaused: c.bool }),
+    ClawBack: c.struct({
       asset: w.asset,
       from: AccountId,
       to: AccountId,
       amount: Amount,
       reason: c.text(140),
-    })],
-    Renounce: [4, c.struct({ asset: w.asset, power: PolicyPower })],
-    Expire: [5, c.struct({ asset: w.asset, account: AccountId })],
-    EndReservation: [6, c.struct({ asset: w.asset, account: AccountId, entry: c.bytes(128) })],
-    Abandon: [7, c.struct({ asset: w.asset, account: AccountId })],
-    Trust: [8, c.struct({ asset: w.asset, attesters: c.list(64, w.institution) })],
+    }),
+    Renounce: c.struct({ asset: w.asset, power: PolicyPower }),
+    Expire: c.struct({ asset: w.asset, account: AccountId }),
+    EndReservation: c.struct({ asset: w.asset, account: AccountId, entry: c.bytes(128) }),
+    Abandon: c.struct({ asset: w.asset, account: AccountId }),
+    Trust: c.struct({ asset: w.asset, attesters: c.list(64, w.institution) }),
   }),
 );
 
 export const PolicyKey: c.Codec<t.PolicyKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Policy: [0, c.struct({ value: w.asset })],
-    Holder: [1, c.struct({ asset: w.asset, account: AccountId })],
-    Page: [2, c.struct({ asset: w.asset, value: c.u32 })],
-    Attesters: [3, c.struct({ value: w.asset })],
+    Policy: c.struct({ value: w.asset }),
+    Holder: c.struct({ asset: w.asset, account: AccountId }),
+    Page: c.struct({ asset: w.asset, value: c.u32 }),
+    Attesters: c.struct({ value: w.asset }),
   }),
 );
 
 export const PolicyPower: c.Codec<t.PolicyPower> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ AllowList: 0, Pause: 1, ClawBack: 2 }),
+  c.names(['AllowList', 'Pause', 'ClawBack']),
 );
 
 export const PolicyRecord: c.Codec<t.PolicyRecord> = /* @__PURE__ */ c.lazy(() =>
@@ -2983,29 +2938,29 @@ export const PolicyRedemption: c.Codec<t.PolicyRedemption> = /* @__PURE__ */ c.l
 
 export const PolicyRefusal: c.Codec<t.PolicyRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Malformed: [0],
-    NoPower: [1, c.struct({ asset: w.asset, power: PolicyPower })],
-    NotAllowed: [2, c.struct({ asset: w.asset, account: AccountId })],
-    Paused: [3, c.struct({ value: w.asset })],
-    Redeemed: [4, c.struct({ value: w.asset })],
-    Restricted: [5, c.struct({ value: w.asset })],
-    NothingExpired: [6],
-    HoldsExpired: [7, c.struct({ asset: w.asset, account: AccountId })],
-    NoReservation: [8],
-    Misplaced: [9],
-    BadAttesters: [10],
-    AttesterNotTrusted: [11, c.struct({ asset: w.asset, account: AccountId })],
-    DeliveryExpired: [12, c.struct({ value: w.asset })],
-    DeliveryUnusable: [13, c.struct({ asset: w.asset, account: AccountId })],
+    Malformed: null,
+    NoPower: c.struct({ asset: w.asset, power: PolicyPower }),
+    NotAllowed: c.struct({ asset: w.asset, account: AccountId }),
+    Paused: c.struct({ value: w.asset }),
+    Redeemed: c.struct({ value: w.asset }),
+    Restricted: c.struct({ value: w.asset }),
+    NothingExpired: null,
+    HoldsExpired: c.struct({ asset: w.asset, account: AccountId }),
+    NoReservation: null,
+    Misplaced: null,
+    BadAttesters: null,
+    AttesterNotTrusted: c.struct({ asset: w.asset, account: AccountId }),
+    DeliveryExpired: c.struct({ value: w.asset }),
+    DeliveryUnusable: c.struct({ asset: w.asset, account: AccountId }),
   }),
 );
 
 export const PolicyState: c.Codec<t.PolicyState> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Policy: [0, Policy],
-    Holder: [1, PolicyHolder],
-    Page: [2, c.struct({ value: c.list(64, AccountId) })],
-    Attesters: [3, c.struct({ value: c.list(64, w.institution) })],
+    Policy: Policy,
+    Holder: PolicyHolder,
+    Page: c.struct({ value: c.list(64, AccountId) }),
+    Attesters: c.struct({ value: c.list(64, w.institution) }),
   }),
 );
 
@@ -3036,7 +2991,7 @@ export const Posting: c.Codec<t.Posting> = /* @__PURE__ */ c.lazy(() =>
 );
 
 export const Power: c.Codec<t.Power> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Never: 0, Now: 1 }),
+  c.names(['Never', 'Now']),
 );
 
 export const Powers: c.Codec<t.Powers> = /* @__PURE__ */ c.lazy(() =>
@@ -3058,10 +3013,10 @@ export const ProposalNumber: c.Codec<t.ProposalNumber> = /* @__PURE__ */ c.lazy(
 
 export const ProposalOutcome: c.Codec<t.ProposalOutcome> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Open: [0],
-    Enacted: [1, c.struct({ value: Timestamp })],
-    Rejected: [2, c.struct({ value: Timestamp })],
-    Void: [3, c.struct({ value: Timestamp })],
+    Open: null,
+    Enacted: c.struct({ value: Timestamp }),
+    Rejected: c.struct({ value: Timestamp }),
+    Void: c.struct({ value: Timestamp }),
   }),
 );
 
@@ -3093,13 +3048,13 @@ export const Readiness: c.Codec<t.Readiness> = /* @__PURE__ */ c.lazy(() =>
 
 export const Receipt: c.Codec<t.Receipt> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Version1: [1, c.struct({ transaction: TransactionId, outcome: Outcome })],
-    Version2: [2, c.struct({
+    Version1: c.struct({ transaction: TransactionId, outcome: Outcome }),
+    Version2: c.struct({
       transaction: TransactionId,
       outcome: Outcome,
       events: c.nonEmpty(c.list(256, Event)),
-    })],
-  }),
+    }),
+  }, 1),
 );
 
 export const ReceiptPath: c.Codec<t.ReceiptPath> = /* @__PURE__ */ c.lazy(() =>
@@ -3108,8 +3063,8 @@ export const ReceiptPath: c.Codec<t.ReceiptPath> = /* @__PURE__ */ c.lazy(() =>
 
 export const Receiver: c.Codec<t.Receiver> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Account: [0, c.struct({ value: AccountId })],
-    New: [1, c.struct({ institution: w.institution, keys: KeySet })],
+    Account: c.struct({ value: AccountId }),
+    New: c.struct({ institution: w.institution, keys: KeySet }),
   }),
 );
 
@@ -3141,142 +3096,142 @@ export const Refusal: c.Codec<t.Refusal> = /* @__PURE__ */ c.lazy(() =>
 
 export const RefusalReason: c.Codec<t.RefusalReason> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Unauthorised: [0, c.struct({ value: Actor })],
-    NoInstitution: [1, c.struct({ value: w.institution })],
-    NoAccount: [2, c.struct({ value: AccountId })],
-    AccountExists: [3, c.struct({ value: AccountId })],
-    AccountClosed: [4, c.struct({ value: AccountId })],
-    AccountFrozen: [5, c.struct({ account: AccountId, grade: FreezeGrade })],
-    NotFrozen: [6, c.struct({ value: AccountId })],
-    AccountNotEmpty: [7, c.struct({ account: AccountId, holdings: c.u32 })],
-    BadKeys: [8, c.struct({ value: KeyFault })],
-    NoAsset: [9, c.struct({ value: w.asset })],
-    AssetExists: [10, c.struct({ value: w.asset })],
-    TooManyDecimals: [11, c.struct({ found: c.u8, max: c.u8 })],
-    SupplyExceeded: [12, c.struct({ asset: w.asset, max: Amount })],
-    NoPower: [13, c.struct({ value: w.asset })],
-    HoldingFrozen: [14, c.struct({ account: AccountId, asset: w.asset, grade: FreezeGrade })],
-    Short: [15, c.struct({ account: AccountId, asset: w.asset, free: Amount, wanted: Amount })],
-    HoldingOverflow: [16, c.struct({ account: AccountId, asset: w.asset })],
-    AmountZero: [17],
-    SelfTransfer: [18, c.struct({ value: AccountId })],
-    AmountBounds: [19, c.struct({ min: Amount, max: Amount })],
-    OrderRepeated: [20, c.struct({ value: PaymentId })],
-    TimePassed: [21, c.struct({ time: Timestamp, now: Timestamp })],
-    PartsDiffer: [22, c.struct({ parts: Amount, whole: Amount })],
-    PartsMalformed: [23],
-    PartZero: [24, c.struct({ value: c.u8 })],
-    NoPayment: [25, c.struct({ value: PaymentId })],
-    RefundSequence: [26, c.struct({ expected: c.u32, found: c.u32 })],
-    RefundExceeds: [27, c.struct({ left: Amount, wanted: Amount })],
-    RequiredBalance: [28, c.struct({ account: AccountId, asset: w.asset, free: Amount, bound: Amount })],
-    RequiredSupply: [29, c.struct({ asset: w.asset, supply: Amount, wanted: Amount })],
-    RequiredTime: [30, c.struct({ now: Timestamp, from: Timestamp, until: Timestamp })],
-    RecordExists: [31, c.struct({ value: Timestamp })],
-    NoRecord: [32],
-    RecordCountZero: [33],
-    InvariantViolated: [34, c.struct({ value: Invariant })],
-    TooManyPostings: [35],
-    TimeTooFar: [36, c.struct({ time: Timestamp, latest: Timestamp })],
-    HoldingNotFrozen: [37, c.struct({ account: AccountId, asset: w.asset })],
-    ApprovalsMalformed: [38],
-    NoCandidate: [39, c.struct({ value: w.institution })],
-    InstitutionInactive: [40, c.struct({ value: w.institution })],
-    InstitutionExists: [41, c.struct({ value: w.institution })],
-    TooManyInstitutions: [42],
-    KeyInUse: [43, c.struct({ value: w.institution })],
-    CandidateWithoutNode: [44, c.struct({ value: w.institution })],
-    NoChange: [45],
-    ParameterRefused: [46],
-    TooFewCandidates: [47, c.struct({ left: c.u16, needed: c.u16 })],
-    NoProposal: [48, c.struct({ value: ProposalNumber })],
-    ProposalOver: [49, c.struct({ value: ProposalNumber })],
-    NoOffence: [50, c.struct({ value: w.institution })],
-    BarredAlready: [51, c.struct({ value: w.institution })],
-    RevealMalformed: [52],
-    GiftExists: [53, c.struct({ value: PublicKey })],
-    NoGift: [54, c.struct({ value: PublicKey })],
-    NoLink: [55, c.struct({ value: PublicKey })],
-    SharesMalformed: [56],
-    GiftClaimed: [57, c.struct({ by: AccountId, at: Timestamp })],
-    GiftOver: [58, c.struct({ value: Timestamp })],
-    GiftEmpty: [59, c.struct({ value: Timestamp })],
-    NotSponsored: [60, c.struct({ value: w.institution })],
-    OfferMalformed: [61],
-    NoOffer: [62, c.struct({ value: PaymentId })],
-    OfferTaken: [63, c.struct({ by: AccountId, at: Timestamp })],
-    OfferOver: [64, c.struct({ value: Timestamp })],
-    OfferForAnother: [65, c.struct({ value: AccountId })],
-    OfferShort: [66, c.struct({ left: Amount, wanted: Amount })],
-    TermsFixed: [67, c.struct({ value: w.asset })],
-    TermsMalformed: [68],
-    NoVoucher: [69, c.struct({ value: w.asset })],
-    CodeUsed: [70, c.struct({ value: PublicKey })],
-    NoCode: [71, c.struct({ value: PublicKey })],
-    CodeOver: [72, c.struct({ value: Timestamp })],
-    VoucherRedeemed: [73, c.struct({ by: AccountId, at: Timestamp })],
-    NoRedeemer: [74, c.struct({ value: AccountId })],
-    SpendTooLittle: [75, c.struct({ least: Amount })],
-    NotRedeemed: [76, c.struct({ value: PublicKey })],
-    AuctionMalformed: [77],
-    NoAuction: [78, c.struct({ value: PaymentId })],
-    AuctionOver: [79, c.struct({ value: Timestamp })],
-    AuctionRunning: [80, c.struct({ value: Timestamp })],
-    BidTooLow: [81, c.struct({ least: Amount })],
-    OtherBids: [82, c.struct({ isSealed: c.bool })],
-    NoSealedBid: [83, c.struct({ value: AccountId })],
-    AuctionFull: [84],
-    PriceHigher: [85, c.struct({ price: Amount })],
-    OneAtATime: [86, c.struct({ value: w.asset })],
-    OnePerSale: [87, c.struct({ value: c.text(16) })],
-    SaleCovered: [88],
-    BudgetSpent: [89, c.struct({ asset: w.asset, left: Amount })],
-    RedeemedEnough: [90, c.struct({ account: AccountId, asset: w.asset, most: c.u32 })],
-    PassedEnough: [91, c.struct({ account: AccountId, asset: w.asset, wanted: Amount, passes: c.u8 })],
-    NoRequest: [92, c.struct({ value: PaymentId })],
-    RequestPaid: [93, c.struct({ by: AccountId, at: Timestamp })],
-    RequestOver: [94, c.struct({ value: Timestamp })],
-    RequestForAnother: [95, c.struct({ value: AccountId })],
-    RequestAmount: [96, c.struct({ amount: Amount })],
-    ClaimNotLast: [97],
-    SettleNotLast: [98],
-    StateFull: [99],
-    NotActive: [100, c.struct({ value: c.u32 })],
-    NotYetValid: [101, c.struct({ value: Timestamp })],
-    Expired: [102, c.struct({ value: Timestamp })],
-    AssetCodeReserved: [103, c.struct({ asset: w.asset, institution: w.institution })],
-    Idempotency: [104, c.struct({ value: IdempotencyRefusal })],
-    Hold: [105, c.struct({ value: HoldRefusal })],
-    RestrictedKey: [106, c.struct({ value: RestrictedKeyRefusal })],
-    KeyRecovery: [107, c.struct({ value: KeyRecoveryRefusal })],
-    Alias: [108, c.struct({ value: AliasRefusal })],
-    Payout: [109, c.struct({ value: PayoutRefusal })],
-    PaymentReturn: [110, c.struct({ value: PaymentReturnRefusal })],
-    Mandate: [111, c.struct({ value: MandateRefusal })],
-    StandingOrder: [112, c.struct({ value: StandingOrderRefusal })],
-    Attestation: [113, c.struct({ value: AttestationRefusal })],
-    Agreement: [114, c.struct({ value: AgreementRefusal })],
-    Settlement: [115, c.struct({ value: SettlementRefusal })],
-    Fx: [116, c.struct({ value: FxRefusal })],
-    Policy: [117, c.struct({ value: PolicyRefusal })],
-    Distribution: [118, c.struct({ value: DistributionRefusal })],
-    Kyc: [119, c.struct({ value: KycRefusal })],
-    Sealed: [120, c.struct({ value: SealedRefusal })],
-    Contract: [121, c.struct({ value: ContractRefusal })],
-    Campaign: [122, c.struct({ value: CampaignRefusal })],
-    Authority: [123, c.struct({ value: AuthorityRefusal })],
-    Entitlement: [124, c.struct({ value: EntitlementRefusal })],
-    FirmQuote: [125, c.struct({ value: FirmQuoteRefusal })],
-    Approvals: [126, c.struct({ value: ApprovalsRefusal })],
-    PaymentOrder: [127, c.struct({ value: PaymentOrderRefusal })],
-    Standby: [128, c.struct({ value: StandbyRefusal })],
-    Interbank: [129, c.struct({ value: InterbankRefusal })],
-    Rights: [130, c.struct({ value: RightsRefusal })],
-    Checkout: [131, c.struct({ value: CheckoutRefusal })],
-    Card: [132, c.struct({ value: CardRefusal })],
-    Directory: [133, c.struct({ value: DirectoryRefusal })],
-    Notice: [134, c.struct({ value: NoticeRefusal })],
-    Direct: [135, c.struct({ value: DirectRefusal })],
+    Unauthorised: c.struct({ value: Actor }),
+    NoInstitution: c.struct({ value: w.institution }),
+    NoAccount: c.struct({ value: AccountId }),
+    AccountExists: c.struct({ value: AccountId }),
+    AccountClosed: c.struct({ value: AccountId }),
+    AccountFrozen: c.struct({ account: AccountId, grade: FreezeGrade }),
+    NotFrozen: c.struct({ value: AccountId }),
+    AccountNotEmpty: c.struct({ account: AccountId, holdings: c.u32 }),
+    BadKeys: c.struct({ value: KeyFault }),
+    NoAsset: c.struct({ value: w.asset }),
+    AssetExists: c.struct({ value: w.asset }),
+    TooManyDecimals: c.struct({ found: c.u8, max: c.u8 }),
+    SupplyExceeded: c.struct({ asset: w.asset, max: Amount }),
+    NoPower: c.struct({ value: w.asset }),
+    HoldingFrozen: c.struct({ account: AccountId, asset: w.asset, grade: FreezeGrade }),
+    Short: c.struct({ account: AccountId, asset: w.asset, free: Amount, wanted: Amount }),
+    HoldingOverflow: c.struct({ account: AccountId, asset: w.asset }),
+    AmountZero: null,
+    SelfTransfer: c.struct({ value: AccountId }),
+    AmountBounds: c.struct({ min: Amount, max: Amount }),
+    OrderRepeated: c.struct({ value: PaymentId }),
+    TimePassed: c.struct({ time: Timestamp, now: Timestamp }),
+    PartsDiffer: c.struct({ parts: Amount, whole: Amount }),
+    PartsMalformed: null,
+    PartZero: c.struct({ value: c.u8 }),
+    NoPayment: c.struct({ value: PaymentId }),
+    RefundSequence: c.struct({ expected: c.u32, found: c.u32 }),
+    RefundExceeds: c.struct({ left: Amount, wanted: Amount }),
+    RequiredBalance: c.struct({ account: AccountId, asset: w.asset, free: Amount, bound: Amount }),
+    RequiredSupply: c.struct({ asset: w.asset, supply: Amount, wanted: Amount }),
+    RequiredTime: c.struct({ now: Timestamp, from: Timestamp, until: Timestamp }),
+    RecordExists: c.struct({ value: Timestamp }),
+    NoRecord: null,
+    RecordCountZero: null,
+    InvariantViolated: c.struct({ value: Invariant }),
+    TooManyPostings: null,
+    TimeTooFar: c.struct({ time: Timestamp, latest: Timestamp }),
+    HoldingNotFrozen: c.struct({ account: AccountId, asset: w.asset }),
+    ApprovalsMalformed: null,
+    NoCandidate: c.struct({ value: w.institution }),
+    InstitutionInactive: c.struct({ value: w.institution }),
+    InstitutionExists: c.struct({ value: w.institution }),
+    TooManyInstitutions: null,
+    KeyInUse: c.struct({ value: w.institution }),
+    CandidateWithoutNode: c.struct({ value: w.institution }),
+    NoChange: null,
+    ParameterRefused: null,
+    TooFewCandidates: c.struct({ left: c.u16, needed: c.u16 }),
+    NoProposal: c.struct({ value: ProposalNumber }),
+    ProposalOver: c.struct({ value: ProposalNumber }),
+    NoOffence: c.struct({ value: w.institution }),
+    BarredAlready: c.struct({ value: w.institution }),
+    RevealMalformed: null,
+    GiftExists: c.struct({ value: PublicKey }),
+    NoGift: c.struct({ value: PublicKey }),
+    NoLink: c.struct({ value: PublicKey }),
+    SharesMalformed: null,
+    GiftClaimed: c.struct({ by: AccountId, at: Timestamp }),
+    GiftOver: c.struct({ value: Timestamp }),
+    GiftEmpty: c.struct({ value: Timestamp }),
+    NotSponsored: c.struct({ value: w.institution }),
+    OfferMalformed: null,
+    NoOffer: c.struct({ value: PaymentId }),
+    OfferTaken: c.struct({ by: AccountId, at: Timestamp }),
+    OfferOver: c.struct({ value: Timestamp }),
+    OfferForAnother: c.struct({ value: AccountId }),
+    OfferShort: c.struct({ left: Amount, wanted: Amount }),
+    TermsFixed: c.struct({ value: w.asset }),
+    TermsMalformed: null,
+    NoVoucher: c.struct({ value: w.asset }),
+    CodeUsed: c.struct({ value: PublicKey }),
+    NoCode: c.struct({ value: PublicKey }),
+    CodeOver: c.struct({ value: Timestamp }),
+    VoucherRedeemed: c.struct({ by: AccountId, at: Timestamp }),
+    NoRedeemer: c.struct({ value: AccountId }),
+    SpendTooLittle: c.struct({ least: Amount }),
+    NotRedeemed: c.struct({ value: PublicKey }),
+    AuctionMalformed: null,
+    NoAuction: c.struct({ value: PaymentId }),
+    AuctionOver: c.struct({ value: Timestamp }),
+    AuctionRunning: c.struct({ value: Timestamp }),
+    BidTooLow: c.struct({ least: Amount }),
+    OtherBids: c.struct({ isSealed: c.bool }),
+    NoSealedBid: c.struct({ value: AccountId }),
+    AuctionFull: null,
+    PriceHigher: c.struct({ price: Amount }),
+    OneAtATime: c.struct({ value: w.asset }),
+    OnePerSale: c.struct({ value: c.text(16) }),
+    SaleCovered: null,
+    BudgetSpent: c.struct({ asset: w.asset, left: Amount }),
+    RedeemedEnough: c.struct({ account: AccountId, asset: w.asset, most: c.u32 }),
+    PassedEnough: c.struct({ account: AccountId, asset: w.asset, wanted: Amount, passes: c.u8 }),
+    NoRequest: c.struct({ value: PaymentId }),
+    RequestPaid: c.struct({ by: AccountId, at: Timestamp }),
+    RequestOver: c.struct({ value: Timestamp }),
+    RequestForAnother: c.struct({ value: AccountId }),
+    RequestAmount: c.struct({ amount: Amount }),
+    ClaimNotLast: null,
+    SettleNotLast: null,
+    StateFull: null,
+    NotActive: c.struct({ value: c.u32 }),
+    NotYetValid: c.struct({ value: Timestamp }),
+    Expired: c.struct({ value: Timestamp }),
+    AssetCodeReserved: c.struct({ asset: w.asset, institution: w.institution }),
+    Idempotency: c.struct({ value: IdempotencyRefusal }),
+    Hold: c.struct({ value: HoldRefusal }),
+    RestrictedKey: c.struct({ value: RestrictedKeyRefusal }),
+    KeyRecovery: c.struct({ value: KeyRecoveryRefusal }),
+    Alias: c.struct({ value: AliasRefusal }),
+    Payout: c.struct({ value: PayoutRefusal }),
+    PaymentReturn: c.struct({ value: PaymentReturnRefusal }),
+    Mandate: c.struct({ value: MandateRefusal }),
+    StandingOrder: c.struct({ value: StandingOrderRefusal }),
+    Attestation: c.struct({ value: AttestationRefusal }),
+    Agreement: c.struct({ value: AgreementRefusal }),
+    Settlement: c.struct({ value: SettlementRefusal }),
+    Fx: c.struct({ value: FxRefusal }),
+    Policy: c.struct({ value: PolicyRefusal }),
+    Distribution: c.struct({ value: DistributionRefusal }),
+    Kyc: c.struct({ value: KycRefusal }),
+    Sealed: c.struct({ value: SealedRefusal }),
+    Contract: c.struct({ value: ContractRefusal }),
+    Campaign: c.struct({ value: CampaignRefusal }),
+    Authority: c.struct({ value: AuthorityRefusal }),
+    Entitlement: c.struct({ value: EntitlementRefusal }),
+    FirmQuote: c.struct({ value: FirmQuoteRefusal }),
+    Approvals: c.struct({ value: ApprovalsRefusal }),
+    PaymentOrder: c.struct({ value: PaymentOrderRefusal }),
+    Standby: c.struct({ value: StandbyRefusal }),
+    Interbank: c.struct({ value: InterbankRefusal }),
+    Rights: c.struct({ value: RightsRefusal }),
+    Checkout: c.struct({ value: CheckoutRefusal }),
+    Card: c.struct({ value: CardRefusal }),
+    Directory: c.struct({ value: DirectoryRefusal }),
+    Notice: c.struct({ value: NoticeRefusal }),
+    Direct: c.struct({ value: DirectRefusal }),
   }),
 );
 
@@ -3293,22 +3248,22 @@ export const RequestState: c.Codec<t.RequestState> = /* @__PURE__ */ c.lazy(() =
 
 export const Requirement: c.Codec<t.Requirement> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    BalanceAtLeast: [0, c.struct({ account: AccountId, asset: w.asset, amount: Amount })],
-    BalanceAtMost: [1, c.struct({ account: AccountId, asset: w.asset, amount: Amount })],
-    AccountActive: [2, c.struct({ account: AccountId })],
-    SupplyIs: [3, c.struct({ asset: w.asset, amount: Amount })],
-    Time: [4, c.struct({ from: Timestamp, until: Timestamp })],
+    BalanceAtLeast: c.struct({ account: AccountId, asset: w.asset, amount: Amount }),
+    BalanceAtMost: c.struct({ account: AccountId, asset: w.asset, amount: Amount }),
+    AccountActive: c.struct({ account: AccountId }),
+    SupplyIs: c.struct({ asset: w.asset, amount: Amount }),
+    Time: c.struct({ from: Timestamp, until: Timestamp }),
   }),
 );
 
 export const RestrictedKeyEvent: c.Codec<t.RestrictedKeyEvent> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const RestrictedKeyInstruction: c.Codec<t.RestrictedKeyInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Grant: [0, c.struct({ key: RestrictedKeyKey, terms: RestrictedKeyTerms })],
-    Revoke: [1, RestrictedKeyKey],
+    Grant: c.struct({ key: RestrictedKeyKey, terms: RestrictedKeyTerms }),
+    Revoke: RestrictedKeyKey,
   }),
 );
 
@@ -3321,40 +3276,18 @@ export const RestrictedKeyLimit: c.Codec<t.RestrictedKeyLimit> = /* @__PURE__ */
 );
 
 export const RestrictedKeyPermission: c.Codec<t.RestrictedKeyPermission> = /* @__PURE__ */ c.lazy(() =>
-  c.names({
-    Read: 0,
-    Transfer: 1,
-    Refund: 2,
-    Hold: 3,
-    Gift: 4,
-    Offer: 5,
-    Auction: 6,
-    Request: 7,
-    Present: 8,
-    Redeem: 9,
-    Reverse: 10,
-    Record: 11,
-    Campaign: 12,
-    Interbank: 13,
-    PayOnce: 14,
-    Teller: 15,
-    Officer: 16,
-    Capped: 17,
-    Collect: 18,
-    Payout: 19,
-    Direct: 20,
-  }),
+  c.names(['Read', 'Transfer', 'Refund', 'Hold', 'Gift', 'Offer', 'Auction', 'Request', 'Present', 'Redeem', 'Reverse', 'Record', 'Campaign', 'Interbank', 'PayOnce', 'Teller', 'Officer', 'Capped', 'Collect', 'Payout', 'Direct']),
 );
 
 export const RestrictedKeyRefusal: c.Codec<t.RestrictedKeyRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    NotPermitted: [0],
-    Expired: [1, c.struct({ value: Timestamp })],
-    DailyLimit: [2, c.struct({ asset: w.asset, left: Amount, wanted: Amount })],
-    Malformed: [3],
-    Unknown: [4],
-    CodeUsed: [5],
-    CodeLimit: [6, c.struct({ asset: w.asset, limit: Amount })],
+    NotPermitted: null,
+    Expired: c.struct({ value: Timestamp }),
+    DailyLimit: c.struct({ asset: w.asset, left: Amount, wanted: Amount }),
+    Malformed: null,
+    Unknown: null,
+    CodeUsed: null,
+    CodeLimit: c.struct({ asset: w.asset, limit: Amount }),
   }),
 );
 
@@ -3383,30 +3316,30 @@ export const RevealAnchor: c.Codec<t.RevealAnchor> = /* @__PURE__ */ c.lazy(() =
 );
 
 export const RightsEvent: c.Codec<t.RightsEvent> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const RightsInstruction: c.Codec<t.RightsInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Grant: [0, c.struct({
+    Grant: c.struct({
       account: AccountId,
       assetPrefix: c.text(12),
       name: c.text(70),
       until: Timestamp,
-    })],
-    Revoke: [1, c.struct({ account: AccountId })],
-    Consent: [2, c.struct({ account: AccountId, isGiven: c.bool })],
+    }),
+    Revoke: c.struct({ account: AccountId }),
+    Consent: c.struct({ account: AccountId, isGiven: c.bool }),
   }),
 );
 
 export const RightsKey: c.Codec<t.RightsKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Shop: [0, c.struct({ value: AccountId })],
-    Prefix: [1, c.struct({ institution: w.institution, digest: Digest })],
-    Consent: [2, c.struct({ value: AccountId })],
-    Recovery: [3, c.struct({ value: AccountId })],
-    Settles: [4, c.struct({ value: AccountId })],
-    Quota: [5, c.struct({ institution: w.institution, publicKey: PublicKey })],
+    Shop: c.struct({ value: AccountId }),
+    Prefix: c.struct({ institution: w.institution, digest: Digest }),
+    Consent: c.struct({ value: AccountId }),
+    Recovery: c.struct({ value: AccountId }),
+    Settles: c.struct({ value: AccountId }),
+    Quota: c.struct({ institution: w.institution, publicKey: PublicKey }),
   }),
 );
 
@@ -3422,13 +3355,13 @@ export const RightsRecovery: c.Codec<t.RightsRecovery> = /* @__PURE__ */ c.lazy(
 
 export const RightsRefusal: c.Codec<t.RightsRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Malformed: [0],
-    PrefixTaken: [1],
-    NoGrant: [2],
-    NoConsent: [3],
-    Disputed: [4, c.struct({ value: Timestamp })],
-    StaffKey: [5, c.struct({ value: PublicKey })],
-    CashAccount: [6],
+    Malformed: null,
+    PrefixTaken: null,
+    NoGrant: null,
+    NoConsent: null,
+    Disputed: c.struct({ value: Timestamp }),
+    StaffKey: c.struct({ value: PublicKey }),
+    CashAccount: null,
   }),
 );
 
@@ -3444,22 +3377,22 @@ export const RightsShop: c.Codec<t.RightsShop> = /* @__PURE__ */ c.lazy(() =>
 
 export const RightsStage: c.Codec<t.RightsStage> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Started: [0],
-    Disputed: [1, c.struct({ value: Timestamp })],
-    Stopped: [2, c.struct({ value: Timestamp })],
-    Withdrawn: [3],
-    Completed: [4],
+    Started: null,
+    Disputed: c.struct({ value: Timestamp }),
+    Stopped: c.struct({ value: Timestamp }),
+    Withdrawn: null,
+    Completed: null,
   }),
 );
 
 export const RightsState: c.Codec<t.RightsState> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Shop: [0, RightsShop],
-    Prefix: [1, c.struct({ value: AccountId })],
-    Consent: [2, c.struct({ value: c.option(Timestamp) })],
-    Recovery: [3, RightsRecovery],
-    Settles: [4, c.struct({ value: Timestamp })],
-    Quota: [5, c.struct({ entries: c.u64, until: Timestamp })],
+    Shop: RightsShop,
+    Prefix: c.struct({ value: AccountId }),
+    Consent: c.struct({ value: c.option(Timestamp) }),
+    Recovery: RightsRecovery,
+    Settles: c.struct({ value: Timestamp }),
+    Quota: c.struct({ entries: c.u64, until: Timestamp }),
   }),
 );
 
@@ -3495,17 +3428,17 @@ export const SealedEnvelope: c.Codec<t.SealedEnvelope> = /* @__PURE__ */ c.lazy(
 );
 
 export const SealedEvent: c.Codec<t.SealedEvent> = /* @__PURE__ */ c.lazy(() =>
-  c.union({ Registered: [0, c.struct({ institution: w.institution })] }),
+  c.union({ Registered: c.struct({ institution: w.institution }) }),
 );
 
 export const SealedInstruction: c.Codec<t.SealedInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Register: [0, c.struct({
+    Register: c.struct({
       institution: w.institution,
       key: c.fixed(32),
       auditor: c.option(c.fixed(32)),
-    })],
-    Attach: [1, c.struct({ payer: AccountId, payee: AccountId, note: SealedNote })],
+    }),
+    Attach: c.struct({ payer: AccountId, payee: AccountId, note: SealedNote }),
   }),
 );
 
@@ -3518,7 +3451,7 @@ export const SealedNote: c.Codec<t.SealedNote> = /* @__PURE__ */ c.lazy(() =>
 );
 
 export const SealedRefusal: c.Codec<t.SealedRefusal> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Misplaced: 0 }),
+  c.names(['Misplaced']),
 );
 
 export const SealedState: c.Codec<t.SealedState> = /* @__PURE__ */ c.lazy(() =>
@@ -3531,14 +3464,15 @@ export const SealedState: c.Codec<t.SealedState> = /* @__PURE__ */ c.lazy(() =>
 
 export const Setting: c.Codec<t.Setting> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Status: [0, c.struct({ value: w.institution })],
-    Stake: [1, c.struct({ value: w.institution })],
-    NodeKey: [2, c.struct({ value: w.institution })],
-    OperatorKeys: [3, c.struct({ value: w.institution })],
-    AssetCode: [4, c.struct({ value: w.asset })],
-    Offence: [5, c.struct({ value: w.institution })],
-    Successor: [6, c.struct({ value: w.institution })],
-    BankCode: [7, c.struct({ value: Digest })],
+    Status: c.struct({ value: w.institution }),
+    Stake: c.struct({ value: w.institution }),
+    NodeKey: c.struct({ value: w.institution }),
+    OperatorKeys: c.struct({ value: w.institution }),
+    AssetCode: c.struct({ value: w.asset }),
+    Offence: c.struct({ value: w.institution }),
+    Successor: c.struct({ value: w.institution }),
+    BankCode: c.struct({ value: Digest }),
+    KeyWindow: null,
   }),
 );
 
@@ -3564,112 +3498,112 @@ export const SettlementClearing: c.Codec<t.SettlementClearing> = /* @__PURE__ */
 
 export const SettlementEvent: c.Codec<t.SettlementEvent> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Membership: [0, c.struct({ currency: w.asset, institution: w.institution, isMember: c.bool })],
-    Queued: [1, c.struct({
+    Membership: c.struct({ currency: w.asset, institution: w.institution, isMember: c.bool }),
+    Queued: c.struct({
       currency: w.asset,
       debtor: w.institution,
       number: c.u64,
       count: c.u32,
       amount: Amount,
-    })],
-    Amended: [2, c.struct({
+    }),
+    Amended: c.struct({
       currency: w.asset,
       debtor: w.institution,
       creditor: w.institution,
       number: c.u64,
       priority: c.option(c.u8),
-    })],
-    Closed: [3, c.struct({
+    }),
+    Closed: c.struct({
       currency: w.asset,
       cycle: c.u64,
       positions: c.list(64, SettlementPosition),
-    })],
+    }),
   }),
 );
 
 export const SettlementInstruction: c.Codec<t.SettlementInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Open: [0, c.struct({ currency: w.asset, anchor: Timestamp, interval: c.u64 })],
-    Join: [1, c.struct({ currency: w.asset, account: AccountId })],
-    Leave: [2, c.struct({ currency: w.asset, institution: w.institution })],
-    Owe: [3, c.struct({
+    Open: c.struct({ currency: w.asset, anchor: Timestamp, interval: c.u64 }),
+    Join: c.struct({ currency: w.asset, account: AccountId }),
+    Leave: c.struct({ currency: w.asset, institution: w.institution }),
+    Owe: c.struct({
       currency: w.asset,
       debtor: w.institution,
       obligations: c.list(1000, SettlementObligation),
-    })],
-    Reprioritise: [4, c.struct({
+    }),
+    Reprioritise: c.struct({
       currency: w.asset,
       debtor: w.institution,
       number: c.u64,
       priority: c.u8,
-    })],
-    Waive: [5, c.struct({
+    }),
+    Waive: c.struct({
       currency: w.asset,
       debtor: w.institution,
       number: c.u64,
       creditor: w.institution,
-    })],
-    Limit: [6, c.struct({
+    }),
+    Limit: c.struct({
       currency: w.asset,
       by: w.institution,
       counterparty: w.institution,
       netDebit: c.option(Amount),
       creditLine: Amount,
-    })],
-    Close: [7, c.struct({ currency: w.asset, cycle: c.u64 })],
-    Voucher: [8, c.struct({
+    }),
+    Close: c.struct({ currency: w.asset, cycle: c.u64 }),
+    Voucher: c.struct({
       currency: w.asset,
       by: w.institution,
       voucher: w.asset,
       isCleared: c.bool,
-    })],
-    Tariff: [9, c.struct({
+    }),
+    Tariff: c.struct({
       currency: w.asset,
       fromAsset: w.asset,
       toAsset: w.asset,
       tariff: SettlementTariff,
-    })],
-    EndTariff: [10, c.struct({ by: w.institution, fromAsset: w.asset, toAsset: w.asset })],
-    Convert: [11, c.struct({
+    }),
+    EndTariff: c.struct({ by: w.institution, fromAsset: w.asset, toAsset: w.asset }),
+    Convert: c.struct({
       account: AccountId,
       fromAsset: w.asset,
       toAsset: w.asset,
       amount: Amount,
       receive: Amount,
-    })],
-    CloseOut: [12, c.struct({ currency: w.asset, by: w.institution, defaulter: w.institution })],
-    ProposeTariff: [13, c.struct({
+    }),
+    CloseOut: c.struct({ currency: w.asset, by: w.institution, defaulter: w.institution }),
+    ProposeTariff: c.struct({
       currency: w.asset,
       by: w.institution,
       fromAsset: w.asset,
       toAsset: w.asset,
       tariff: c.option(SettlementTariff),
-    })],
-    AcceptTariff: [14, c.struct({
+    }),
+    AcceptTariff: c.struct({
       currency: w.asset,
       by: w.institution,
       fromAsset: w.asset,
       toAsset: w.asset,
       tariff: SettlementTariff,
-    })],
-    CreditLine: [15, c.struct({
+    }),
+    CreditLine: c.struct({
       currency: w.asset,
       by: w.institution,
       counterparty: w.institution,
       amount: Amount,
-    })],
+    }),
   }),
 );
 
 export const SettlementKey: c.Codec<t.SettlementKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Clearing: [0, c.struct({ value: w.asset })],
-    Member: [1, c.struct({ asset: w.asset, institution: w.institution })],
-    Page: [2, c.struct({ asset: w.asset, institution: w.institution, value: c.u32 })],
-    Report: [3, c.struct({ asset: w.asset, value: c.u64 })],
-    Voucher: [4, c.struct({ value: w.asset })],
-    Tariff: [5, c.struct({ asset: w.asset, asset2: w.asset })],
-    ProposedTariff: [6, c.struct({ asset: w.asset, asset2: w.asset })],
+    Clearing: c.struct({ value: w.asset }),
+    Member: c.struct({ asset: w.asset, institution: w.institution }),
+    Page: c.struct({ asset: w.asset, institution: w.institution, value: c.u32 }),
+    Report: c.struct({ asset: w.asset, value: c.u64 }),
+    Voucher: c.struct({ value: w.asset }),
+    Tariff: c.struct({ asset: w.asset, asset2: w.asset }),
+    ProposedTariff: c.struct({ asset: w.asset, asset2: w.asset }),
   }),
 );
 
@@ -3725,19 +3659,19 @@ export const SettlementQueued: c.Codec<t.SettlementQueued> = /* @__PURE__ */ c.l
 
 export const SettlementRefusal: c.Codec<t.SettlementRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Malformed: [0],
-    NoClearing: [1, c.struct({ value: w.asset })],
-    NoMember: [2, c.struct({ value: w.institution })],
-    TooManyMembers: [3],
-    StillOwing: [4],
-    QueueFull: [5, c.struct({ value: c.u32 })],
-    NoObligation: [6, c.struct({ value: c.u64 })],
-    NotDue: [7, c.struct({ value: c.u64, timestamp: c.option(Timestamp) })],
-    NoTariff: [8, c.struct({ asset: w.asset, asset2: w.asset })],
-    OffTariff: [9, c.struct({ asset: w.asset, amount: Amount })],
-    OverCreditLine: [10, c.struct({ institution: w.institution, institution2: w.institution })],
-    NothingToCloseOut: [11],
-    NotProposed: [12],
+    Malformed: null,
+    NoClearing: c.struct({ value: w.asset }),
+    NoMember: c.struct({ value: w.institution }),
+    TooManyMembers: null,
+    StillOwing: null,
+    QueueFull: c.struct({ value: c.u32 }),
+    NoObligation: c.struct({ value: c.u64 }),
+    NotDue: c.struct({ value: c.u64, timestamp: c.option(Timestamp) }),
+    NoTariff: c.struct({ asset: w.asset, asset2: w.asset }),
+    OffTariff: c.struct({ asset: w.asset, amount: Amount }),
+    OverCreditLine: c.struct({ institution: w.institution, institution2: w.institution }),
+    NothingToCloseOut: null,
+    NotProposed: null,
   }),
 );
 
@@ -3752,13 +3686,13 @@ export const SettlementReport: c.Codec<t.SettlementReport> = /* @__PURE__ */ c.l
 
 export const SettlementState: c.Codec<t.SettlementState> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Clearing: [0, SettlementClearing],
-    Member: [1, SettlementMember],
-    Page: [2, c.struct({ value: c.list(64, SettlementQueued) })],
-    Report: [3, SettlementReport],
-    Voucher: [4],
-    Tariff: [5, c.struct({ asset: w.asset, tariff: SettlementTariff })],
-    ProposedTariff: [6, SettlementProposedTariff],
+    Clearing: SettlementClearing,
+    Member: SettlementMember,
+    Page: c.struct({ value: c.list(64, SettlementQueued) }),
+    Report: SettlementReport,
+    Voucher: null,
+    Tariff: c.struct({ asset: w.asset, tariff: SettlementTariff }),
+    ProposedTariff: SettlementProposedTariff,
   }),
 );
 
@@ -3768,18 +3702,18 @@ export const SettlementTariff: c.Codec<t.SettlementTariff> = /* @__PURE__ */ c.l
 
 export const Share: c.Codec<t.Share> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Exact: [0, c.struct({ value: Amount })],
-    BasisPoints: [1, c.struct({ value: c.u16 })],
-    Rest: [2],
+    Exact: c.struct({ value: Amount }),
+    BasisPoints: c.struct({ value: c.u16 }),
+    Rest: null,
   }),
 );
 
 export const Shown: c.Codec<t.Shown> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Open: [0],
-    Redeemed: [1, Redemption],
-    Reversed: [2, Redemption],
-    Withdrawn: [3],
+    Open: null,
+    Redeemed: Redemption,
+    Reversed: Redemption,
+    Withdrawn: null,
   }),
 );
 
@@ -3827,13 +3761,13 @@ export const SponsorshipState: c.Codec<t.SponsorshipState> = /* @__PURE__ */ c.l
 );
 
 export const StandbyEvent: c.Codec<t.StandbyEvent> = /* @__PURE__ */ c.lazy(() =>
-  c.names({}),
+  c.names([]),
 );
 
 export const StandbyInstruction: c.Codec<t.StandbyInstruction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Set: [0, c.struct({ by: w.institution, standby: c.option(StandbyRegistration) })],
-    TakeOver: [1, c.struct({ by: w.institution, epoch: Epoch })],
+    Set: c.struct({ by: w.institution, standby: c.option(StandbyRegistration) }),
+    TakeOver: c.struct({ by: w.institution, epoch: Epoch }),
   }),
 );
 
@@ -3843,10 +3777,10 @@ export const StandbyKey: c.Codec<t.StandbyKey> = /* @__PURE__ */ c.lazy(() =>
 
 export const StandbyRefusal: c.Codec<t.StandbyRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    NoStandby: [0, c.struct({ value: w.institution })],
-    LinkKeyNotProved: [1],
-    WrongEpoch: [2, c.struct({ value: Epoch })],
-    Repeated: [3, c.struct({ value: Epoch })],
+    NoStandby: c.struct({ value: w.institution }),
+    LinkKeyNotProved: null,
+    WrongEpoch: c.struct({ value: Epoch }),
+    Repeated: c.struct({ value: Epoch }),
   }),
 );
 
@@ -3870,19 +3804,19 @@ export const StandbyState: c.Codec<t.StandbyState> = /* @__PURE__ */ c.lazy(() =
 
 export const StandingOrderAction: c.Codec<t.StandingOrderAction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Create: [0, StandingOrderTerms],
-    Cancel: [1],
-    Run: [2, c.struct({ value: c.u32, terms: StandingOrderTerms })],
-    Resume: [3],
+    Create: StandingOrderTerms,
+    Cancel: null,
+    Run: c.struct({ value: c.u32, terms: StandingOrderTerms }),
+    Resume: null,
   }),
 );
 
 export const StandingOrderChange: c.Codec<t.StandingOrderChange> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Created: [0],
-    Paid: [1, c.struct({ value: c.u32 })],
-    Failed: [2, c.struct({ value: c.u32, failure: Failure })],
-    Ended: [3],
+    Created: null,
+    Paid: c.struct({ value: c.u32 }),
+    Failed: c.struct({ value: c.u32, failure: Failure }),
+    Ended: null,
   }),
 );
 
@@ -3904,10 +3838,10 @@ export const StandingOrderKey: c.Codec<t.StandingOrderKey> = /* @__PURE__ */ c.l
 
 export const StandingOrderRefusal: c.Codec<t.StandingOrderRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Malformed: [0],
-    Exists: [1],
-    Unknown: [2],
-    NotDue: [3, c.struct({ value: c.u32, timestamp: Timestamp })],
+    Malformed: null,
+    Exists: null,
+    Unknown: null,
+    NotDue: c.struct({ value: c.u32, timestamp: Timestamp }),
   }),
 );
 
@@ -3936,67 +3870,67 @@ export const StandingOrderTerms: c.Codec<t.StandingOrderTerms> = /* @__PURE__ */
 
 export const StateKey: c.Codec<t.StateKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Parameters: [0],
-    Chain: [1],
-    Institution: [2, c.struct({ value: w.institution })],
-    Account: [3, c.struct({ value: AccountId })],
-    Asset: [4, c.struct({ value: w.asset })],
-    Holding: [5, c.struct({ account: AccountId, asset: w.asset })],
-    Order: [6, c.struct({ account: AccountId, digest: Digest })],
-    Payment: [7, c.struct({ value: PaymentId })],
-    Record: [8, c.struct({ actor: Actor, documentHash: DocumentHash })],
-    TransactionIds: [9, c.struct({ value: c.u64 })],
-    OrderedBatches: [10, c.struct({ value: c.u64 })],
-    Ending: [11, c.struct({ value: c.u64 })],
-    EndingItem: [12, c.struct({ value: c.u64, value2: c.u64 })],
-    Roster: [13],
-    Proposal: [14, c.struct({ value: ProposalNumber })],
-    Gift: [15, c.struct({ value: PublicKey })],
-    Sponsorship: [16, c.struct({ value: w.institution })],
-    Offer: [17, c.struct({ value: PaymentId })],
-    VoucherTerms: [18, c.struct({ value: w.asset })],
-    Shown: [19, c.struct({ value: PublicKey })],
-    Auction: [20, c.struct({ value: PaymentId })],
-    VoucherHolder: [21, c.struct({ account: AccountId, asset: w.asset })],
-    Sale: [22, c.struct({ account: AccountId, digest: Digest })],
-    Request: [23, c.struct({ value: PaymentId })],
-    FormerVoteKeys: [24, c.struct({ value: w.institution })],
-    LastChange: [25, c.struct({ value: Setting })],
-    AssetCode: [26, c.struct({ value: w.asset })],
-    DeepTree: [27],
-    QuotaUse: [28, c.struct({ value: AccountId })],
-    Idempotency: [29, c.struct({ value: IdempotencyKey })],
-    Hold: [30, c.struct({ value: HoldKey })],
-    RestrictedKey: [31, RestrictedKeyKey],
-    KeyRecovery: [32, c.struct({ value: KeyRecoveryKey })],
-    Alias: [33, c.struct({ value: AliasKey })],
-    Payout: [34, c.struct({ value: PayoutKey })],
-    PaymentReturn: [35, c.struct({ value: PaymentReturnKey })],
-    Mandate: [36, c.struct({ value: MandateKey })],
-    StandingOrder: [37, StandingOrderKey],
-    Attestation: [38, AttestationKey],
-    Agreement: [39, c.struct({ value: AgreementKey })],
-    Settlement: [40, c.struct({ value: SettlementKey })],
-    Fx: [41, FxKey],
-    Policy: [42, c.struct({ value: PolicyKey })],
-    Distribution: [43, c.struct({ value: DistributionKey })],
-    Kyc: [44, c.struct({ value: KycKey })],
-    Sealed: [45, c.struct({ value: SealedKey })],
-    Contract: [46, c.struct({ value: ContractKey })],
-    Campaign: [47, CampaignKey],
-    Authority: [48, c.struct({ value: AuthorityKey })],
-    Entitlement: [49, c.struct({ value: EntitlementKey })],
-    FirmQuote: [50, FirmQuoteKey],
-    Approvals: [51, ApprovalsKey],
-    PaymentOrder: [52, c.struct({ value: PaymentOrderKey })],
-    Standby: [53, c.struct({ value: StandbyKey })],
-    Interbank: [54, c.struct({ value: InterbankKey })],
-    Rights: [55, c.struct({ value: RightsKey })],
-    Checkout: [56, c.struct({ value: CheckoutKey })],
-    Card: [57, c.struct({ value: CardKey })],
-    Directory: [58, c.struct({ value: DirectoryKey })],
-    Notice: [59, c.struct({ value: NoticeKey })],
-    Direct: [60, c.struct({ value: DirectKey })],
+    Parameters: null,
+    Chain: null,
+    Institution: c.struct({ value: w.institution }),
+    Account: c.struct({ value: AccountId }),
+    Asset: c.struct({ value: w.asset }),
+    Holding: c.struct({ account: AccountId, asset: w.asset }),
+    Order: c.struct({ account: AccountId, digest: Digest }),
+    Payment: c.struct({ value: PaymentId }),
+    Record: c.struct({ actor: Actor, documentHash: DocumentHash }),
+    TransactionIds: c.struct({ value: c.u64 }),
+    OrderedBatches: c.struct({ value: c.u64 }),
+    Ending: c.struct({ value: c.u64 }),
+    EndingItem: c.struct({ value: c.u64, value2: c.u64 }),
+    Roster: null,
+    Proposal: c.struct({ value: ProposalNumber }),
+    Gift: c.struct({ value: PublicKey }),
+    Sponsorship: c.struct({ value: w.institution }),
+    Offer: c.struct({ value: PaymentId }),
+    VoucherTerms: c.struct({ value: w.asset }),
+    Shown: c.struct({ value: PublicKey }),
+    Auction: c.struct({ value: PaymentId }),
+    VoucherHolder: c.struct({ account: AccountId, asset: w.asset }),
+    Sale: c.struct({ account: AccountId, digest: Digest }),
+    Request: c.struct({ value: PaymentId }),
+    FormerVoteKeys: c.struct({ value: w.institution }),
+    LastChange: c.struct({ value: Setting }),
+    AssetCode: c.struct({ value: w.asset }),
+    DeepTree: null,
+    QuotaUse: c.struct({ value: AccountId }),
+    Idempotency: c.struct({ value: IdempotencyKey }),
+    Hold: c.struct({ value: HoldKey }),
+    RestrictedKey: RestrictedKeyKey,
+    KeyRecovery: c.struct({ value: KeyRecoveryKey }),
+    Alias: c.struct({ value: AliasKey }),
+    Payout: c.struct({ value: PayoutKey }),
+    PaymentReturn: c.struct({ value: PaymentReturnKey }),
+    Mandate: c.struct({ value: MandateKey }),
+    StandingOrder: StandingOrderKey,
+    Attestation: AttestationKey,
+    Agreement: c.struct({ value: AgreementKey }),
+    Settlement: c.struct({ value: SettlementKey }),
+    Fx: FxKey,
+    Policy: c.struct({ value: PolicyKey }),
+    Distribution: c.struct({ value: DistributionKey }),
+    Kyc: c.struct({ value: KycKey }),
+    Sealed: c.struct({ value: SealedKey }),
+    Contract: c.struct({ value: ContractKey }),
+    Campaign: CampaignKey,
+    Authority: c.struct({ value: AuthorityKey }),
+    Entitlement: c.struct({ value: EntitlementKey }),
+    FirmQuote: FirmQuoteKey,
+    Approvals: ApprovalsKey,
+    PaymentOrder: c.struct({ value: PaymentOrderKey }),
+    Standby: c.struct({ value: StandbyKey }),
+    Interbank: c.struct({ value: InterbankKey }),
+    Rights: c.struct({ value: RightsKey }),
+    Checkout: c.struct({ value: CheckoutKey }),
+    Card: c.struct({ value: CardKey }),
+    Directory: c.struct({ value: DirectoryKey }),
+    Notice: c.struct({ value: NoticeKey }),
+    Direct: c.struct({ value: DirectKey }),
   }),
 );
 
@@ -4011,94 +3945,94 @@ export const StateProof: c.Codec<t.StateProof> = /* @__PURE__ */ c.lazy(() =>
 
 export const StateValue: c.Codec<t.StateValue> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Parameters: [0, ParametersState],
-    Chain: [1, ChainState],
-    Institution: [2, InstitutionState],
-    Account: [3, AccountState],
-    Asset: [4, AssetState],
-    Holding: [5, HoldingState],
-    Order: [6, OrderState],
-    Payment: [7, PaymentState],
-    Record: [8, RecordState],
-    TransactionIds: [9, SlotState],
-    OrderedBatches: [10, SlotState],
-    Ending: [11, EndingState],
-    EndingItem: [12, EndingItemState],
-    Roster: [13, RosterState],
-    Proposal: [14, ProposalState],
-    Gift: [15, GiftState],
-    Sponsorship: [16, SponsorshipState],
-    Offer: [17, OfferState],
-    VoucherTerms: [18, VoucherTermsState],
-    Shown: [19, ShownState],
-    Auction: [20, AuctionState],
-    VoucherHolder: [21, VoucherHolderState],
-    Sale: [22, SaleState],
-    Request: [23, RequestState],
-    FormerVoteKeys: [24, FormerVoteKeysState],
-    LastChange: [25, LastChangeState],
-    AssetCode: [26, AssetCodeState],
-    DeepTree: [27, DeepTreeState],
-    QuotaUse: [28, QuotaUseState],
-    Idempotency: [29, IdempotencyState],
-    Hold: [30, c.struct({ value: HoldState })],
-    RestrictedKey: [31, RestrictedKeyState],
-    KeyRecovery: [32, KeyRecoveryState],
-    Alias: [33, c.struct({ value: AliasState })],
-    Payout: [34, c.struct({ value: PayoutState })],
-    PaymentReturn: [35, PaymentReturnState],
-    Mandate: [36, c.struct({ value: MandateState })],
-    StandingOrder: [37, StandingOrderState],
-    Attestation: [38, AttestationState],
-    Agreement: [39, c.struct({ value: AgreementState })],
-    Settlement: [40, c.struct({ value: SettlementState })],
-    Fx: [41, FxState],
-    Policy: [42, c.struct({ value: PolicyState })],
-    Distribution: [43, DistributionState],
-    Kyc: [44, c.struct({ value: KycState })],
-    Sealed: [45, SealedState],
-    Contract: [46, c.struct({ value: ContractState })],
-    Campaign: [47, CampaignState],
-    Authority: [48, c.struct({ value: AuthorityState })],
-    Entitlement: [49, c.struct({ value: EntitlementState })],
-    FirmQuote: [50, FirmQuoteState],
-    Approvals: [51, ApprovalsState],
-    PaymentOrder: [52, c.struct({ value: PaymentOrderState })],
-    Standby: [53, StandbyState],
-    Interbank: [54, c.struct({ value: InterbankState })],
-    Rights: [55, c.struct({ value: RightsState })],
-    Checkout: [56, CheckoutState],
-    Card: [57, c.struct({ value: CardState })],
-    Directory: [58, DirectoryState],
-    Notice: [59, c.struct({ value: NoticeState })],
-    Direct: [60, c.struct({ value: DirectState })],
+    Parameters: ParametersState,
+    Chain: ChainState,
+    Institution: InstitutionState,
+    Account: AccountState,
+    Asset: AssetState,
+    Holding: HoldingState,
+    Order: OrderState,
+    Payment: PaymentState,
+    Record: RecordState,
+    TransactionIds: SlotState,
+    OrderedBatches: SlotState,
+    Ending: EndingState,
+    EndingItem: EndingItemState,
+    Roster: RosterState,
+    Proposal: ProposalState,
+    Gift: GiftState,
+    Sponsorship: SponsorshipState,
+    Offer: OfferState,
+    VoucherTerms: VoucherTermsState,
+    Shown: ShownState,
+    Auction: AuctionState,
+    VoucherHolder: VoucherHolderState,
+    Sale: SaleState,
+    Request: RequestState,
+    FormerVoteKeys: FormerVoteKeysState,
+    LastChange: LastChangeState,
+    AssetCode: AssetCodeState,
+    DeepTree: DeepTreeState,
+    QuotaUse: QuotaUseState,
+    Idempotency: IdempotencyState,
+    Hold: c.struct({ value: HoldState }),
+    RestrictedKey: RestrictedKeyState,
+    KeyRecovery: KeyRecoveryState,
+    Alias: c.struct({ value: AliasState }),
+    Payout: c.struct({ value: PayoutState }),
+    PaymentReturn: PaymentReturnState,
+    Mandate: c.struct({ value: MandateState }),
+    StandingOrder: StandingOrderState,
+    Attestation: AttestationState,
+    Agreement: c.struct({ value: AgreementState }),
+    Settlement: c.struct({ value: SettlementState }),
+    Fx: FxState,
+    Policy: c.struct({ value: PolicyState }),
+    Distribution: DistributionState,
+    Kyc: c.struct({ value: KycState }),
+    Sealed: SealedState,
+    Contract: c.struct({ value: ContractState }),
+    Campaign: CampaignState,
+    Authority: c.struct({ value: AuthorityState }),
+    Entitlement: c.struct({ value: EntitlementState }),
+    FirmQuote: FirmQuoteState,
+    Approvals: ApprovalsState,
+    PaymentOrder: c.struct({ value: PaymentOrderState }),
+    Standby: StandbyState,
+    Interbank: c.struct({ value: InterbankState }),
+    Rights: c.struct({ value: RightsState }),
+    Checkout: CheckoutState,
+    Card: c.struct({ value: CardState }),
+    Directory: DirectoryState,
+    Notice: c.struct({ value: NoticeState }),
+    Direct: c.struct({ value: DirectState }),
   }),
 );
 
 export const Statement: c.Codec<t.Statement> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    State: [0, StateProof],
-    Receipt: [1, c.struct({ transaction: TransactionId, receipt: Receipt, path: ReceiptPath })],
-    Line: [2, LineProof],
+    State: StateProof,
+    Receipt: c.struct({ transaction: TransactionId, receipt: Receipt, path: ReceiptPath }),
+    Line: LineProof,
   }),
 );
 
 export const Status: c.Codec<t.Status> = /* @__PURE__ */ c.lazy(() =>
-  c.names({ Draft: 0, Active: 1, Completed: 2, Cancelled: 3 }),
+  c.names(['Draft', 'Active', 'Completed', 'Cancelled']),
 );
 
 export const Subject: c.Codec<t.Subject> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Notarize: [0, c.struct({ value: Digest })],
-    Nullify: [1],
-    Finalize: [2, c.struct({ value: Digest })],
+    Notarize: c.struct({ value: Digest }),
+    Nullify: null,
+    Finalize: c.struct({ value: Digest }),
   }),
 );
 
 export const Testimony: c.Codec<t.Testimony> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Proposal: [0, c.struct({ block: Block, signature: Signature })],
-    Vote: [1, c.struct({ subject: Subject, signature: Signature })],
+    Proposal: c.struct({ block: Block, signature: Signature }),
+    Vote: c.struct({ subject: Subject, signature: Signature }),
   }),
 );
 
@@ -4136,9 +4070,9 @@ export const Transfer: c.Codec<t.Transfer> = /* @__PURE__ */ c.lazy(() =>
 
 export const TransferAmount: c.Codec<t.TransferAmount> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Exact: [0, c.struct({ value: Amount })],
-    UpTo: [1, c.struct({ min: Amount, max: Amount })],
-    AllBut: [2, c.struct({ value: Amount })],
+    Exact: c.struct({ value: Amount }),
+    UpTo: c.struct({ min: Amount, max: Amount }),
+    AllBut: c.struct({ value: Amount }),
   }),
 );
 
@@ -4210,8 +4144,8 @@ export const WeightedKey: c.Codec<t.WeightedKey> = /* @__PURE__ */ c.lazy(() =>
 
 export const Worth: c.Codec<t.Worth> = /* @__PURE__ */ c.lazy(() =>
   c.union({
-    Face: [0, c.struct({ value: Amount })],
-    Share: [1, c.struct({ basisPoints: c.u16, most: Amount })],
-    Balance: [2],
+    Face: c.struct({ value: Amount }),
+    Share: c.struct({ basisPoints: c.u16, most: Amount }),
+    Balance: null,
   }),
 );

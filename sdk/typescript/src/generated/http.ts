@@ -1568,6 +1568,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/key-window": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns the window of dated keys, and checks a date against it.
+         * @description A date outside the window gets 422 with the refusal `idempotency_key_too_old` or `idempotency_key_too_new`. Before protocol 7
+         *     the refusal is `protocol_not_active`.
+         */
+        get: operations["get_key_window"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/kyc": {
         parameters: {
             query?: never;
@@ -4016,12 +4037,14 @@ export interface components {
             blocked?: components["schemas"]["Obstacle"];
             /** @description The transaction that executed it. */
             executed_in?: components["schemas"]["DigestText"];
-            /** @description Its instructions, decoded from `terms`. In JSON it is empty if `instructions_v5` or `instructions_v6` is present. */
+            /** @description Its instructions, decoded from `terms`. In JSON it is empty if one of `instructions_v5` to `instructions_v7` is present. */
             instructions: components["schemas"]["InstructionFields"][];
             /** @description The instructions, if one of them needs protocol 5, which clients of release 0.3.0 cannot read. */
             instructions_v5?: components["schemas"]["InstructionFields"][];
             /** @description The instructions, if one of them needs protocol 6, which clients of release 0.4.0 cannot read. */
             instructions_v6?: components["schemas"]["InstructionFields"][];
+            /** @description The instructions, if one of them needs protocol 7, which clients of release 0.5.0 cannot read. */
+            instructions_v7?: components["schemas"]["InstructionFields"][];
             /** @description Each of its instructions in words. */
             meaning: string[];
             /** @description The key that rejected it. */
@@ -5464,6 +5487,8 @@ export interface components {
             asset?: string;
             /** @description For `assign-bank-code`: the bank code or BIC. */
             bank_code?: string;
+            /** @description For `set-key-window`: the number of days, from 1 to 90, in decimal digits. */
+            days?: string;
             /** @description The affected institution. */
             institution?: string;
             /** @description The type of change. */
@@ -5495,9 +5520,10 @@ export interface components {
          *     - `set-parameters`: `parameters`.
          *     - `succeed`: `institution`, `successor`.
          *     - `assign-bank-code`: `institution`, `bank_code`.
+         *     - `set-key-window`: `days`.
          * @enum {string}
          */
-        ChangeKind: "admit" | "suspend" | "reinstate" | "remove" | "set-stake" | "set-node-key" | "set-operator-keys" | "set-parameters" | "reserve-asset-code" | "succeed" | "assign-bank-code";
+        ChangeKind: "admit" | "suspend" | "reinstate" | "remove" | "set-stake" | "set-node-key" | "set-operator-keys" | "set-parameters" | "reserve-asset-code" | "succeed" | "assign-bank-code" | "set-key-window";
         /** @description A page of channels. */
         ChannelPage: {
             /** @description The channels, in the node's storage order. */
@@ -8344,6 +8370,29 @@ export interface components {
         /** @description An order id, an end-to-end id or a reference. At most 36 bytes of UTF-8. */
         IdText: string;
         /**
+         * @description The same for a key that has a date. The ledger remembers it while that date is in the window of `GET /v1/key-window`,
+         *     and refuses it outside. Needs protocol 7.
+         * @example {
+         *       "by": "AB11-1001",
+         *       "date": "2027-01-05",
+         *       "key": "till-4-117",
+         *       "kind": "idempotency-dated-key"
+         *     }
+         */
+        IdempotencyDatedKeyInstruction: {
+            /** @description The key's owner, who must sign. */
+            by: components["schemas"]["ActorText"];
+            /** @description The key's date. It is part of the key, so store it and repeat it in every retry. */
+            date: components["schemas"]["KeyDateText"];
+            /** @description The key's text. */
+            key: components["schemas"]["IdempotencyKeyText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "idempotency-dated-key";
+        };
+        /**
          * @description Makes the transaction idempotent: the ledger applies at most one with this key and owner. Needs protocol 3.
          * @example {
          *       "by": "AB11-1001",
@@ -8476,7 +8525,7 @@ export interface components {
             institution: string;
         };
         /** @description An instruction, by its `kind`. Later versions add kinds. */
-        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["ApprovalsApproveInstruction"] | components["schemas"]["ApprovalsExecuteInstruction"] | components["schemas"]["ApprovalsRejectInstruction"] | components["schemas"]["ApprovalsSubmitInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["CardCancelInstruction"] | components["schemas"]["CardConvertInstruction"] | components["schemas"]["CardIssueInstruction"] | components["schemas"]["CardPayInstruction"] | components["schemas"]["CardRefundInstruction"] | components["schemas"]["CardReissueInstruction"] | components["schemas"]["CheckoutAcceptInstruction"] | components["schemas"]["CheckoutOfferInstruction"] | components["schemas"]["CheckoutSubscriptionInstruction"] | components["schemas"]["CheckoutWithVouchersInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DirectAcceptInstruction"] | components["schemas"]["DirectClaimInstruction"] | components["schemas"]["DirectCreditInstruction"] | components["schemas"]["DirectDepositInstruction"] | components["schemas"]["DirectExpireInstruction"] | components["schemas"]["DirectMessageInstruction"] | components["schemas"]["DirectRefuseInstruction"] | components["schemas"]["DirectRejectInstruction"] | components["schemas"]["DirectoryAdoptInstruction"] | components["schemas"]["DirectoryAnnounceInstruction"] | components["schemas"]["DirectoryOpenProxyInstruction"] | components["schemas"]["DirectoryPublishInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["InterbankAcceptInstruction"] | components["schemas"]["InterbankExpireInstruction"] | components["schemas"]["InterbankRejectInstruction"] | components["schemas"]["InterbankSendInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["NoticePullCodeInstruction"] | components["schemas"]["NoticePullMandateInstruction"] | components["schemas"]["NoticeRefuseInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentOrderCreateDatedInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutDebitInstruction"] | components["schemas"]["PayoutIdentifiedChunkInstruction"] | components["schemas"]["PayoutIdentifiedStoreInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PayoutOpenDebitsInstruction"] | components["schemas"]["PayoutPrepareInstruction"] | components["schemas"]["PayoutPrepareDebitsInstruction"] | components["schemas"]["PayoutReleaseInstruction"] | components["schemas"]["PayoutReleaseDebitsInstruction"] | components["schemas"]["PayoutStoreInstruction"] | components["schemas"]["PayoutStoreDebitsInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["RightsConsentInstruction"] | components["schemas"]["RightsGrantInstruction"] | components["schemas"]["RightsRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementAcceptTariffInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementCreditLineInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementProposeTariffInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandbySetInstruction"] | components["schemas"]["StandbyTakeOverInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
+        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["ApprovalsApproveInstruction"] | components["schemas"]["ApprovalsExecuteInstruction"] | components["schemas"]["ApprovalsRejectInstruction"] | components["schemas"]["ApprovalsSubmitInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["CardCancelInstruction"] | components["schemas"]["CardConvertInstruction"] | components["schemas"]["CardIssueInstruction"] | components["schemas"]["CardPayInstruction"] | components["schemas"]["CardRefundInstruction"] | components["schemas"]["CardReissueInstruction"] | components["schemas"]["CheckoutAcceptInstruction"] | components["schemas"]["CheckoutOfferInstruction"] | components["schemas"]["CheckoutSubscriptionInstruction"] | components["schemas"]["CheckoutWithVouchersInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DirectAcceptInstruction"] | components["schemas"]["DirectClaimInstruction"] | components["schemas"]["DirectCreditInstruction"] | components["schemas"]["DirectDepositInstruction"] | components["schemas"]["DirectExpireInstruction"] | components["schemas"]["DirectMessageInstruction"] | components["schemas"]["DirectRefuseInstruction"] | components["schemas"]["DirectRejectInstruction"] | components["schemas"]["DirectoryAdoptInstruction"] | components["schemas"]["DirectoryAnnounceInstruction"] | components["schemas"]["DirectoryOpenProxyInstruction"] | components["schemas"]["DirectoryPublishInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyDatedKeyInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["InterbankAcceptInstruction"] | components["schemas"]["InterbankExpireInstruction"] | components["schemas"]["InterbankRejectInstruction"] | components["schemas"]["InterbankSendInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["NoticePullCodeInstruction"] | components["schemas"]["NoticePullMandateInstruction"] | components["schemas"]["NoticeRefuseInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentOrderCreateDatedInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutDebitInstruction"] | components["schemas"]["PayoutIdentifiedChunkInstruction"] | components["schemas"]["PayoutIdentifiedStoreInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PayoutOpenDebitsInstruction"] | components["schemas"]["PayoutPrepareInstruction"] | components["schemas"]["PayoutPrepareDebitsInstruction"] | components["schemas"]["PayoutReleaseInstruction"] | components["schemas"]["PayoutReleaseDebitsInstruction"] | components["schemas"]["PayoutStoreInstruction"] | components["schemas"]["PayoutStoreDebitsInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["RightsConsentInstruction"] | components["schemas"]["RightsGrantInstruction"] | components["schemas"]["RightsRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementAcceptTariffInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementCreditLineInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementProposeTariffInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandbySetInstruction"] | components["schemas"]["StandbyTakeOverInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
         /**
          * @description An instruction: its `kind`, and the fields that `InstructionKind` lists for that kind. Any other field is
          *     rejected. Amounts are in minor units, and times are in milliseconds since 1970.
@@ -8552,7 +8601,7 @@ export interface components {
             keep?: components["schemas"]["Whole"];
             keys?: components["schemas"]["WeightedKey"][] | unknown;
             /** @enum {string} */
-            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "card-cancel" | "card-convert" | "card-issue" | "card-pay" | "card-refund" | "card-reissue" | "checkout-accept" | "checkout-offer" | "checkout-subscription" | "checkout-with-vouchers" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "direct-accept" | "direct-claim" | "direct-credit" | "direct-deposit" | "direct-expire" | "direct-message" | "direct-refuse" | "direct-reject" | "directory-adopt" | "directory-announce" | "directory-open-proxy" | "directory-publish" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "interbank-accept" | "interbank-expire" | "interbank-reject" | "interbank-send" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "notice-pull-code" | "notice-pull-mandate" | "notice-refuse" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-debit" | "payout-identified-chunk" | "payout-identified-store" | "payout-line" | "payout-open" | "payout-open-debits" | "payout-prepare" | "payout-prepare-debits" | "payout-release" | "payout-release-debits" | "payout-store" | "payout-store-debits" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "rights-consent" | "rights-grant" | "rights-revoke" | "sealed-attach" | "sealed-register" | "settlement-accept-tariff" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-credit-line" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-propose-tariff" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standby-set" | "standby-take-over" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
+            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "card-cancel" | "card-convert" | "card-issue" | "card-pay" | "card-refund" | "card-reissue" | "checkout-accept" | "checkout-offer" | "checkout-subscription" | "checkout-with-vouchers" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "direct-accept" | "direct-claim" | "direct-credit" | "direct-deposit" | "direct-expire" | "direct-message" | "direct-refuse" | "direct-reject" | "directory-adopt" | "directory-announce" | "directory-open-proxy" | "directory-publish" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-dated-key" | "idempotency-key" | "interbank-accept" | "interbank-expire" | "interbank-reject" | "interbank-send" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "notice-pull-code" | "notice-pull-mandate" | "notice-refuse" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-debit" | "payout-identified-chunk" | "payout-identified-store" | "payout-line" | "payout-open" | "payout-open-debits" | "payout-prepare" | "payout-prepare-debits" | "payout-release" | "payout-release-debits" | "payout-store" | "payout-store-debits" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "rights-consent" | "rights-grant" | "rights-revoke" | "sealed-attach" | "sealed-register" | "settlement-accept-tariff" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-credit-line" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-propose-tariff" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standby-set" | "standby-take-over" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
             /** @description The account's display name. */
             label?: string;
             /** @description The asset's display name. */
@@ -8707,6 +8756,8 @@ export interface components {
             identity?: components["schemas"]["IdentityText"];
             /** @description The number of the invoice that it pays, of at most 64 bytes. An earlier payment of any age counts. */
             invoice?: string;
+            /** @description The date of `idempotency_key`, if that is a dated key. Needs protocol 7. */
+            key_date?: components["schemas"]["KeyDateText"];
             /** @description The order id of its order key. */
             order?: components["schemas"]["IdText"];
             /**
@@ -8941,6 +8992,11 @@ export interface components {
             /** @description Whether to list other spellings of each order key. For a whole file, listing its run is faster. */
             with_spellings?: boolean;
         };
+        /**
+         * Format: date
+         * @description The date of a dated key, such as `2027-01-05`.
+         */
+        KeyDateText: string;
         /** @description A key, with the details of the payment for which it is meant. Its `kind` says which optional fields it has. */
         KeyFields: {
             /** @description The dates of a dated standing order, in milliseconds since 1970. */
@@ -9088,6 +9144,18 @@ export interface components {
             permissions: components["schemas"]["KeyPermission"][];
             /** @description When it expires, in milliseconds since 1970. */
             until: components["schemas"]["Whole"];
+        };
+        /** @description The dates of the keys that the ledger takes and remembers now. */
+        KeyWindow: {
+            /**
+             * Format: int32
+             * @description A key lasts through so many days after its date.
+             */
+            days: number;
+            /** @description The newest date, which is tomorrow in UTC. */
+            newest: components["schemas"]["KeyDateText"];
+            /** @description The oldest date. After the window has been widened, it is later than `days` alone would make it. */
+            oldest: components["schemas"]["KeyDateText"];
         };
         /** @description Keys with weights and a threshold. */
         KeysEntry: {
@@ -12230,6 +12298,8 @@ export interface components {
             amount?: components["schemas"]["Whole"];
             /** @description Names this return among the requests of the payment's payee. The SDKs' task `return_payment` uses the same keys. */
             idempotency_key: components["schemas"]["IdempotencyKeyText"];
+            /** @description The date of `idempotency_key`, if that is a dated key. Needs protocol 7. */
+            key_date?: components["schemas"]["KeyDateText"];
             /** @description The payment, as `TRANSACTION`, `TRANSACTION:INDEX` or `TRANSACTION:INDEX.PART`. It must name exactly one. */
             payment: string;
             /** @description Why, in words. They are public; see the finding `public_words`. */
@@ -12332,15 +12402,20 @@ export interface components {
         ProofSubject: "balance" | "receipt" | "state" | "payout-line";
         /** @description A proposal to change the consortium. */
         Proposal: {
-            /** @description All changes in structured form, in the order of `differences`. Present only if `changes` leaves some out. */
+            /**
+             * @description All changes in structured form, in the order of `differences`. Present only if `changes` leaves some out. It lacks
+             *     `set-key-window`.
+             */
             all_changes?: components["schemas"]["Change"][];
             /** @description The proposing institution. */
             by: string;
             /**
-             * @description The changes in structured form. In JSON it leaves out `succeed` and `assign-bank-code`, which clients of release
-             *     0.2.0 cannot read.
+             * @description The changes in structured form. In JSON it leaves out `succeed`, `assign-bank-code` and `set-key-window`, which
+             *     clients of release 0.2.0 cannot read.
              */
             changes: components["schemas"]["Change"][];
+            /** @description All changes, if one of them needs protocol 7, which clients of release 0.5.0 cannot read. */
+            changes_v7?: components["schemas"]["Change"][];
             /** @description When the proposal was decided. */
             decided?: components["schemas"]["Whole"];
             /** @description A human-readable description of each change. */
@@ -12912,7 +12987,7 @@ export interface components {
          * @description Why the ledger refused a transaction. Later versions add codes.
          * @enum {string}
          */
-        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "identity_paid" | "identity_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "hold_asset_not_paused" | "capture_deferred" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "payment_code_used" | "payment_code_limit" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "foreign_bank_code" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "payout_too_many_lines" | "payout_chunk_stored" | "payout_not_stored" | "payout_header_differs" | "payout_released" | "payout_chunk_not_due" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "agreement_division_uneven" | "agreement_not_only_payee" | "account_has_agreements" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "nothing_to_close_out" | "tariff_not_proposed" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "no_reservation" | "policy_instruction_misplaced" | "attesters_malformed" | "attester_not_trusted" | "delivery_expired" | "delivery_unusable" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "distribution_over_limit" | "distribution_delay_malformed" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "consent_suspended" | "institution_not_removed" | "no_claim" | "claim_units_not_free" | "principal_due" | "no_firm_quote" | "quote_is_firm" | "approval_malformed" | "no_approval_request" | "approval_repeated" | "approval_conflict" | "approval_executed" | "approval_rejected" | "approval_expired" | "approval_void" | "approval_already_given" | "approval_incomplete" | "approval_instructions_differ" | "standing_order_dates_malformed" | "standing_order_repeated" | "standing_order_conflict" | "no_standby" | "link_key_not_proved" | "take_over_wrong_epoch" | "take_over_repeated" | "interbank_malformed" | "interbank_wrong_sequence" | "interbank_channel_full" | "interbank_no_sealing_key" | "interbank_wrong_readers" | "interbank_no_bundle" | "interbank_bundle_closed" | "interbank_bundle_expired" | "interbank_bundle_not_expired" | "interbank_line_repeated" | "interbank_line_not_proved" | "interbank_rejected_above_total" | "asset_prefix_malformed" | "asset_prefix_taken" | "no_shop_grant" | "no_recovery_consent" | "key_recovery_disputed" | "staff_key_as_holder" | "cash_account_stays_open" | "checkout_malformed" | "return_url_invalid" | "checkout_terms_differ" | "card_unknown" | "card_unsuitable" | "card_ended" | "card_short" | "card_changed" | "card_refund_exceeded" | "profile_line_version" | "profile_numbers" | "profile_name_malformed" | "profile_url_malformed" | "ibans_taken" | "number_is_private" | "number_is_shared" | "pull_request_differs" | "direct_malformed" | "direct_not_settlement_account" | "direct_wrong_readers" | "direct_no_deposit" | "direct_deposit_closed" | "direct_deposit_expired" | "direct_deposit_open" | "direct_deposits_open" | "direct_no_recall" | "reference_reused";
+        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "identity_paid" | "identity_malformed" | "idempotency_key_too_old" | "idempotency_key_too_new" | "dated_key_not_allowed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "hold_asset_not_paused" | "capture_deferred" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "payment_code_used" | "payment_code_limit" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "foreign_bank_code" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "payout_too_many_lines" | "payout_chunk_stored" | "payout_not_stored" | "payout_header_differs" | "payout_released" | "payout_chunk_not_due" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "agreement_division_uneven" | "agreement_not_only_payee" | "account_has_agreements" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "nothing_to_close_out" | "tariff_not_proposed" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "no_reservation" | "policy_instruction_misplaced" | "attesters_malformed" | "attester_not_trusted" | "delivery_expired" | "delivery_unusable" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "distribution_over_limit" | "distribution_delay_malformed" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "consent_suspended" | "institution_not_removed" | "no_claim" | "claim_units_not_free" | "principal_due" | "no_firm_quote" | "quote_is_firm" | "approval_malformed" | "no_approval_request" | "approval_repeated" | "approval_conflict" | "approval_executed" | "approval_rejected" | "approval_expired" | "approval_void" | "approval_already_given" | "approval_incomplete" | "approval_instructions_differ" | "standing_order_dates_malformed" | "standing_order_repeated" | "standing_order_conflict" | "no_standby" | "link_key_not_proved" | "take_over_wrong_epoch" | "take_over_repeated" | "interbank_malformed" | "interbank_wrong_sequence" | "interbank_channel_full" | "interbank_no_sealing_key" | "interbank_wrong_readers" | "interbank_no_bundle" | "interbank_bundle_closed" | "interbank_bundle_expired" | "interbank_bundle_not_expired" | "interbank_line_repeated" | "interbank_line_not_proved" | "interbank_rejected_above_total" | "asset_prefix_malformed" | "asset_prefix_taken" | "no_shop_grant" | "no_recovery_consent" | "key_recovery_disputed" | "staff_key_as_holder" | "cash_account_stays_open" | "checkout_malformed" | "return_url_invalid" | "checkout_terms_differ" | "card_unknown" | "card_unsuitable" | "card_ended" | "card_short" | "card_changed" | "card_refund_exceeded" | "profile_line_version" | "profile_numbers" | "profile_name_malformed" | "profile_url_malformed" | "ibans_taken" | "number_is_private" | "number_is_shared" | "pull_request_differs" | "direct_malformed" | "direct_not_settlement_account" | "direct_wrong_readers" | "direct_no_deposit" | "direct_deposit_closed" | "direct_deposit_expired" | "direct_deposit_open" | "direct_deposits_open" | "direct_no_recall" | "reference_reused";
         /** @description A line of a bundle that the receiver rejects, with the Merkle proof of its amount. */
         RejectedBundleLine: {
             /** @description Its amount, in minor units. */
@@ -14913,12 +14988,14 @@ export interface components {
         TransactionContent: {
             /** @description The instructions, if the newest of them needs protocol 4, which clients of release 0.2.0 cannot read. */
             all_instructions?: components["schemas"]["InstructionFields"][];
-            /** @description The instructions. In JSON it is empty if `all_instructions`, `instructions_v5` or `instructions_v6` is present. */
+            /** @description The instructions. In JSON it is empty if `all_instructions` or one of `instructions_v5` to `instructions_v7` is present. */
             instructions: components["schemas"]["InstructionFields"][];
             /** @description The instructions, if one of them needs protocol 5, which clients of release 0.3.0 cannot read. */
             instructions_v5?: components["schemas"]["InstructionFields"][];
             /** @description The instructions, if one of them needs protocol 6, which clients of release 0.4.0 cannot read. */
             instructions_v6?: components["schemas"]["InstructionFields"][];
+            /** @description The instructions, if one of them needs protocol 7, which clients of release 0.5.0 cannot read. */
+            instructions_v7?: components["schemas"]["InstructionFields"][];
             /** @description A human-readable description of each instruction. */
             meaning: string[];
             /** @description The client's reference, 32 hexadecimal digits. */
@@ -30733,6 +30810,176 @@ export interface operations {
             };
         };
     };
+    get_key_window: {
+        parameters: {
+            query?: {
+                /** @description If this date is outside the window, the answer is the refusal that a transaction would get. */
+                date?: components["schemas"]["KeyDateText"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The window, which has the date if one was given. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["KeyWindow"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_kyc: {
         parameters: {
             query: {
@@ -39766,6 +40013,8 @@ export interface operations {
                 amount?: components["schemas"]["Whole"];
                 /** @description Names this refund, so that it is made once. Without it, the plan has no claims. */
                 idempotency_key?: components["schemas"]["IdempotencyKeyText"];
+                /** @description The date of `idempotency_key`, if that is a dated key. Needs protocol 7. */
+                key_date?: components["schemas"]["KeyDateText"];
             };
             header?: {
                 /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */

@@ -2991,6 +2991,12 @@ export type GovernanceChange =
       code: string;
       /** The institution. */
       institution: string;
+    }
+  /** Dated keys last for another number of days after their date, at once. */
+  | {
+      type: 'SetKeyWindow';
+      /** From 1 to 90. */
+      days: number;
     };
 
 /** How many blocks lie below a block; the genesis is height 0, the first block height 1. */
@@ -3301,6 +3307,16 @@ export type IdempotencyInstruction =
       by: Actor;
       /** The key. */
       key: string;
+    }
+  /** The same for a [dated key](crate::dated_keys). The same text with another date, or with none, is another key. */
+  | {
+      type: 'ClaimDated';
+      /** The key's owner; its keys sign. */
+      by: Actor;
+      /** The key's date. */
+      date: KeyDate;
+      /** The key's text. */
+      key: string;
     };
 
 /** The state key of an idempotency key: the hash of its owner and its text. */
@@ -3326,7 +3342,19 @@ export type IdempotencyRefusal =
       value: TransactionId;
     }
   /** The claim of an identity is not the last instruction, or its owner does not make exactly one payment. */
-  | { type: 'IdentityMalformed' };
+  | { type: 'IdentityMalformed' }
+  /** The key's date has left the window, so the ledger no longer knows whether the key was used. */
+  | {
+      type: 'TooOld';
+      value: KeyDate;
+    }
+  /** The key's date is more than one day ahead. */
+  | {
+      type: 'TooNew';
+      value: KeyDate;
+    }
+  /** An approval request or a payment file has a dated key. */
+  | { type: 'DatedKeyCannotWait' };
 
 /** A key that was claimed. */
 export interface IdempotencyState {
@@ -3334,7 +3362,7 @@ export interface IdempotencyState {
   transaction: TransactionId;
   /** The hash of that transaction's instructions. */
   instructions: Digest;
-  /** Until when it is remembered (exclusive). */
+  /** Until when it is remembered (exclusive). For a dated key it is the end of time, because the window decides. */
   until: Timestamp;
 }
 
@@ -4204,6 +4232,9 @@ export type Invariant =
   /** The rules of an added family, as its module states them. */
   | 'FamilyRulesHold';
 
+/** The date of a key, in days since 1970 (UTC). It is written as `2027-01-05`. */
+export type KeyDate = number;
+
 /** What is wrong with keys, without the keys themselves. */
 export type KeyFault =
   /** The threshold is zero. */
@@ -4284,6 +4315,14 @@ export interface KeySet {
   threshold: number;
   /** The keys; each once. */
   keys: readonly WeightedKey[];
+}
+
+/** The dates whose keys the ledger takes and remembers. Governance sets it. */
+export interface KeyWindow {
+  /** A key lasts through so many days after its date. */
+  days: number;
+  /** The oldest date at the last change of `days`. Earlier keys are forgotten, however wide the window becomes. */
+  floor: KeyDate;
 }
 
 /** A check. */
@@ -5156,7 +5195,20 @@ export type PaymentOrderKey =
   | {
       type: 'Day';
       value: bigint;
-    };
+    }
+  /** A claimed dated key, whose value is that of an idempotency key. It is not in the state tree. */
+  | {
+      type: 'ClaimedOn';
+      keyDate: KeyDate;
+      digest: Digest;
+    }
+  /** The dated keys of one date. It is there only while that date is in the window. */
+  | {
+      type: 'Date';
+      value: KeyDate;
+    }
+  /** The window of dated keys, once governance has changed it. */
+  | { type: 'Window' };
 
 /** An order key that was used. */
 export interface PaymentOrderPaid {
@@ -5195,7 +5247,7 @@ export type PaymentOrderState =
   | ({ type: 'Dated' } & PaymentOrderDated)
   /** A standing order that ended after paying. */
   | ({ type: 'Ended' } & PaymentOrderEnded)
-  /** The commitment to the keys of a day. */
+  /** The commitment to the keys of a day or of a date. */
   | ({ type: 'Day' } & PaymentOrderUsedKeys)
   /**
    * A payment with an identity. It is stored under the identity's slot, and under that of its order key if it has one.
@@ -5204,9 +5256,14 @@ export type PaymentOrderState =
       type: 'Identified';
       paid: PaymentOrderPaid;
       identity: Identity;
-    };
+    }
+  /** The window of dated keys. */
+  | ({ type: 'Window' } & KeyWindow);
 
-/** The state tree's commitment to the paid orders and claimed keys whose retention ends on one day. */
+/**
+ * The state tree's commitment to the paid orders and claimed keys whose retention ends on one day, or to the dated keys
+ * of one date.
+ */
 export interface PaymentOrderUsedKeys {
   /** Their number. */
   keys: bigint;
@@ -7549,7 +7606,9 @@ export type Setting =
   | {
       type: 'BankCode';
       value: Digest;
-    };
+    }
+  /** The window of dated keys. */
+  | { type: 'KeyWindow' };
 
 /** A member's position and limits towards another. */
 export interface SettlementBilateral {

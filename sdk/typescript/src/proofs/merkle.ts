@@ -21,7 +21,7 @@ const treeHash = (prefix: string, digests: readonly string[]): string =>
 
 /** A bucket lists all of its entries, so it also proves that a key is absent. */
 export function stateRoot({ key, value, bucket, siblings }: StateProof): string {
-  if (key.type === 'PaymentOrder' && (key.value.type === 'Paid' || key.value.type === 'Claimed')) {
+  if (key.type === 'PaymentOrder' && ['Paid', 'Claimed', 'ClaimedOn'].includes(key.value.type)) {
     fail('path', 'an order key or idempotency key is not in the state tree');
   }
   const keyDigest = digestOf('syndic 2026 state key v1', codecs.StateKey, key);

@@ -11,6 +11,8 @@ import type { FollowAccountRequest, StatementRequest } from './requests.js';
 import { type Ledger, decimalsOf } from './task.js';
 import { checkFields } from './values.js';
 
+const CLAIM_KINDS = ['idempotency-key', 'idempotency-dated-key'];
+
 /** A booking of one account. Amounts are decimals with all of the asset's decimal places. */
 export interface Entry {
   /** `TRANSACTION:INSTRUCTION`. */
@@ -152,7 +154,7 @@ export function followAccount(ledger: Ledger, request: FollowAccountRequest): Ac
           const line = unsealed?.find(({ payment }) => payment === booking.payment);
           entries.push(entryOf(booking, await decimalsOf(ledger, booking.asset, signal), line));
         }
-        const actions = event.actions ?? kinds.filter((kind) => kind !== 'idempotency-key').map((kind) => ({ kind }));
+        const actions = event.actions ?? kinds.filter((kind) => !CLAIM_KINDS.includes(kind)).map((kind) => ({ kind }));
         const time = new Date(Number(event.time));
         yield { cursor, transaction, height, time, entries, actions, ...(unsealed && { unsealed }) };
       }

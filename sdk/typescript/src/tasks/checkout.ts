@@ -299,7 +299,8 @@ export async function refundOrder(ledger: Ledger, fields: requests.RefundOrderRe
     return new TaskResult('refused', { code: 'order_not_paid', reason: 'no payment has paid this order' });
   }
   const asked = amount === undefined ? undefined : await task.units('amount', amount, checkout.asset);
-  const query = { account, payment, amount: asked?.toString(), idempotency_key: fields.idempotencyKey };
+  const key = { idempotency_key: fields.idempotencyKey, key_date: fields.keyDate };
+  const query = { account, payment, amount: asked?.toString(), ...key };
   for (let plans = 0; plans < PLANS_MAX; plans++) {
     const plan = await ledger.client.get('/v1/refund-plan', { query, signal });
     if (plan.status !== 'ready') return withoutRefund(plan);

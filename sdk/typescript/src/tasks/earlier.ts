@@ -28,8 +28,8 @@ export async function collectionOrder(task: Task, owner: string, id: string): Pr
   if (first) {
     const { content } = await transactionOf(task, first);
     if (!content) invalid(`this node lacks transaction ${first}, which used the key: call an archive node`);
-    const instructions =
-      content.instructions_v6 ?? content.instructions_v5 ?? content.all_instructions ?? content.instructions;
+    const newer = content.instructions_v7 ?? content.instructions_v6 ?? content.instructions_v5;
+    const instructions = newer ?? content.all_instructions ?? content.instructions;
     const collected = instructions.find(({ kind }) => kind === 'mandate-collect');
     if (collected) return { run: collected.run ?? '', id: collected.order ?? '' };
   }

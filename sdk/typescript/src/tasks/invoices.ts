@@ -85,6 +85,7 @@ export async function checkInvoice(
     end_to_end_id: payment.endToEndId,
     remittance: payment.remittance,
     idempotency_key: request.idempotencyKey,
+    key_date: request.keyDate,
     invoice,
     supplier,
     part,

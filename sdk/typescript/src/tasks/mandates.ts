@@ -14,6 +14,7 @@ import type * as requests from './requests.js';
 import { type TaskResult, warned } from './result.js';
 import { type Ledger, Task, decimalsOf } from './task.js';
 import { checkFields, millisecondsOf } from './values.js';
+import { checkUndated } from './window.js';
 
 const NEVER = 0xffff_ffff_ffff_ffffn;
 /** 1,096 days, the 36 months after which an unused SEPA mandate lapses. */
@@ -63,6 +64,7 @@ export async function grantMandate(ledger: Ledger, request: requests.GrantMandat
 export async function collect(ledger: Ledger, request: requests.CollectRequest): Promise<TaskResult> {
   const names = 'payer creditor reference asset amount payee? remittance? endToEndId?';
   const task = new Task(ledger, 'collect', request, names);
+  checkUndated(request);
   const { payer, creditor, reference, asset, payee = creditor } = request;
   const amount = await task.units('amount', request.amount, asset);
   const order = await collectionOrder(task, creditor, request.idempotencyKey);

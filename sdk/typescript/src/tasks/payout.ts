@@ -23,6 +23,7 @@ import { findingsOf, stoppedBy } from './review.js';
 import { routesOf } from './routes.js';
 import { type Clock, type Ledger, Task, decimalsOf, shortKey } from './task.js';
 import { checkFields, checkName, unitsOf } from './values.js';
+import { checkUndated } from './window.js';
 
 const LINES_MAX = 10_000;
 const CHECKS_MAX = 250;
@@ -320,6 +321,7 @@ async function deliver(task: Task, lines: readonly Line[]): Promise<void> {
 
 export async function payOut(ledger: Ledger, request: PayOutRequest): Promise<PayoutResult> {
   const task = new Task(ledger, 'payOut', request, 'payer asset lines toBank?');
+  checkUndated(request);
   ledger.deadline.isPerStep = true;
   const { signal } = request;
   const count = Array.isArray(request.lines) ? request.lines.length : 0;

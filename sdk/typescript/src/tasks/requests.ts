@@ -16,6 +16,12 @@ export interface TaskOptions {
   signers: Signer | readonly Signer[];
   /** Names this request for ever, in 1 to 64 bytes. Take it from your own records, such as an invoice number. */
   idempotencyKey: string;
+  /**
+   * Makes it a dated key, such as `'2027-01-05'`, which the ledger remembers only for a few days. It needs protocol 7.
+   * The date is part of the key: store it with the request, and never read the clock for a retry. `payOut` and
+   * `collect` refuse it.
+   */
+  keyDate?: string | undefined;
   /** Limits the whole task but for its signers; in `payOut`, each step. The default is 30 seconds. */
   timeout?: Duration | undefined;
   /** Aborting rejects with the signal's reason. Treat that like the outcome `unknown`. */

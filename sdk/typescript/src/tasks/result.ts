@@ -9,6 +9,7 @@ export type TaskOutcome =
   'done' | 'already_done' | 'key_conflict' | 'refused' | 'expired' | 'unknown' | 'pending' | 'returned';
 
 const AGAIN = 'call again with the same idempotency key and arguments';
+export const NOT_CHANGED = 'nothing was changed';
 
 const MESSAGES: Record<TaskOutcome, string> = {
   done: 'done',
@@ -16,7 +17,7 @@ const MESSAGES: Record<TaskOutcome, string> = {
   key_conflict:
     'the key was used for another request: to retry, repeat the first arguments in the same order; ' +
     'a new key would be executed in addition, so check the earlier transaction',
-  refused: 'nothing was changed',
+  refused: NOT_CHANGED,
   expired: `the transaction expired and changed nothing: ${AGAIN}`,
   unknown: `the outcome is unknown: ${AGAIN}`,
   pending: `the payer is debited, and the payment is pending: ${AGAIN}`,

@@ -13,6 +13,7 @@ import * as codecs from '../generated/codecs.js';
 import type { Instruction } from '../generated/types.js';
 import { digestOf } from '../identifiers.js';
 import { idempotencyKey } from '../instructions.js';
+import { parseKeyDate } from '../key-dates.js';
 import type { Signer } from '../signer.js';
 import { Submission } from '../submission.js';
 import { Watchdog, throwIfAborted } from '../timing.js';
@@ -40,6 +41,8 @@ export interface Ledger {
   deadline: Deadline;
   /** Whether the client signs its reads instead of sending a token. */
   signsReads: boolean;
+  /** The date of the task's key, once its `Task` has checked the form. */
+  keyDate?: string;
 }
 
 export interface Clock {
@@ -91,8 +94,12 @@ export class Task {
 
   /** `names` are the task's own fields, as for `checkFields`. */
   constructor(ledger: Ledger, name: string, request: Options, names: string, usesKey = true) {
-    checkFields(name, request, `${names} signers idempotencyKey${usesKey ? '' : '?'} timeout? signal?`);
+    checkFields(name, request, `${names} signers idempotencyKey${usesKey ? '' : '?'} keyDate? timeout? signal?`);
     if (usesKey) checkName('idempotencyKey', request.idempotencyKey, 64);
+    if (usesKey && request.keyDate !== undefined) {
+      parseKeyDate(request.keyDate);
+      ledger.keyDate = request.keyDate;
+    }
     this.ledger = ledger;
     this.key = request.idempotencyKey ?? '';
     this.signers = [request.signers].flat();
@@ -111,21 +118,21 @@ export class Task {
 
   /** For instructions that are equal in every call. The ledger compares a repeat by them. */
   async claim(by: string, ...instructions: Instruction[]): Promise<TaskResult> {
-    return (await this.submit(() => [idempotencyKey({ by, key: this.key }), ...instructions]))[0];
+    return (await this.submit(() => [this.claimOf(by), ...instructions]))[0];
   }
 
   /** Like `claim`, unless the node's review stops it. */
   async claimReviewed(by: string, ...instructions: Instruction[]): Promise<TaskResult> {
-    return (await this.submit(() => [idempotencyKey({ by, key: this.key }), ...instructions], { review: 'before' }))[0];
+    return (await this.submit(() => [this.claimOf(by), ...instructions], { review: 'before' }))[0];
   }
 
   /** For instructions that contain the time. A second key, the request's fingerprint, identifies a repeat. */
   async claimWithFingerprint(by: string, build: Build, review?: Sending['review']): Promise<TaskResult> {
-    const claim = idempotencyKey({ by, key: this.key });
+    const claim = this.claimOf(by);
     const withClaims = (clock: Clock): Instruction[] => {
       const timeless = [claim, ...build({ ...clock, now: 0n, start: 0n }, true)];
       const key = digestOf(NAME_CONTEXT, tuple(text(4), list(64, codecs.Instruction)), ['task', timeless]);
-      return [claim, idempotencyKey({ by, key }), ...build(clock, false)];
+      return [claim, this.claimOf(by, key), ...build(clock, false)];
     };
     return (await this.submit(withClaims, { hasFingerprint: true, review }))[0];
   }
@@ -148,6 +155,10 @@ export class Task {
     if (review === 'never' || sent[0].outcome !== 'refused') return sent;
     const findings = await findingsOf(this, { instructions }).catch(() => []);
     return [withDetails(sent[0], { findings })];
+  }
+
+  private claimOf(by: string, key = this.key): Instruction {
+    return idempotencyKey({ by, key, keyDate: this.ledger.keyDate });
   }
 
   private async send(draft: TransactionDraft, hasFingerprint: boolean): Promise<Sent> {
