@@ -5,6 +5,7 @@ from dataclasses import replace
 from decimal import Decimal
 from pathlib import Path
 
+from dated_keys import DatedKeys
 from demokit.accounts import account_id
 from demokit.commands import environment
 from expectations import Present
@@ -262,8 +263,11 @@ def check(runner: Runner, binaries: Path) -> list[str]:
         plain.read_genesis_balances()
         failures += plain.finish([task.ends("done") for task in (*plain.tasks.values(), plain.late, plain.slow)])
         failures += Shop(runner, network, "shop on protocol 3").check_without_offers()
+        failures += DatedKeys(runner, network, "dated keys on protocol 3").check_before_protocol_7()
     with dev_network(binaries) as network:
         failures += Shop(runner, network, "shop").check()
     with dev_network(binaries) as network:
         failures += Orders(runner, network, "orders").check()
+    with dev_network(binaries) as network:
+        failures += DatedKeys(runner, network, "dated keys").check()
     return failures + (check_rust_recipes(binaries) if runner.language == "rust" else [])
