@@ -6,6 +6,7 @@ import { holdRoute, objectOf, partiesAndReference } from '../app/explorer/data/o
 import { parseRoute } from '../app/explorer/route.ts';
 import { type Language, setLanguage } from '../app/shared/i18n.ts';
 import { LOOKUPS } from '../app/shared/sentences/assets.ts';
+import { changeText } from '../app/shared/sentences/changes.ts';
 import { EVENTS } from '../app/shared/sentences/events.ts';
 import { instructionName, KIND_NAMES } from '../app/shared/sentences/kinds.ts';
 import { amountText, FORMATS, type Part } from '../app/shared/sentences/parts.ts';
@@ -169,6 +170,12 @@ test('a claim of an identity says whether it pays again, and a subscription whet
   const offer = { kind: 'checkout-subscription', payee: 'AB11-1001', period: 'month', utc_offset: -210, arrears: 0 };
   assert.match(say(instructionParts, offer, 'en'), /every month, with periods that begin at midnight UTC−03:30$/);
   assert.match(say(instructionParts, { ...offer, arrears: 2 }, 'en'), /late collection.*at most 2/);
+});
+
+test('a dated key shows its date and is never an identity, and a proposal shows the window', () => {
+  const claim = { kind: 'idempotency-dated-key', by: 'AB11-1001', date: '2027-01-05', key: `identity:${'5e'.repeat(20)}00020000` };
+  assert.match(say(instructionParts, claim, 'en'), /^Apply at most once under the key .*, dated 2027-01-05$/);
+  assert.equal(changeText({ kind: 'set-key-window', days: '14' }), 'Keep dated keys for 14 days after their date');
 });
 
 test('a link keeps any reference, also after a chat app has added to it', () => {

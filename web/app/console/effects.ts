@@ -3,6 +3,7 @@ import { type Api, type Instruction, type KeySet, parseAccount } from '@syndic/s
 import { UserError } from '../shared/errors.ts';
 import { count, dateTime, money } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { changesOf } from '../shared/instructions.ts';
 import { accountText } from '../shared/internal-accounts.ts';
 import { unitOf } from '../shared/ledger.ts';
 import { changeText } from '../shared/sentences/changes.ts';
@@ -229,7 +230,7 @@ export function creditOf(instruction: Instruction): { to: string; asset: string;
 /** The key with which instructions say that they give a pay-out back. */
 export const returnKeyOf = (instructions: readonly Instruction[]): string | undefined =>
   instructions
-    .flatMap((each) => (each.type === 'Idempotency' ? [each.value.key] : []))
+    .flatMap((each) => (each.type === 'Idempotency' && each.value.type === 'Claim' ? [each.value.key] : []))
     .find((key) => /^handover-[^:]+:returned/.test(key));
 
 /** The ledger does not compare a return with its case, so both officers' consoles do. */
@@ -253,7 +254,7 @@ async function returnEffect(
 async function voteEffect({ client }: Staff, { proposal, approves }: Of<'Vote'>): Promise<Effect | undefined> {
   const found = await client.find('/v1/proposals/{proposal}', { path: { proposal: String(proposal) } });
   if (!found) return undefined;
-  const changes = (found.all_changes ?? found.changes).map((change): Pair => [t.change, changeText(change)]);
+  const changes = changesOf(found).map((change): Pair => [t.change, changeText(change)]);
   return { title: `${approves ? w.voteFor : w.voteAgainst} · ${w.proposal(found.number)}`, facts: changes };
 }
 

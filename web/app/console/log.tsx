@@ -118,6 +118,8 @@ function keyLine(key: string, all: string[]): ComponentChildren {
 }
 
 function lineOf(staff: Staff, each: Signed, all: Signed[]): ComponentChildren {
+  // Only a key without a date can stand for a decision.
+  if (is(each, 'idempotency-dated-key')) return undefined;
   if (is(each, 'idempotency-key')) {
     const keys = all.flatMap((other) => (is(other, 'idempotency-key') ? [other.key] : []));
     return keyLine(each.key, keys);

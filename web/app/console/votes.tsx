@@ -3,6 +3,7 @@ import type { Api } from '@syndic/sdk';
 import { count, dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { changesOf } from '../shared/instructions.ts';
 import { changeText } from '../shared/sentences/changes.ts';
 import { Badge, Button, Empty, ErrorNotice, Facts, Loaded, Notice, Text } from '../shared/ui/index.ts';
 import { usePlanner } from './confirm.tsx';
@@ -78,7 +79,7 @@ function Change({ text, meaning }: { text: string; meaning: string }) {
 function Changes({ proposal }: { proposal: Api['Proposal'] }) {
   return (
     <>
-      {(proposal.all_changes ?? proposal.changes).map((change, index) => (
+      {changesOf(proposal).map((change, index) => (
         <div key={index}>
           <Change text={changeText(change)} meaning={proposal.differences[index]?.meaning ?? ''} />
         </div>

@@ -87,6 +87,10 @@ export const REFUSAL_TEXTS: Record<string, readonly [en: string, zh: string]> = 
   contract_no_party: ['Only a party to the contract can do this.', '仅合约参与方可以操作。'],
   contract_step_repeated: ['This step is already recorded.', '该操作已完成，无需重复。'],
   credit_line_exceeded: ['The credit line between the two banks is used up.', '机构间授信额度不足。'],
+  dated_key_not_allowed: [
+    'An approval request or a payment file cannot have a dated idempotency key.',
+    '审批申请或付款文件不能使用带日期的幂等键。',
+  ],
   delivery_expired: [
     'These vouchers or points have expired, or would expire before delivery.',
     '卡券或积分已过期，或将在交付前过期。',
@@ -120,6 +124,14 @@ export const REFUSAL_TEXTS: Record<string, readonly [en: string, zh: string]> = 
   holding_overflow: ["The recipient's balance would be too large.", '收款方余额将超出上限。'],
   idempotency_key_conflict: ['Another transaction already used this reference.', '该单号已被其他交易使用。'],
   idempotency_key_repeated: ['This was already done.', '该操作已完成，无需重复。'],
+  idempotency_key_too_new: [
+    'The date of this reference is in the future. Check the clock, and the history before you try again.',
+    '该单号的日期尚未到来。请检查时钟，并在重试前核对交易记录。',
+  ],
+  idempotency_key_too_old: [
+    'This reference is too old to tell whether it was used. Check the history before you try again.',
+    '该单号的日期过早，无法确认是否已使用。请在重试前核对交易记录。',
+  ],
   identity_malformed: [
     'An invoice or pay period must be named last, for exactly one payment.',
     '发票或付款期间必须在交易末尾声明，且只能对应一笔付款。',

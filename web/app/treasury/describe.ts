@@ -40,7 +40,7 @@ const DESK_KINDS: Record<string, string> = {
 /** The identity that the last instruction claims for the owner's only payment. */
 function identityOf(instructions: readonly Instruction[], owner: string): string | undefined {
   const last = instructions[instructions.length - 1];
-  if (last?.type !== 'Idempotency') return undefined;
+  if (last?.type !== 'Idempotency' || last.value.type !== 'Claim') return undefined;
   const { by, key } = last.value;
   return by === owner && isIdentity(key) ? key : undefined;
 }

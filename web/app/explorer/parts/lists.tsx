@@ -72,7 +72,7 @@ export function assetKind({ kind, policy }: Api['Asset']): string {
 /** A transaction's instructions, without those that only guard the others. */
 export function mainInstructions(content: Api['TransactionContent'] | undefined): Api['InstructionFields'][] {
   const all = instructionsOf(content);
-  const main = all.filter(({ kind }) => kind !== 'idempotency-key' && kind !== 'require');
+  const main = all.filter(({ kind }) => !['idempotency-key', 'idempotency-dated-key', 'require'].includes(kind));
   return main.length > 0 ? main : all;
 }
 

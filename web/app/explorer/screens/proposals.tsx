@@ -2,6 +2,7 @@ import type { Api } from '@syndic/sdk';
 import type { VNode } from 'preact';
 import { count, dateTime } from '../../shared/format.ts';
 import { defineMessages } from '../../shared/i18n.ts';
+import { changesOf } from '../../shared/instructions.ts';
 import { changeText } from '../../shared/sentences/changes.ts';
 import { Meter } from '../../shared/ui/charts.tsx';
 import { Badge, Notice, Text } from '../../shared/ui/index.ts';
@@ -78,10 +79,6 @@ const t = defineMessages(
 
 const PAGE = 25;
 const TONES = { open: 'info', enacted: 'success', rejected: 'danger', expired: 'warning', void: 'warning' } as const;
-
-function changesOf(proposal: Api['Proposal']): Api['Change'][] {
-  return proposal.all_changes ?? proposal.changes;
-}
 
 /** A closed proposal is counted with the stakes of its time. */
 function tallyOf(proposal: Api['Proposal']): Api['Tally'] {

@@ -17,6 +17,7 @@ const t = defineMessages(
     release: (asset: string) => `Release the asset code ${asset}`,
     succeed: (code: string, successor: string) => `Name ${successor} as the successor of ${code}`,
     assign: (bankCode: string, code: string) => `Assign the bank code ${bankCode} to ${code}`,
+    keyWindow: (days: string) => `Keep dated keys for ${days} ${days === '1' ? 'day' : 'days'} after their date`,
   },
   {
     admit: (code) => `接纳 ${code} 加入`,
@@ -31,6 +32,7 @@ const t = defineMessages(
     release: (asset) => `取消保留资产代码 ${asset}`,
     succeed: (code, successor) => `指定 ${successor} 承接 ${code} 的业务`,
     assign: (bankCode, code) => `将银行代码 ${bankCode} 分配给 ${code}`,
+    keyWindow: (days) => `将带日期的幂等键保留至其日期后 ${days} 天`,
   },
 );
 
@@ -42,5 +44,6 @@ export function changeText(change: Api['Change']): string {
   if (kind === 'reserve-asset-code') return institution === undefined ? t.release(asset) : t.reserve(asset, code);
   if (kind === 'succeed') return t.succeed(code, change.successor ?? '');
   if (kind === 'assign-bank-code') return t.assign(change.bank_code ?? '', code);
+  if (kind === 'set-key-window') return t.keyWindow(change.days ?? '');
   return kind in t ? t[kind](code) : kind;
 }

@@ -7,6 +7,7 @@ export const KIND_NAMES: Record<string, [english: string, chinese: string] | und
   refund: ['Refund', '退款'],
   require: ['Condition', '前置条件'],
   'idempotency-key': ['Idempotency key', '幂等键'],
+  'idempotency-dated-key': ['Dated idempotency key', '带日期的幂等键'],
   'account-open': ['Open account', '开户'],
   'account-close': ['Close account', '销户'],
   'account-freeze': ['Freeze account', '冻结账户'],

@@ -58,6 +58,10 @@ export const PAYMENTS: Templates = {
     'Apply at most once under the key {text key} of {@by}',
     '凭 {@by} 的幂等键{text key}至多执行一次',
   ],
+  'idempotency-dated-key': [
+    'Apply at most once under the key {text key} of {@by}, dated {date}',
+    '凭 {@by} 的幂等键{text key}（日期 {date}）至多执行一次',
+  ],
   'request-create': [
     '{@to} requests a payment in {asset}[ of {money amount}][ from {@from}] until {time time_until}[: {text note}]',
     '{@to} [向 {@from} ]发起 {asset} 收款[，金额 {money amount}]，{time time_until} 前有效[，备注{text note}]',
