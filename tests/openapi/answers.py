@@ -94,6 +94,7 @@ QUERIES = [
     f"/v1/vouchers/SPRING/availability?holder={ALICE}",
     f"/v1/payment-checks/run?account={FIRM}&run=lines",
     f"/v1/fees?account={SHOP}&asset=DEM",
+    "/v1/key-window",
     f"/v1/holders?account={ALICE}&asset=STARS",
     f"/v1/quote-status?from_asset=USD&to_asset=DEM&provider={DESK}",
     "/v1/settlement/tariffs?from_asset=PTS&to_asset=MILES",

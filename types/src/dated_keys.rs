@@ -4,22 +4,15 @@
 
 use crate::calendar::DAY;
 use crate::codec::{Decode, Encode, Version};
-use crate::families::idempotency::Refusal;
-use crate::families::payment_order::{Key, State};
-use crate::instruction::Instruction;
 use crate::numbers::Timestamp;
 use crate::schema::Schema;
-use crate::state::{StateKey, StateValue};
 use crate::time_text::{parse_utc, utc};
-use crate::transaction::Transaction;
 use std::fmt;
 
 /// The window until the consortium sets another, in days.
 pub const WINDOW_DAYS_DEFAULT: u16 = 7;
 /// The longest window, in days. A node keeps a table for each day.
 pub const WINDOW_DAYS_MAX: u16 = 90;
-/// The state key of the [`KeyWindow`].
-pub const WINDOW: StateKey = StateKey::PaymentOrder(Key::Window);
 
 /// The date of a key, in days since 1970 (UTC). It is written as `2027-01-05`.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
@@ -76,15 +69,6 @@ pub struct KeyWindow {
 }
 
 impl KeyWindow {
-    /// The window in the value of [`WINDOW`]; `None` for a value of another kind.
-    pub fn stored(value: Option<&StateValue>) -> Option<Self> {
-        let Some(value) = value else {
-            return Some(Self { version: Version, days: WINDOW_DAYS_DEFAULT, floor: KeyDate::default() });
-        };
-        let StateValue::PaymentOrder(state) = value else { return None };
-        if let State::Window(window) = **state { Some(window) } else { None }
-    }
-
     /// The window after its length has changed at `now`.
     #[must_use]
     pub fn changed(self, days: u16, now: Timestamp) -> Self {
@@ -99,22 +83,6 @@ impl KeyWindow {
     /// The newest date in any window: tomorrow, which has already begun east of Greenwich.
     pub fn newest(now: Timestamp) -> KeyDate {
         KeyDate(KeyDate::of(now).0.saturating_add(1))
-    }
-
-    /// Why the keys of a date are refused at `now`, if they are.
-    pub fn refusal(self, date: KeyDate, now: Timestamp) -> Option<Refusal> {
-        if date < self.oldest(now) {
-            return Some(Refusal::TooOld(date));
-        }
-        (date > Self::newest(now)).then_some(Refusal::TooNew(date))
-    }
-}
-
-impl Transaction {
-    /// The oldest date of its dated keys, if it has any.
-    pub fn key_date(&self) -> Option<KeyDate> {
-        let date = |each: &Instruction| if let Instruction::Idempotency(claim) = each { claim.date() } else { None };
-        self.instructions.iter().filter_map(date).min()
     }
 }
 

@@ -9,12 +9,14 @@
 
 use crate::account::AccountId;
 use crate::codec::{self, Bytes, Version};
-use crate::dated_keys::KeyDate;
+use crate::dated_keys::{KeyDate, KeyWindow, WINDOW_DAYS_DEFAULT};
 use crate::families::idempotency;
 use crate::families::payment_order::{DAY_DIGEST_BYTES, Key, State, UsedKeys};
 use crate::hash::{self, Context, Digest};
+use crate::instruction::Instruction;
 use crate::numbers::Timestamp;
 use crate::state::{KeyPrefix, StateKey, StateValue};
+use crate::transaction::Transaction;
 use syndic_blake3::{EXTENDED_WORDS, interleaved};
 
 const DAY_MILLISECONDS: u64 = 24 * 60 * 60 * 1000;
@@ -26,6 +28,36 @@ const CLAIMED: u8 = 2;
 const DAY: u8 = 3;
 const CLAIMED_ON: u8 = 4;
 const DATE: u8 = 5;
+
+/// The state key of the [`KeyWindow`].
+pub const WINDOW: StateKey = StateKey::PaymentOrder(Key::Window);
+
+impl KeyWindow {
+    /// The window in the value of [`WINDOW`]; `None` for a value of another kind.
+    pub fn stored(value: Option<&StateValue>) -> Option<Self> {
+        let Some(value) = value else {
+            return Some(Self { version: Version, days: WINDOW_DAYS_DEFAULT, floor: KeyDate::default() });
+        };
+        let StateValue::PaymentOrder(state) = value else { return None };
+        if let State::Window(window) = **state { Some(window) } else { None }
+    }
+
+    /// Why the keys of a date are refused at `now`, if they are.
+    pub fn refusal(self, date: KeyDate, now: Timestamp) -> Option<idempotency::Refusal> {
+        if date < self.oldest(now) {
+            return Some(idempotency::Refusal::TooOld(date));
+        }
+        (date > Self::newest(now)).then_some(idempotency::Refusal::TooNew(date))
+    }
+}
+
+impl Transaction {
+    /// The oldest date of its dated keys, if it has any.
+    pub fn key_date(&self) -> Option<KeyDate> {
+        let date = |each: &Instruction| if let Instruction::Idempotency(claim) = each { claim.date() } else { None };
+        self.instructions.iter().filter_map(date).min()
+    }
+}
 
 /// The state key of a paid order.
 pub const fn paid(owner: AccountId, slot: Digest) -> StateKey {

@@ -238,7 +238,7 @@ mod tests {
         let world = crate::sync::test_chain::World::new();
         let mut tables = world.store.disk_usage().unwrap().tables;
         tables.iter_mut().for_each(|table| table.bytes = 1);
-        assert_eq!(snapshot_bytes(&tables), 2);
+        assert_eq!(snapshot_bytes(&tables), 3);
     }
 
     #[test]

@@ -79,7 +79,7 @@ pub(crate) struct Retention {
 }
 
 impl Retention {
-    /// Takes the block's time, and the value of [`WINDOW`](syndic_types::dated_keys::WINDOW) after it.
+    /// Takes the block's time, and the value of [`WINDOW`](syndic_types::used_keys::WINDOW) after it.
     pub(crate) fn at(database: &Database, now: Timestamp, window: Option<&StateValue>) -> Result<Self, StorageError> {
         let window = KeyWindow::stored(window).ok_or_else(|| database.damaged("the key window is of another kind"))?;
         Ok(Self { today: used_keys::day_of(now), oldest: window.oldest(now) })

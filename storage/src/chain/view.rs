@@ -23,14 +23,13 @@ use rocksdb::{IteratorMode, SnapshotWithThreadMode};
 use syndic_ledger::{KeyGroup, StateRead, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, Encodings};
-use syndic_types::dated_keys::WINDOW;
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::numbers::Timestamp;
 use syndic_types::proof::{bucket_of, key_digest, value_digest};
 use syndic_types::state::KeyPrefix;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
-use syndic_types::used_keys::is_used_key;
+use syndic_types::used_keys::{WINDOW, is_used_key};
 
 /// What a decoded value takes in memory beside twice its encoding.
 const DECODED_BYTES: usize = 300;

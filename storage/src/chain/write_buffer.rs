@@ -25,8 +25,8 @@ use std::cmp::Reverse;
 use std::collections::binary_heap::{BinaryHeap, PeekMut};
 use std::sync::Arc;
 use std::thread::JoinHandle;
-use syndic_types::dated_keys::WINDOW;
 use syndic_types::numbers::Height;
+use syndic_types::used_keys::WINDOW;
 
 /// Unless told otherwise, runs of so many bytes become table files: about 50,000 transfers.
 pub(crate) const RUNS_BYTES: usize = 8 * 1024 * 1024;

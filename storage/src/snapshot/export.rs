@@ -20,7 +20,6 @@ use std::path::{Path, PathBuf};
 use syndic_types::batch::BATCH_WINDOW_MILLISECONDS;
 use syndic_types::block::Block;
 use syndic_types::codec::{self, Bytes, List};
-use syndic_types::dated_keys::WINDOW;
 use syndic_types::epoch::EpochStep;
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::numbers::{Height, Timestamp};
@@ -29,7 +28,7 @@ use syndic_types::snapshot::{
     PART_BLOCKS_MAX, PART_BYTES_MAX, PART_ENTRIES_MAX, PART_IDS_MAX, PART_USED_KEYS, SUBTREES, SnapshotPart, StateEntry,
 };
 use syndic_types::transaction::TransactionId;
-use syndic_types::used_keys::{dates_prefix, days_prefix};
+use syndic_types::used_keys::{WINDOW, dates_prefix, days_prefix};
 
 /// What of a subtree is kept in memory before it goes to its file, in bytes.
 const BUFFER_BYTES: usize = 8 * 1024;

@@ -19,10 +19,10 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 use syndic_types::codec;
-use syndic_types::dated_keys::WINDOW;
 use syndic_types::hash::{self, Context};
 use syndic_types::snapshot::PART_USED_KEYS;
 use syndic_types::state::StateValue;
+use syndic_types::used_keys::WINDOW;
 
 /// The checkpoint of the chain in a snapshot's directory.
 pub(super) const DIRECTORY: &str = "keys";

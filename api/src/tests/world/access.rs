@@ -205,7 +205,7 @@ const PUBLIC: &str = "/v1/checkouts/{request} /v1/cards/{card} /v1/gifts/{gift}/
     /v1/requests/{request} /v1/shown/{code} /v1/auctions /v1/auctions/{auction} /v1/sealing-keys /v1/wallets/{key} \
     /v1/bank/top-up-instructions /v1/banks /v1/locations/{account} /v1/deposit-address /v1/deposits/{deposit} \
     /openapi.json /v1/gateway /v1/bank /v1/bank-requests/{request} /v1/shops /v1/key-recoveries /v1/reviews \
-    /v1/locations/query /v1/catalogue /v1/vouchers/{asset}/availability";
+    /v1/locations/query /v1/catalogue /v1/vouchers/{asset}/availability /v1/key-window";
 const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v1/election /v1/institutions /v1/orders/query \
     /v1/parameters /v1/proofs/receipt /v1/proposals /v1/proposals/trial /v1/proposals/{proposal} /v1/records \
     /v1/transactions/batch /v1/transactions/query /v1/validators /v1/accounts/query /v1/aliases/query \

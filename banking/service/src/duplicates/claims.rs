@@ -7,12 +7,12 @@ use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::transaction::Refusal;
 use syndic_node_core::process::clock;
 use syndic_storage::StateSnapshot;
-use syndic_types::dated_keys::{self, KeyDate, WINDOW};
+use syndic_types::dated_keys::{self, KeyDate};
 use syndic_types::families::idempotency;
 use syndic_types::protocol::ProtocolConfig;
 use syndic_types::receipt::{self, RefusalReason};
 use syndic_types::transaction::TransactionId;
-use syndic_types::used_keys;
+use syndic_types::used_keys::{self, WINDOW};
 
 impl Service {
     /// The window of dated keys. It fails as a transaction would if that lacks `date`, or is not in force yet.

@@ -6,7 +6,7 @@ use crate::families::alias::assigned;
 use crate::families::idempotency::window;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::{List, Version};
-use syndic_types::dated_keys::{WINDOW, WINDOW_DAYS_MAX};
+use syndic_types::dated_keys::WINDOW_DAYS_MAX;
 use syndic_types::families::alias::{self, Alias};
 use syndic_types::families::{authority, payment_order, standby};
 use syndic_types::genesis::Parameters;
@@ -21,6 +21,7 @@ use syndic_types::signature::PublicKey;
 use syndic_types::state::{
     InstitutionState, InstitutionStatus, OFFENCES_SETTLED_MAX, ParametersState, StateKey, StateValue,
 };
+use syndic_types::used_keys::WINDOW;
 
 /// Below these, in milliseconds, a network of usual links may never agree on a block again.
 const LEADER_TIMEOUT_MAX_LEAST: u64 = 5_000;

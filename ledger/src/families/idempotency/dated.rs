@@ -2,11 +2,12 @@
 
 use crate::execution::signers::Signers;
 use crate::state::{Overlay, Unreadable};
-use syndic_types::dated_keys::{KeyWindow, WINDOW};
+use syndic_types::dated_keys::KeyWindow;
 use syndic_types::families::idempotency::{Instruction, Refusal};
 use syndic_types::families::payout;
 use syndic_types::instruction::Instruction as AnyInstruction;
 use syndic_types::receipt::{self, RefusalReason};
+use syndic_types::used_keys::WINDOW;
 
 pub(crate) fn window(overlay: &mut Overlay<'_>) -> Result<KeyWindow, Unreadable> {
     KeyWindow::stored(overlay.get(WINDOW)?).ok_or(Unreadable)

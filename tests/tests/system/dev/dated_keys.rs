@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
 use super::one_key::Scene;
+use serde_json::json;
 use std::time::Duration;
 use syndic_client::signer::Signer;
 use syndic_client::tasks::TaskOutcome::{AlreadyDone, Done, KeyConflict, Refused};
@@ -26,6 +27,12 @@ async fn task(scene: &Scene, name: &str, amount: &str, date: KeyDate) -> Result<
     }
 }
 
+/// Advances the clock, and gives the setting with which `syndic` follows it.
+async fn advance(scene: &Scene, by: Duration) -> String {
+    let clock = scene.network.control("/dev/clock/advance", &json!({ "milliseconds": by.as_millis() })).await.unwrap();
+    format!("SYNDIC_CHAIN_TIME={}", text(&clock, "chain_time"))
+}
+
 #[track_caller]
 fn check_failure(said: &Said, status: i32, code: &str) {
     assert_eq!((said.status, text(&said.json(), "code").as_str()), (status, code), "{said:?}");
@@ -36,10 +43,10 @@ async fn a_dated_key_pays_once_and_is_never_called_free_outside_its_window() {
     let scene = Scene::start("7");
     // So that no midnight comes between the steps.
     let now = scene.now().await;
-    scene.network.advance(Duration::from_millis(KeyDate::of(now).end_after(0).since(now)) + DAY / 2).await.unwrap();
+    let clock = advance(&scene, Duration::from_millis(KeyDate::of(now).end_after(0).since(now)) + DAY / 2).await;
     let date = KeyDate::of(scene.now().await);
     let later = |days| KeyDate::new(date.get() + days);
-    let run = |amount: &str, date: KeyDate, command: &str| scene.run(&format!("N={amount} D={date}"), command);
+    let run = |amount: &str, date: KeyDate, command: &str| scene.run(&format!("N={amount} D={date} {clock}"), command);
     let payment = text(&run("2", date, PAY).done().json(), "transaction");
     assert_eq!(text(&run("2", date, PAY).done().json(), "payment_transaction"), payment);
     let steps = [
@@ -64,10 +71,12 @@ async fn a_dated_key_pays_once_and_is_never_called_free_outside_its_window() {
         2,
         "dated_key_not_allowed",
     );
+    let invoice = "settlement owe 1 DEM --from AB --to CD --invoice 17 $ALICE --key-date $D";
+    assert!(run("1", date, invoice).err.contains("cannot be used with"));
     run("6", date, &format!("{} --unsigned late.json --allow-similar", PAY.replace("/k", "/late")));
-    scene.run("", "sign late.json $ALICE --yes").done();
+    scene.run(&clock, "sign late.json $ALICE --yes").done();
 
-    scene.network.advance(8 * DAY).await.unwrap();
+    let clock = advance(&scene, 8 * DAY).await;
     let unknown_payment = "0".repeat(64);
     for (name, amount) in
         [("pay", "2"), ("pay", "99999999"), ("invoice", "4"), ("hold", "1"), (&payment, "1"), (&unknown_payment, "1")]
@@ -80,12 +89,12 @@ async fn a_dated_key_pays_once_and_is_never_called_free_outside_its_window() {
     }
     assert_eq!(task(&scene, "invoice", "4", later(1)).await.unwrap().outcome, AlreadyDone);
     for command in [PAY, &PAY.replace("$B", "AB-404"), "submit late.json"] {
-        check_failure(&run("2", date, command), 6, "idempotency_key_too_old");
+        check_failure(&scene.run(&format!("N=2 D={date} {clock}"), command), 6, "idempotency_key_too_old");
     }
     let window = scene.network.client().key_window().await.unwrap();
     assert_eq!((window.days, window.oldest.0, window.newest.0), (7, later(1), later(9)));
-    let report =
-        scene.done("bench --institution AB --operator-key net/keys/AB.key --accounts 2 --transfers 10 --keys dated");
+    let bench = "bench --institution AB --operator-key net/keys/AB.key --accounts 2 --transfers 10 --keys dated";
+    let report = scene.run(&clock, bench).done().json();
     assert_eq!((&report["final"], &report["keys"]), (&10.into(), &"dated".into()));
 }
 
