@@ -38,7 +38,8 @@ impl Service {
         let Some(outside) = date.and_then(|date| window.refusal(date, now)) else {
             return Ok(KeyWindow::at(window, now));
         };
-        let refusal = Refusal::from(&receipt::Refusal { instruction: 0, reason: RefusalReason::Idempotency(outside) });
+        let refusal = receipt::Refusal { instruction: 0, reason: RefusalReason::Idempotency(outside) };
+        let refusal = Refusal::in_words(&refusal, refusal.reason.describe(|_| None));
         let mut failure = Failure::new(ProblemKind::RefusedDryRun, refusal.message.clone());
         failure.0.refusal = Some(refusal);
         Err(failure)

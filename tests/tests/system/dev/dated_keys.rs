@@ -89,7 +89,9 @@ async fn a_dated_key_pays_once_and_is_never_called_free_outside_its_window() {
     }
     assert_eq!(task(&scene, "invoice", "4", later(1)).await.unwrap().outcome, AlreadyDone);
     for command in [PAY, &PAY.replace("$B", "AB-404"), "submit late.json"] {
-        check_failure(&scene.run(&format!("N=2 D={date} {clock}"), command), 6, "idempotency_key_too_old");
+        let said = scene.run(&format!("N=2 D={date} {clock}"), command);
+        check_failure(&said, 6, "idempotency_key_too_old");
+        assert!(text(&said.json(), "error").contains("whether this one was used is unknown"), "{said:?}");
     }
     let window = scene.network.client().key_window().await.unwrap();
     assert_eq!((window.days, window.oldest.0, window.newest.0), (7, later(1), later(9)));
