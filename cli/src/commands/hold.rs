@@ -1,16 +1,18 @@
 //! `syndic hold`: two-phase payments.
 //!
 //! Every command can be run again: one that finds its work done says so and succeeds, and one that finds something else done
-//! under the same name fails.
+//! under the same name fails. A reservation or a capture under an idempotency key counts as done only if that key did it.
 
 use crate::context::{GlobalArguments, amount_text};
 use crate::submission::acting::{SigningArguments, act};
+use crate::submission::retrying::first_use;
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
 use std::time::Duration;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::failure::parse;
 use syndic_back_office::failure::{Exit, Failure};
+use syndic_back_office::sending::instructions_of;
 use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::families::hold::{HOLD, HOLDS, Hold, HoldDetails, HoldPage, HoldQuery, HoldStatus, HoldsQuery};
 use syndic_client::api::problem::ProblemKind;
@@ -18,6 +20,7 @@ use syndic_client::api::text::AccountText;
 use syndic_client::client::{Client, ClientError};
 use syndic_client::time_text::{self, utc};
 use syndic_types::families::hold::{Action, HoldId, Instruction, Party, Terms};
+use syndic_types::instruction::FamilyInstruction;
 use syndic_types::numbers::{Amount, Timestamp};
 
 /// By how much the lifetime of a hold may differ from that of a command that repeats it.
@@ -222,7 +225,27 @@ const fn status_text(status: HoldStatus) -> &'static str {
     }
 }
 
+/// The number of the step that sets money aside or pays it: 0 for the reservation, and then those of the captures.
+const fn step_of(action: &Action) -> Option<u32> {
+    match action {
+        Action::Reserve { .. } => Some(0),
+        Action::Capture { sequence, .. } | Action::Defer { sequence, .. } => Some(*sequence),
+        Action::Increase { .. } | Action::Release { .. } | Action::Expire => None,
+    }
+}
+
 impl Work<'_> {
+    /// Whether a step that the hold shows as done is this command's. Under another idempotency key, it was another request.
+    async fn is_own(&self, id: &HoldId, step: Option<u32>, signing: &SigningArguments) -> Result<bool, Failure> {
+        let (Some(claim), Some(_)) = (signing.claim(), step) else { return Ok(true) };
+        let Some(first) = first_use(&self.client, Some(&claim)).await? else { return Ok(false) };
+        let earlier = instructions_of(&self.client, first).await?;
+        let is_same = |own: &Instruction| own.hold == *id && step_of(&own.action) == step;
+        // A node that has pruned the transaction has only the key and the hold, and they agree.
+        Ok(earlier.is_empty()
+            || earlier.iter().any(|each| matches!(each.family(), FamilyInstruction::Hold(own) if is_same(own))))
+    }
+
     async fn find(&self, id: &HoldId) -> Result<Option<Hold>, Failure> {
         match self.client.fetch(HOLD, &HoldQuery::from(id)).await {
             Ok(hold) => Ok(Some(hold)),
@@ -309,7 +332,7 @@ impl Work<'_> {
             hold.captures == sequence && is_same && (!is_final || hold.status == HoldStatus::Captured)
         };
         if capture.after_pause {
-            if self.report_deferred(&id, sequence, amount).await? {
+            if self.report_deferred(&id, (sequence, amount), &capture.signing).await? {
                 return Ok(());
             }
             let action = Action::Defer { sequence, amount };
@@ -317,7 +340,7 @@ impl Work<'_> {
             // A copy of this command may have won the race.
             let is_deferred =
                 outcome.as_ref().is_err_and(|failure| failure.code.as_deref() == Some("capture_deferred"));
-            if is_deferred && self.report_deferred(&id, sequence, amount).await? {
+            if is_deferred && self.report_deferred(&id, (sequence, amount), &capture.signing).await? {
                 return Ok(());
             }
             return outcome.map_err(|failure| {
@@ -341,10 +364,16 @@ impl Work<'_> {
     }
 
     /// Whether this very capture is already deferred. If so, it says so.
-    async fn report_deferred(&self, id: &HoldId, sequence: u32, amount: Amount) -> Result<bool, Failure> {
+    async fn report_deferred(
+        &self,
+        id: &HoldId,
+        (sequence, amount): (u32, Amount),
+        signing: &SigningArguments,
+    ) -> Result<bool, Failure> {
         let found: HoldDetails = self.client.fetch(HOLD, &HoldQuery::from(id)).await?;
         let is_recorded = found.deferred_capture.is_some_and(|deferred| deferred.0 == amount.get())
-            && found.hold.captures.checked_add(1) == Some(sequence);
+            && found.hold.captures.checked_add(1) == Some(sequence)
+            && self.is_own(id, Some(sequence), signing).await?;
         if is_recorded {
             let words = format!("already recorded, not recorded again: {}", self.describe_details(&found));
             let answer = AlreadyDone { state: "applied", code: "capture_deferred", hold: found.hold };
@@ -362,8 +391,9 @@ impl Work<'_> {
         code: &'static str,
         is_done: impl Fn(&Hold) -> bool,
     ) -> Result<(), Failure> {
+        let step = step_of(&action);
         let hold = match self.find(&id).await? {
-            Some(hold) if is_done(&hold) => hold,
+            Some(hold) if is_done(&hold) && self.is_own(&id, step, signing).await? => hold,
             found => {
                 let book = self.book.paying_in(&found.as_ref().map(asset_of).unwrap_or_default());
                 let signing = SigningArguments { is_idempotent: true, ..signing.clone() };
@@ -371,7 +401,10 @@ impl Work<'_> {
                 let Err(failure) = act(self.global, &self.client, &signing, &book, vec![instruction]).await else {
                     return Ok(());
                 };
-                self.find(&id).await.ok().flatten().filter(is_done).ok_or(failure)?
+                match self.find(&id).await.ok().flatten().filter(is_done) {
+                    Some(hold) if self.is_own(&id, step, &signing).await? => hold,
+                    _ => return Err(failure),
+                }
             }
         };
         let answer = AlreadyDone { state: "applied", code, hold };

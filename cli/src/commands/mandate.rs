@@ -265,6 +265,10 @@ pub(crate) async fn run(global: &GlobalArguments, command: &MandateCommand) -> R
             )
         }
         MandateCommand::Collect { due: Due { name, amount, order }, to, asset, end_to_end_id, remittance } => {
+            if name.signing.key_date.is_some() {
+                let reason = "a collection has an order key, which has no date; nothing was sent";
+                return Err(Failure::usage(reason).hint("omit --key-date").code("dated_key_not_allowed"));
+            }
             let (asset, route) = name.route(&client, *asset).await?;
             let mut collect = Collect {
                 payee: to.unwrap_or(name.creditor),

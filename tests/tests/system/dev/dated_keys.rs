@@ -27,10 +27,10 @@ async fn task(scene: &Scene, name: &str, amount: &str, date: KeyDate) -> Result<
     }
 }
 
-/// Advances the clock, and gives the setting with which `syndic` follows it.
+/// Advances the clock, and gives the shell command with which `syndic` follows it.
 async fn advance(scene: &Scene, by: Duration) -> String {
     let clock = scene.network.control("/dev/clock/advance", &json!({ "milliseconds": by.as_millis() })).await.unwrap();
-    format!("SYNDIC_CHAIN_TIME={}", text(&clock, "chain_time"))
+    format!("; export SYNDIC_CHAIN_TIME={}", text(&clock, "chain_time"))
 }
 
 #[track_caller]
@@ -71,6 +71,9 @@ async fn a_dated_key_pays_once_and_is_never_called_free_outside_its_window() {
         2,
         "dated_key_not_allowed",
     );
+    let collect =
+        "mandate collect rent 1 --payer $A --creditor $B --run r --order 1 $BOB --idempotency-key $B/c --key-date $D";
+    check_failure(&run("1", date, collect), 2, "dated_key_not_allowed");
     let invoice = "settlement owe 1 DEM --from AB --to CD --invoice 17 $ALICE --key-date $D";
     assert!(run("1", date, invoice).err.contains("cannot be used with"));
     run("6", date, &format!("{} --unsigned late.json --allow-similar", PAY.replace("/k", "/late")));
@@ -107,4 +110,21 @@ async fn every_client_refuses_a_dated_key_before_protocol_7() {
     check_failure(&scene.run(&format!("N=2 D={date}"), PAY), 2, "protocol_not_active");
     let refused = task(&scene, "pay", "2", date).await.unwrap_err();
     assert!(matches!(refused, TaskError::Input { .. }) && refused.to_string().contains("protocol 7"), "{refused}");
+}
+
+#[test]
+fn a_step_of_a_hold_counts_as_done_only_under_the_key_that_did_it() {
+    let scene = Scene::start("7");
+    let reserve = "hold reserve m 30 DEM --multiple-captures --from $A --to $B $ALICE --idempotency-key $A/$K";
+    let capture = "hold capture m 10 --from $A --to $B $BOB --idempotency-key $B/$K";
+    scene.done("transfer 1 DEM --from $A --to $B $ALICE --idempotency-key $A/used");
+    scene.done("transfer 1 DEM --from $B --to $A $BOB --idempotency-key $B/used");
+    for (command, code) in [(reserve, "hold_exists"), (capture, "capture_repeated")] {
+        scene.run("K=first", command).done();
+        assert_eq!(text(&scene.run("K=first", command).done().json(), "code"), code);
+        for (key, code) in [("K=second", code), ("K=used", "idempotency_key_conflict")] {
+            let said = scene.run(key, command);
+            assert_eq!((said.status != 0, text(&said.json(), "code").as_str()), (true, code), "{said:?}");
+        }
+    }
 }
