@@ -15,6 +15,9 @@ INDENT = "    "
 HANDWRITTEN = ("AccountId", "PublicKey")
 #: Lists that must not be empty, which the schema cannot express.
 NON_EMPTY = frozenset({("ReceiptVersion2", "events")})
+#: Enums that were released with one variant. Their name is that variant's class, which programs may call, so the union of
+#: all variants has the prefix `Any`.
+RELEASED_AS_CLASS = frozenset({"IdempotencyInstruction"})
 #: A field with one of these names would hide a type in the annotations of its class.
 BUILTIN_TYPES = frozenset({"bool", "bytes", "int", "str", "tuple"})
 SIMPLE_KINDS = {
@@ -71,12 +74,16 @@ def _attribute(field: Field) -> str:
     return field.name + "_" * (keyword.iskeyword(field.name) or field.name in BUILTIN_TYPES)
 
 
+def _type_name(name: str) -> str:
+    return "Any" * (name in RELEASED_AS_CLASS) + name
+
+
 def _annotation(type_: Type) -> str:
     items = ", ".join(_annotation(item) for item in type_.items)
     if type_.kind == "option" and type_.items[0].kind == "option":
         raise ValueError("an option of an option has no Python type")
     composite = {
-        "named": type_.name,
+        "named": _type_name(type_.name),
         "option": f"{items} | None",
         "list": f"Sequence[{items}]",
         "tuple": f"tuple[{items}]",
@@ -143,11 +150,14 @@ def _blocks(schema: Schema, definition: Definition) -> list[list[str]]:
     else:
         named = [(_variant_class(schema, definition, variant), variant) for variant in variants]
         classes = [_dataclass(each, variant.doc, variant.fields) for each, variant in named]
-        alias = _union(name, [each for each, _ in named])
+        alias = _union(_type_name(name), [each for each, _ in named])
+        if name in RELEASED_AS_CLASS:
+            alias += [f"#: The first variant. `{_type_name(name)}` has all of them.", *_union(name, [named[0][0]])]
         by_tag = Call("{", [(f"{variant.tag}: ", _struct_codec(each, variant.fields)) for each, variant in named], "}")
         expression = Call("codec.Union(", [("", f'"{name}"'), ("", by_tag)])
     comment = _wrap(definition.doc, "#: ") if alias else []
-    return [*classes, [*comment, *alias, *_layout(expression, "", f"{_constant(name)}: codec.Codec[{name}] = ")]]
+    declaration = f"{_constant(name)}: codec.Codec[{_type_name(name)}] = "
+    return [*classes, [*comment, *alias, *_layout(expression, "", declaration)]]
 
 
 def _enum_member(variant: Variant) -> list[str]:

@@ -1178,8 +1178,10 @@ class IdempotencyInstructionClaimDated:
 
 
 #: The instructions.
-IdempotencyInstruction: TypeAlias = IdempotencyInstructionClaim | IdempotencyInstructionClaimDated
-IDEMPOTENCY_INSTRUCTION: codec.Codec[IdempotencyInstruction] = codec.Union(
+AnyIdempotencyInstruction: TypeAlias = IdempotencyInstructionClaim | IdempotencyInstructionClaimDated
+#: The first variant. `AnyIdempotencyInstruction` has all of them.
+IdempotencyInstruction: TypeAlias = IdempotencyInstructionClaim
+IDEMPOTENCY_INSTRUCTION: codec.Codec[AnyIdempotencyInstruction] = codec.Union(
     "IdempotencyInstruction",
     {
         0: codec.Struct(IdempotencyInstructionClaim, by=ACTOR, key=codec.Text(64)),
@@ -5342,7 +5344,7 @@ class InstructionRequestCancel:
 class InstructionIdempotency:
     """An instruction of `idempotency`."""
 
-    value: IdempotencyInstruction
+    value: AnyIdempotencyInstruction
 
 
 @dataclass(frozen=True)

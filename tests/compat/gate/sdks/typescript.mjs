@@ -59,7 +59,9 @@ function printNames() {
       names.add(`${path} = "${type.value}"`);
     } else if (type.isUnion()) {
       for (const variant of type.types) addMembers(path + tagOf(variant), variant);
-    } else {
+    }
+    // A union has the properties that all its variants have. A program reads those without narrowing it.
+    if (!type.isStringLiteral()) {
       for (const property of type.getProperties()) {
         const declarations = property.declarations ?? [];
         if (!declarations.some((each) => isOwn(each) && isPublic(each))) continue;
