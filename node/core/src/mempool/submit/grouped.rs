@@ -1,23 +1,21 @@
 //! Group commit for admission: small requests that wait at the same time are verified, dry-run and queued together.
 //!
-//! A group forms while the one before it is being checked. After a group of several, the next one also lingers briefly to fill
-//! up. A client that has the node to itself never waits. While groups are full, up to half of the cores check one each.
+//! A group forms while the one before it is being checked, so no request waits for others to arrive. While the queue is long,
+//! up to half of the cores check one group each.
 
 use super::{Decoded, Refused, Submitter, Verdict};
 use crate::process::host;
 use std::collections::VecDeque;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
-use std::time::Duration;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use syndic_types::instruction::Instruction;
 use syndic_types::transaction::Transaction;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
 
 /// The most requests of a group. Verifying more signatures together saves little.
 const GROUP_MAX: usize = 64;
-/// How long a group lingers, unless it has so many requests. Under such load its batch waits longer anyway.
-const LINGER: Duration = Duration::from_millis(12);
-const GROUP_ENOUGH: usize = 8;
+/// A longer queue gets a further thread.
+const QUEUE_SHORT: usize = 8;
 /// The most transactions of a small request, and the most signers and instructions of each.
 const SMALL_MAX: usize = 4;
 
@@ -31,7 +29,7 @@ struct Request {
 /// A queue for each semaphore of permits, which exists while a thread works on it. Each listener has its own semaphore, so
 /// that no request waits behind those of the public listener, whose threads have a low priority.
 #[derive(Default)]
-pub(super) struct Groups(Mutex<Vec<Queue>>, Condvar);
+pub(super) struct Groups(Mutex<Vec<Queue>>);
 
 struct Queue {
     permits: Arc<Semaphore>,
@@ -42,10 +40,6 @@ struct Queue {
 impl Queue {
     fn is_of(&self, permits: &Arc<Semaphore>) -> bool {
         Arc::ptr_eq(&self.permits, permits)
-    }
-
-    fn is_enough(&self) -> bool {
-        self.requests.len() >= GROUP_ENOUGH || self.permits.available_permits() == 0
     }
 }
 
@@ -63,18 +57,9 @@ impl Groups {
             return true;
         };
         queue.requests.push_back(request);
-        if queue.is_enough() {
-            self.1.notify_all();
-        }
-        let needs_thread = queue.requests.len() > GROUP_ENOUGH && queue.threads < threads_max;
+        let needs_thread = queue.requests.len() > QUEUE_SHORT && queue.threads < threads_max;
         queue.threads += usize::from(needs_thread);
         needs_thread
-    }
-
-    /// Waits until a queue has enough requests, for at most `timeout`.
-    fn linger(&self, permits: &Arc<Semaphore>, timeout: Duration) {
-        let is_short = |queues: &mut Vec<Queue>| queues.iter().any(|queue| queue.is_of(permits) && !queue.is_enough());
-        drop(self.1.wait_timeout_while(self.lock(), timeout, is_short));
     }
 
     /// The next group; `None` if the queue is empty, which ends the caller's thread. The last thread ends the queue.
@@ -115,12 +100,8 @@ impl Submitter {
             let this = self.clone();
             host::blocking(move || {
                 while let Some(group) = this.groups.next(&permits) {
-                    let is_busy = group.len() > 1;
                     // A panic must not leave the queue without its thread.
                     let _ = catch_unwind(AssertUnwindSafe(|| this.take_group(group)));
-                    if is_busy {
-                        this.groups.linger(&permits, LINGER);
-                    }
                 }
             });
         }
@@ -155,33 +136,10 @@ mod tests {
             groups.join(Request { decoded: Vec::new(), place, answer: oneshot::channel().0 }, 3)
         };
         let started: Vec<usize> = (0..20).filter(|_| join()).collect();
-        assert_eq!(started, [0, GROUP_ENOUGH, GROUP_ENOUGH + 1]);
+        assert_eq!(started, [0, QUEUE_SHORT, QUEUE_SHORT + 1]);
         assert_eq!(groups.next(&permits).unwrap().len(), 20);
         assert!(groups.next(&permits).is_none() && groups.next(&permits).is_none());
         assert!(!join(), "one thread is left");
         assert!(groups.next(&permits).is_some() && groups.next(&permits).is_none() && join());
-    }
-
-    #[test]
-    fn a_group_lingers_until_it_has_enough_requests_or_no_more_can_come() {
-        for (places, expected) in [(3, 3), (100, GROUP_ENOUGH)] {
-            let (groups, permits) = (Arc::new(Groups::default()), Arc::new(Semaphore::new(places)));
-            let join = || {
-                let place = Arc::clone(&permits).try_acquire_owned().unwrap();
-                groups.join(Request { decoded: Vec::new(), place, answer: oneshot::channel().0 }, 1)
-            };
-            assert!(join());
-            (2..expected).for_each(|_| assert!(!join()));
-            let ((done, ended), (own, queue)) =
-                (std::sync::mpsc::channel(), (Arc::clone(&groups), Arc::clone(&permits)));
-            std::thread::spawn(move || {
-                own.linger(&queue, Duration::from_secs(3600));
-                done.send(())
-            });
-            assert!(ended.recv_timeout(Duration::from_millis(20)).is_err());
-            join();
-            ended.recv_timeout(Duration::from_secs(60)).unwrap();
-            assert_eq!(groups.next(&permits).unwrap().len(), expected);
-        }
     }
 }
