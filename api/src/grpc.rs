@@ -9,7 +9,7 @@ mod submit;
 pub(crate) use messages::status_of;
 
 use crate::access::Listener;
-use crate::access::enforce::{Gate, enforce};
+use crate::access::enforce::Gate;
 use crate::access::observe::observe;
 use crate::access::policy::Data::{Open, Scoped};
 use crate::access::policy::Right::{Read, Submit};
@@ -99,7 +99,8 @@ pub(crate) async fn router(api: Arc<Api>, listener: Listener) -> io::Result<Rout
     let reflection = reflection().build_v1().map_err(io::Error::other)?;
     let health = health.max_decoding_message_size(SMALL_MESSAGE_BYTES_MAX);
     let probes = from_fn_with_state(Arc::new(Semaphore::new(PROBES_MAX)), bound_probes);
-    let (access, shared) = (api.access.clone(), api.shared.clone());
+    let access = api.access.clone();
+    let gate = Arc::new(Gate::new(access.clone(), listener, api.shared.clone(), rule_of));
     let checks = PaymentChecksServer::new(checks::Service(api.clone())).max_decoding_message_size(BODY_BYTES_MAX);
     let submissions =
         SubmissionsServer::new(service::Service(api.clone())).max_decoding_message_size(MESSAGE_BYTES_MAX);
@@ -114,16 +115,15 @@ pub(crate) async fn router(api: Arc<Api>, listener: Listener) -> io::Result<Rout
         .route_service(REFLECTION_ALPHA, reflection_alpha.max_decoding_message_size(SMALL_MESSAGE_BYTES_MAX))
         .route_service(HEALTH_WATCH, health.clone())
         .layer(map_request(keep_seat))
-        .layer(from_fn_with_state((api, declarations), freshness::enforce))
-        .layer(from_fn_with_state(Arc::new(Gate::new(access.clone(), listener, shared.clone(), rule_of)), enforce))
-        .layer(from_fn_with_state(shared, freshness::judge))
+        .layer(from_fn_with_state((api, gate, declarations), freshness::admit))
         // Load balancers and probes have no credential, and learn only whether the node is ready.
         .route("/grpc.health.v1.Health/Check", post_service(health).layer(probes))
         .fallback(async |uri: Uri| {
             Status::unimplemented(format!("unknown method {:.200}", uri.path())).into_http::<Body>()
         })
-        .layer(from_fn(guard::answer))
-        .layer(from_fn_with_state((access, listener), observe))
+        .layer(from_fn(move |request: Request, next: Next| {
+            observe(access.clone(), listener, request, move |request| guard::answer(request, next))
+        }))
         .layer(map_response(problem_as_status)))
 }
 

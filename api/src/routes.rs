@@ -84,7 +84,7 @@ pub(crate) mod wallets;
 
 use self::freshness::{Declarations, Need};
 use crate::access::Listener;
-use crate::access::enforce::{Gate, enforce};
+use crate::access::enforce::Gate;
 use crate::access::observe::observe;
 use crate::access::policy::Data::{Everybody, OfPath, OfQuery, Open, Scoped};
 use crate::access::policy::Right::{Audit, Monitor, Read, Submit};
@@ -95,8 +95,9 @@ use crate::server::answers::answering;
 use crate::server::body_budget;
 use crate::server::guard::{self, Hosts};
 use axum::Router;
+use axum::extract::Request;
 use axum::http::Method;
-use axum::middleware::{from_fn, from_fn_with_state};
+use axum::middleware::{Next, from_fn, from_fn_with_state};
 use std::sync::Arc;
 use syndic_api_schema::bank::{ALERTS, BANK, BANK_REQUEST, BANK_REQUESTS, SHOPS, TOP_UP_INSTRUCTIONS};
 use syndic_api_schema::bank_records;
@@ -367,9 +368,8 @@ pub(crate) fn router_for(api: Arc<Api>, listener: Listener, hosts: Hosts) -> Rou
     let access = api.access.clone();
     let gate = Arc::new(Gate::new(access.clone(), listener, api.shared.clone(), rule_of));
     let declarations: Declarations = declaration_of;
-    let needs = from_fn_with_state((api.clone(), declarations), freshness::enforce);
-    let judge = from_fn_with_state(api.shared.clone(), freshness::judge);
-    let members = from_fn_with_state(other_ledgers::Members::new(api.clone(), listener), other_ledgers::connect);
+    let admit = from_fn_with_state((api.clone(), gate, declarations), freshness::admit);
+    let (members, bodies) = (other_ledgers::Members::new(api.clone(), listener), body_budget::Bodies::default());
     // A browser cannot send a token with its request for a page: the page asks for one once it is loaded.
     let (admitted, open) = match listener {
         Listener::Protected => (routed(), pages::routes()),
@@ -378,10 +378,13 @@ pub(crate) fn router_for(api: Arc<Api>, listener: Listener, hosts: Hosts) -> Rou
             (routed().merge(pages::routes::<RouterState>().route_layer(previews)), Router::new())
         }
     };
-    let routes = with_fallbacks(admitted.with_state(RouterState(api))).layer(needs);
-    let routes =
-        routes.layer(from_fn_with_state(gate, enforce)).layer(judge).merge(open).layer(from_fn(pages::repair_link));
-    guarded(routes, hosts).layer(members).layer(from_fn_with_state((access, listener), observe))
+    let outermost = from_fn(move |request: Request, next: Next| {
+        let (members, bodies) = (members.clone(), bodies.clone());
+        let repair = move |request| pages::repair_link(request, next);
+        let guard = move |request| guard::guard(hosts, bodies, request, repair);
+        observe(access.clone(), listener, request, move |request| other_ledgers::connect(members, request, guard))
+    });
+    with_fallbacks(admitted.with_state(RouterState(api))).layer(admit).merge(open).layer(outermost)
 }
 
 /// Puts problems where no route is.
@@ -390,5 +393,6 @@ pub(crate) fn with_fallbacks(routes: Router) -> Router {
 }
 
 pub(crate) fn guarded(routes: Router, hosts: Hosts) -> Router {
-    routes.layer(from_fn_with_state((hosts, body_budget::Bodies::default()), guard::guard))
+    let bodies = body_budget::Bodies::default();
+    routes.layer(from_fn(move |request: Request, next: Next| guard::guard(hosts, bodies.clone(), request, next)))
 }

@@ -5,3 +5,4 @@ pub(crate) mod body_budget;
 pub(crate) mod connection_limit;
 pub(crate) mod extract;
 pub(crate) mod guard;
+pub(crate) mod steps;

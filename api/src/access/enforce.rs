@@ -12,10 +12,10 @@ use super::{Access, Listener, real_time, signed_read};
 use crate::server::answers::respond;
 use crate::server::connection_limit::is_endless;
 use crate::server::guard;
+use crate::server::steps::Rest;
 use axum::body::Body;
-use axum::extract::{MatchedPath, Query, Request, State};
+use axum::extract::{MatchedPath, Query, Request};
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri, header};
-use axum::middleware::Next;
 use axum::response::Response;
 use axum_server::tls::TlsInfo;
 use futures::future::BoxFuture;
@@ -86,7 +86,7 @@ struct Verified {
     rate_limit: Option<u32>,
 }
 
-pub(crate) async fn enforce(State(gate): State<Arc<Gate>>, mut request: Request, next: Next) -> Response {
+pub(crate) async fn enforce(gate: Arc<Gate>, mut request: Request, next: impl Rest) -> Response {
     let mut identified = Identified::default();
     let mut response = match gate.admit(&mut request, &mut identified).await {
         Ok(admitted) if is_grpc_stream(request.uri().path()) => {

@@ -4,8 +4,8 @@
 
 use super::{Access, Listener, real_time};
 use crate::server::connection_limit::PeerAddress;
-use axum::extract::{MatchedPath, Request, State};
-use axum::middleware::Next;
+use crate::server::steps::Rest;
+use axum::extract::{MatchedPath, Request};
 use axum::response::Response;
 use prometheus::core::Collector;
 use prometheus::proto::MetricFamily;
@@ -65,11 +65,7 @@ struct Line<'a> {
     milliseconds: u128,
 }
 
-pub(crate) async fn observe(
-    State((access, listener)): State<(Arc<Access>, Listener)>,
-    request: Request,
-    next: Next,
-) -> Response {
+pub(crate) async fn observe(access: Arc<Access>, listener: Listener, request: Request, next: impl Rest) -> Response {
     let (begun, method, matched) =
         (Instant::now(), request.method().clone(), request.extensions().get::<MatchedPath>().cloned());
     let client = client_of(&access, listener, &request);

@@ -2,15 +2,13 @@
 //!
 //! - no connection outlives its answer: the API of the running node takes the address over.
 
-use crate::routes::health;
+use crate::routes::{guarded, health};
 use crate::server::answers::respond;
-use crate::server::body_budget::Bodies;
-use crate::server::guard::{self, Hosts};
+use crate::server::guard::Hosts;
 use axum::Router;
 use axum::body::Bytes;
 use axum::extract::rejection::BytesRejection;
 use axum::http::header;
-use axum::middleware::from_fn_with_state;
 use axum::response::IntoResponse;
 use axum::routing::get;
 use std::sync::Arc;
@@ -53,10 +51,7 @@ impl Progress {
 pub(super) fn router(progress: Option<Arc<Progress>>, hosts: Hosts) -> Router {
     // The body is read: who is still sending might not hear the answer.
     let tell = move |_: Result<Bytes, BytesRejection>| std::future::ready(last(respond(how_far(progress.as_deref()))));
-    Router::new()
-        .route(health::LIVE, get(async || last("live\n")))
-        .fallback(tell)
-        .layer(from_fn_with_state((hosts, Bodies::default()), guard::guard))
+    guarded(Router::new().route(health::LIVE, get(async || last("live\n"))).fallback(tell), hosts)
 }
 
 fn how_far(progress: Option<&Progress>) -> Failure {

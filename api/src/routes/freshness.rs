@@ -4,15 +4,19 @@
 //! Every HTTP route and gRPC method declares its [`Need`], so that no handler can forget it. [`judge`] runs before
 //! admission and [`enforce`] after it, so that only admitted requests wait.
 
+use crate::access;
+use crate::access::enforce::Gate;
 use crate::access::policy::{Data, Right, Rule};
 use crate::context::Api;
 use crate::server::answers::Rejection;
 use crate::server::answers::respond;
+use crate::server::steps::Rest;
 use axum::body::Body;
 use axum::extract::{MatchedPath, Query, Request, State};
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
-use axum::response::Response;
+use axum::response::{IntoResponse, Response};
+use futures::FutureExt;
 use serde::Deserialize;
 use std::sync::Arc;
 use syndic_api_schema::coverage::{FILTERED_HEADER, Filter, MISSING_HISTORY_HEADER};
@@ -54,8 +58,19 @@ pub(crate) type Declarations = fn(&Method, &str) -> Option<(Rule, Need)>;
 #[derive(Clone, Copy)]
 struct Recovered;
 
+/// Judges the node's state, admits the request through the gate, and then enforces its need.
+pub(crate) async fn admit(
+    State((api, gate, declarations)): State<(Arc<Api>, Arc<Gate>, Declarations)>,
+    request: Request,
+    next: Next,
+) -> Response {
+    let shared = api.shared.clone();
+    let needs = move |request| enforce(api, declarations, request, next).map(IntoResponse::into_response);
+    judge(shared, request, move |request| access::enforce::enforce(gate, request, needs)).await
+}
+
 /// Leaves [`Stale`] in the request of a stale node and marks the answer, or refuses if the caller asked for that.
-pub(crate) async fn judge(State(shared): State<Arc<NodeContext>>, mut request: Request, next: Next) -> Response {
+async fn judge(shared: Arc<NodeContext>, mut request: Request, next: impl Rest) -> Response {
     let (stale, age) = (Stale::of(&shared), clock::now().since(shared.store.head().timestamp));
     let required = request.headers().get(REQUIRE_CURRENT_HEADER);
     let requires_current = required.is_some_and(|value| value.as_bytes().eq_ignore_ascii_case(b"true"));
@@ -79,8 +94,9 @@ pub(crate) async fn judge(State(shared): State<Arc<NodeContext>>, mut request: R
 }
 
 /// Answers an admitted request as far as its route's need allows.
-pub(crate) async fn enforce(
-    State((api, declarations)): State<(Arc<Api>, Declarations)>,
+async fn enforce(
+    api: Arc<Api>,
+    declarations: Declarations,
     request: Request,
     next: Next,
 ) -> Result<Response, Rejection> {
@@ -100,7 +116,8 @@ pub(crate) async fn enforce(
     // The bound may move in either direction while the handler reads, and the larger gap is the true one.
     let (before, stale) = (gap()?, request.extensions().get::<Stale>().copied());
     let mut response = match stale.filter(|_| need != Need::Nothing) {
-        Some(stale) => answer_stale(&api, need, stale, request, next).await.unwrap_or_else(respond),
+        // Boxed, so that the requests of a current node need no room for it.
+        Some(stale) => Box::pin(answer_stale(&api, need, stale, request, next)).await.unwrap_or_else(respond),
         None => next.run(request).await,
     };
     let missing = before.into_iter().chain(gap()?).max_by_key(|missing| missing.through);

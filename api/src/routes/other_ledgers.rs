@@ -9,10 +9,10 @@ use crate::access::Listener;
 use crate::context::Api;
 use crate::server::extract::Segment;
 use crate::server::guard::MemberPage;
+use crate::server::steps::Rest;
 use axum::Json;
 use axum::extract::{Request, State};
 use axum::http::{HeaderValue, Method, StatusCode, header};
-use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -102,7 +102,7 @@ fn policy(origins: &BTreeSet<String>) -> String {
 }
 
 /// Widens the policy of the pages that need it, and answers the members' pages with CORS.
-pub(super) async fn connect(State(members): State<Arc<Members>>, mut request: Request, next: Next) -> Response {
+pub(super) async fn connect(members: Arc<Members>, mut request: Request, next: impl Rest) -> Response {
     if PAGES.contains(&request.uri().path()) {
         let mut response = next.run(request).await;
         if let Some(own) = response.headers_mut().get_mut(header::CONTENT_SECURITY_POLICY)

@@ -1,10 +1,10 @@
 //! The web pages. They are the same for everybody, and get their data from the API.
 
+use crate::server::steps::Rest;
 use axum::Router;
 use axum::body::Bytes;
 use axum::extract::Request;
 use axum::http::{HeaderMap, HeaderName, StatusCode, Uri, header};
-use axum::middleware::Next;
 use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::get;
 use flate2::Compression;
@@ -56,7 +56,7 @@ pub(super) fn asset_at(path: &str) -> Option<&'static Asset> {
 }
 
 /// Redirects a page's link in which a chat has percent-encoded the `#`.
-pub(super) async fn repair_link(request: Request, next: Next) -> Response {
+pub(super) async fn repair_link(request: Request, next: impl Rest) -> Response {
     let target = repaired(request.uri()).filter(|_| request.method().is_safe());
     match target {
         Some(target) => Redirect::temporary(&target).into_response(),

@@ -8,10 +8,10 @@
 
 use super::body_budget::Bodies;
 use crate::server::answers::respond;
-use axum::extract::{Request, State};
+use crate::server::steps::Rest;
+use axum::extract::Request;
 use axum::http::uri::Authority;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Uri, header};
-use axum::middleware::Next;
 use axum::response::Response;
 use futures::FutureExt;
 use std::net::{IpAddr, SocketAddr};
@@ -82,11 +82,7 @@ impl Hosts {
 }
 
 /// The guard itself.
-pub(crate) async fn guard(
-    State((hosts, bodies)): State<(Hosts, Bodies)>,
-    mut request: Request,
-    next: Next,
-) -> Response {
+pub(crate) async fn guard(hosts: Hosts, bodies: Bodies, mut request: Request, next: impl Rest) -> Response {
     request.extensions_mut().insert(bodies);
     let mut response = match check(hosts, &request) {
         Ok(()) => answer(request, next).await,
@@ -118,7 +114,7 @@ fn check(hosts: Hosts, request: &Request) -> Result<(), Failure> {
 }
 
 /// Runs a handler within the deadline, and turns a panic into a problem.
-pub(crate) async fn answer(request: Request, next: Next) -> Response {
+pub(crate) async fn answer(request: Request, next: impl Rest) -> Response {
     let deadline = if request.uri().path() == routes::AUDIT { AUDIT_DEADLINE } else { ANSWER_DEADLINE };
     let work = AssertUnwindSafe(next.run(request)).catch_unwind();
     match tokio::time::timeout(deadline, work).await {
