@@ -12,6 +12,7 @@ use syndic_api_schema::families::fx::QuotePage;
 use syndic_api_schema::families::policy::ReservationPage;
 use syndic_api_schema::families::standby::{STANDBYS, StandbyFile};
 use syndic_api_schema::governance::{ChangeKind, Proposal};
+use syndic_api_schema::payment_check::KEY_CHECKS;
 use syndic_api_schema::voucher::Voucher;
 use syndic_types::asset::{AssetKind, Power, Powers};
 use syndic_types::families::restricted_key::{self, Permission};
@@ -136,6 +137,28 @@ async fn dated_keys_and_their_window_appear_only_where_released_clients_skip_the
     assert_eq!((&content["instructions"], &content["instructions_v7"][0]["changes"]), (&json!([]), &changes));
     let outside = world.problem("/v1/key-window?date=2020-01-01").await;
     assert_eq!((outside.status, outside.refusal.unwrap().code.as_str()), (422, "idempotency_key_too_old"));
+}
+
+#[tokio::test]
+async fn a_key_check_takes_the_date_from_its_field_or_from_the_claim() {
+    let mut genesis = five_banks();
+    genesis.parameters.protocol = 7;
+    let mut world = World::of(genesis).await;
+    let date = world.get::<Value>("/v1/key-window").await["newest"].clone();
+    let claim = json!({"kind": "idempotency-dated-key", "by": "AA", "date": date, "key": "k"});
+    let changes = json!([{"kind": "set-key-window", "days": "30"}]);
+    let both = json!([claim, {"kind": "propose", "by": "AA", "changes": changes}]);
+    let fields: Vec<InstructionFields> = serde_json::from_str(&both.to_string()).unwrap();
+    execute(&mut world, &[OPERATOR], fields.iter().map(|each| Instruction::try_from(each).unwrap()).collect()).await;
+    let key = |date: &Value, instructions: &Value| json!({"kind": "idempotency-key", "owner": "AA", "id": "k", "key_date": date, "instructions": instructions});
+    let (no_date, nothing, old) = (Value::Null, json!([]), json!("2020-01-01"));
+    let check = async |keys: &[Value]| world.post::<Value>(KEY_CHECKS, &json!({ "keys": keys })).await;
+    let (_, answer) =
+        check(&[key(&date, &both), key(&no_date, &both), key(&date, &nothing), key(&no_date, &nothing)]).await;
+    assert_eq!([0, 1, 2, 3].map(|index| &answer["checks"][index]["status"]), ["same", "same", "different", "new"]);
+    assert_eq!(check(&[key(&old, &both)]).await.1["field"], "keys[0].instructions");
+    let (status, problem) = check(&[key(&date, &both), key(&old, &nothing)]).await;
+    assert!(status == 422 && problem["detail"].as_str().unwrap().starts_with("key 1: "), "{problem}");
 }
 
 #[tokio::test]

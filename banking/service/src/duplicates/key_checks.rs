@@ -72,7 +72,8 @@ impl Service {
         let mut checks = Vec::with_capacity(questions.len());
         let mut old_keys = Vec::new();
         for (index, question) in questions.iter().enumerate() {
-            let (mut check, old_payment) = checker.check(question)?;
+            let named = |failure| if questions.len() > 1 { super::checks::of_key(index, failure) } else { failure };
+            let (mut check, old_payment) = checker.check(question).map_err(named)?;
             if let Some(DigestText(id)) = check.transaction
                 && let Some(at) = self.shared.store.transaction_location(&TransactionId(id))?
             {
