@@ -313,15 +313,19 @@ impl Bench {
                     sendings.sent.entry(id.clone()).or_insert(now);
                 });
             }
-            let Ok(answer) = client.send_batch_to(node, &bodies).await else {
-                tokio::time::sleep(PAUSE).await;
-                continue;
+            let problems: Vec<Option<ProblemKind>> = match client.send_batch_to(node, &bodies).await {
+                Ok(answer) => answer.items.into_iter().map(|item| item.problem.map(|problem| problem.code)).collect(),
+                Err(ClientError::Problem(problem)) if is_busy(problem.code) => vec![Some(problem.code); left.len()],
+                Err(_) => {
+                    tokio::time::sleep(PAUSE).await;
+                    continue;
+                }
             };
             let (mut again, mut rejected) = (Vec::new(), Vec::new());
-            for (transfer, item) in left.iter().zip(answer.items) {
-                match item.problem.map(|problem| problem.code) {
+            for (transfer, problem) in left.iter().zip(problems) {
+                match problem {
                     None | Some(ProblemKind::Duplicate) => {}
-                    Some(ProblemKind::TryLater | ProblemKind::NotReady) => again.push(*transfer),
+                    Some(kind) if is_busy(kind) => again.push(*transfer),
                     Some(_) => rejected.push(transfer.0.clone()),
                 }
             }
@@ -337,7 +341,13 @@ impl Bench {
             left = again;
         }
         if let Ok(mut sendings) = sendings.lock() {
-            sendings.rejected = sendings.rejected.saturating_add(u64::try_from(left.len()).unwrap_or_default());
+            // The others got no answer, so the node may have taken them.
+            let not_taken = left.iter().filter(|(id, _)| !sendings.sent.contains_key(id)).count();
+            sendings.rejected = sendings.rejected.saturating_add(u64::try_from(not_taken).unwrap_or_default());
         }
     }
+}
+
+const fn is_busy(kind: ProblemKind) -> bool {
+    matches!(kind, ProblemKind::TryLater | ProblemKind::NotReady)
 }

@@ -99,8 +99,13 @@ async fn a_dated_key_pays_once_and_is_never_called_free_outside_its_window() {
     let window = scene.network.client().key_window().await.unwrap();
     assert_eq!((window.days, window.oldest.0, window.newest.0), (7, later(1), later(9)));
     let bench = "bench --institution AB --operator-key net/keys/AB.key --accounts 2 --transfers 10 --keys dated";
-    let report = scene.run(&clock, bench).done().json();
+    let report = scene.run(&clock, &format!("{bench} --rate 5")).done().json();
     assert_eq!((&report["final"], &report["keys"]), (&10.into(), &"dated".into()));
+    assert!(report["transfers_per_second"].as_u64().unwrap() <= 5, "{report}");
+    let fault = json!({"kind": "overloaded", "times": 100_000, "path": "/v1/transactions/batch"});
+    scene.network.control("/dev/faults", &fault).await.unwrap();
+    let report = scene.run(&clock, &format!("{bench} --timeout 1")).json();
+    assert_eq!((&report["accepted"], &report["rejected"]), (&0.into(), &10.into()), "{report}");
 }
 
 #[tokio::test]
