@@ -188,7 +188,8 @@ refusals! { Refusal, _money;
         "the key's date {date} is more than one day ahead of the ledger's time: check the clock that made it, and look for an \
          earlier transaction in the owner's history before you use another key";
     DatedKeyCannotWait => "dated_key_not_allowed", Permanent, Public,
-        "an approval request or a payment file can outlast the window of a dated key: use a key without a date";
+        "an approval request or a payment file needs a key without a date, because it can outlast the window. That is another key, \
+         so first check that no earlier transaction has used the dated one";
 }
 
 /// There are none, so a key never keeps a receipt from being proved in proof format 1.
