@@ -109,7 +109,7 @@ impl Bench {
         }
         let milliseconds = u64::try_from(last.saturating_duration_since(started).as_millis()).unwrap_or(u64::MAX);
         // A request leaves when its first transfer is due, so a short run would otherwise exceed the offered rate.
-        let offered = self.rate.and_then(|rate| latencies.len().saturating_mul(1000).checked_div(rate.into()));
+        let offered = self.rate.map(|rate| latencies.len().saturating_mul(1000).div_ceil(rate.max(1).into()));
         let milliseconds = milliseconds.max(offered.unwrap_or_default());
         let accepted = u64::try_from(sendings.sent.len()).unwrap_or(u64::MAX);
         Ok(Report {
