@@ -24,7 +24,7 @@ def admit(members: list[Machine], newcomer: Machine) -> None:
     newcomer.follow(manual.block(PAGE, "Admit an institution", "syndic-node init", examples))
     newcomer.run("syndic-node configure dial_published=none")
     newcomer.send("institution.json", ab, "zz.json")
-    ab.follow(manual.block(PAGE, "Admit an institution", "syndic proposal create", {"ZZ=100": "ZZ=1"}))
+    ab.follow(manual.block(PAGE, "Admit an institution", "syndic proposal create"))
     [proposal] = ab.get("/v1/proposals")[1]["proposals"]
     newcomer.start(is_admitted=False)
     for voter in (cd, ef):

@@ -1,5 +1,5 @@
 const PAGES = {"cashier":["cashier","pages/cashier-7Q2JBPJW.js","pages/cashier-CEUMF2UX.js","pages/cashier-FRIPLGUD.js","pages/cashier-GJGFJUQ3.js","pages/cashier-PJUYBLQZ.js","pages/cashier.css","pages/cashier.js","pages/icon.svg"],"wallet":["wallet","pages/icon.svg","pages/wallet-3PWVZCGG.js","pages/wallet-EJ3GXGP6.js","pages/wallet-GUZVV5RE.js","pages/wallet-HEL4DM7V.js","pages/wallet-LQVI2CFW.js","pages/wallet-N3CCLELZ.js","pages/wallet-OFW52O4G.js","pages/wallet-QSY5NLZD.js","pages/wallet-SZE2IKPV.js","pages/wallet-TTBCHTJQ.js","pages/wallet-WEQX4WUM.js","pages/wallet.css","pages/wallet.js"]};
-const VERSION = '5f7135e72911dad3d5a9d59f141413b17dbac10fa722797f471ff46598e5d6ef';
+const VERSION = '4cc019ca570a0baa06d773da52e80232f0a28d33a452a12c13294533e1a1f357';
 // Lets the wallet and the till open without a connection. The build puts `PAGES` and `VERSION` in front of this text.
 // The network always comes first, and answers of the API are never cached.
 /* global PAGES, VERSION, self, caches, fetch, setTimeout */

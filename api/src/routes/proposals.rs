@@ -25,6 +25,7 @@ use syndic_service::failure::{Failure, parsed};
 use syndic_service::history::governance::{History, NUMBERS_PER_PAGE_MAX, When, newest_number, stake_that_counts};
 use syndic_service::state::pagination::page_limit;
 use syndic_service::state::parameters::parameters;
+use syndic_service::state::stakes;
 use syndic_types::genesis::Parameters;
 use syndic_types::governance::{self, CHANGES_MAX, ProposalNumber};
 use syndic_types::institution::InstitutionCode;
@@ -53,7 +54,7 @@ pub(crate) async fn list_proposals(
         let newest = before.map_or(u64::MAX, |before| before.0.saturating_sub(1)).min(newest_number(&snapshot)?);
         let (proposals, next) = walk_down(newest, limit, |number| {
             let Some(StateValue::Proposal(state)) = snapshot.get(&StateKey::Proposal(number))? else { return Ok(None) };
-            Ok(Some(describe(&history, number, &state)))
+            describe(&api.shared, &history, number, &state).map(Some)
         })?;
         Ok(ProposalList { proposals, next: next.map(|before| before.to_string()) })
     };
@@ -95,7 +96,7 @@ pub(crate) async fn get_proposal(
     let read = move |api: &Api| match api.shared.store.state(&StateKey::Proposal(number))? {
         Some(StateValue::Proposal(state)) => {
             let history = History::read(&api.shared, &api.shared.store.snapshot()?)?;
-            let mut proposal = describe(&history, number, &state);
+            let mut proposal = describe(&api.shared, &history, number, &state)?;
             if state.outcome == ProposalOutcome::Open && proposal.status == ProposalStatus::Open {
                 (proposal.election, proposal.warnings) = judge(&api.shared, &state.changes);
                 proposal.warnings.extend(reverted(&history, &state));
@@ -173,7 +174,12 @@ pub(crate) async fn get_key_window(
     api.long_read(move |api| api.key_window(query.date.map(|date| date.0))).await.map(Json)
 }
 
-fn describe(history: &History<'_>, number: ProposalNumber, state: &ProposalState) -> Proposal {
+fn describe(
+    shared: &NodeContext,
+    history: &History<'_>,
+    number: ProposalNumber,
+    state: &ProposalState,
+) -> Result<Proposal, Failure> {
     let now = clock::now();
     let (status, decided) = match state.outcome {
         ProposalOutcome::Enacted(at) => (ProposalStatus::Enacted, Some(at)),
@@ -189,12 +195,13 @@ fn describe(history: &History<'_>, number: ProposalNumber, state: &ProposalState
     let (members, parameters) = (&history.members, history.parameters(when, state));
     let Tally { votes, stake_in_favour, stake_against, stake_needed } =
         tally(state, members, &history.present, |code| members.get(code).map_or(Weight::ZERO, stake_that_counts));
+    let blockers = if is_open { stakes::change(shared, &state.changes)?.after.blockers() } else { Vec::new() };
     let difference = |change| Difference {
         meaning: meaning(change, parameters.as_ref()),
         now: is_open.then(|| present(change, members)).flatten(),
-        undo: is_open.then(|| undo(change, members, &history.present)).flatten(),
+        undo: is_open.then(|| undo(change, members, &history.present)).flatten().map(|undo| needing(undo, &blockers)),
     };
-    Proposal {
+    Ok(Proposal {
         number: Whole(number.0),
         by: state.by.to_string(),
         transaction: state.transaction.to_string(),
@@ -213,7 +220,16 @@ fn describe(history: &History<'_>, number: ProposalNumber, state: &ProposalState
         // An election on trial costs too much for each of a list.
         election: None,
         warnings: Vec::new(),
+    })
+}
+
+/// Adds whose vote an undo would need once the proposal has taken effect.
+fn needing(undo: String, blockers: &[InstitutionCode]) -> String {
+    if blockers.is_empty() || undo.starts_with("not possible") {
+        return undo;
     }
+    let codes: Vec<&str> = blockers.iter().map(InstitutionCode::as_str).collect();
+    format!("only with the vote of {}: {undo}", codes.join(" and "))
 }
 
 /// None if the stakes or the parameters of that time are unknown.
@@ -395,23 +411,12 @@ fn present(change: &governance::Change, members: &MemberList) -> Option<String> 
 /// What the next election would give if it took effect now, and what speaks against it: that it can't, that nodes do not know
 /// a new version of the protocol, or that no quorum of the next validators is there.
 fn judge(shared: &NodeContext, changes: &[governance::Change]) -> (Option<TrialElection>, Vec<String>) {
-    let moment = shared.epoch().moment(clock::now());
-    let written = match shared.store.with_state(|state| syndic_ledger::preview(state, moment, changes)) {
-        Ok(Ok(written)) => written,
+    let (moment, before) = (shared.epoch().moment(clock::now()), parameters(shared));
+    let (members, parameters) = match stakes::after(shared, changes) {
+        Ok(Ok(after)) => after,
         Ok(Err(reason)) => return (None, vec![format!("the proposal cannot take effect now: {reason}")]),
-        Err(error) => return (None, vec![error.to_string()]),
+        Err(failure) => return (None, vec![failure.0.detail]),
     };
-    let (before, mut members) = (parameters(shared), (*shared.members.present()).clone());
-    let mut parameters = before;
-    for (key, value) in written {
-        match (key, value) {
-            (StateKey::Institution(code), StateValue::Institution(state)) => {
-                members.insert(code, *state);
-            }
-            (_, StateValue::Parameters(state)) => parameters = state.parameters,
-            _ => {}
-        }
-    }
     let trial = Trial::of(shared, parameters, members);
     let unknown = cannot_tell(shared);
     let election = unknown.is_none().then(|| trial.hold());

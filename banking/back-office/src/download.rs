@@ -44,6 +44,7 @@ use syndic_client::client::{Client, ClientError};
 use syndic_client::tasks::keys::{first_use, order_states};
 use syndic_rules::assets::Decimals;
 use syndic_rules::source::{Error, Head, Result, Source};
+use syndic_rules::stakes::StakeChange;
 use syndic_types::account::AccountId;
 use syndic_types::families::{direct, idempotency};
 use syndic_types::instruction::{Instruction, PaymentId};
@@ -154,6 +155,10 @@ impl Source for Download<'_> {
 
     async fn first_use(&self, claim: &idempotency::Instruction) -> Result<Option<TransactionId>> {
         first_use(self.0, claim).await.map_err(unread)
+    }
+
+    async fn stake_change(&self, _: &Instruction) -> Result<Option<StakeChange>> {
+        Ok(None)
     }
 
     async fn is_in_books(&self, account: AccountId) -> Result<bool> {

@@ -11,12 +11,15 @@ use syndic_types::institution::InstitutionCode;
 
 /// The code of a check that could not be made.
 pub const NOT_CHECKED: &str = "not_checked";
+/// The codes which say that one member could decide proposals alone.
+pub const DECIDES_ALONE: [&str; 2] = ["passes_proposals_alone", "blocks_proposals_alone"];
 const NO_ACCOUNT: &str = "no_account";
 
 const OTHER_LEDGER: &str =
     "use an account on this ledger, or pay by a transfer, a payment file or a payment request that names no payer";
 const MANDATE_BETWEEN_LEDGERS: &str = "between ledgers, only a payer on a private ledger can grant a mandate, at its own \
     bank's node, and never to a creditor in a core banking system; otherwise pay each bill with a transfer";
+const CHECK_STAKES: &str = "check that all members intend these stakes";
 const BEFORE_CLOSING: &str = "have it paid, or cancelled and set up for another account, before closing the account";
 
 /// A finding while it is put together.
@@ -64,6 +67,29 @@ pub(crate) fn not_checked(
 pub(crate) fn key_used(transaction: &str) -> Draft {
     let message = format!("transaction {transaction} has used the idempotency key, so this one cannot be applied");
     Draft::new("key_used", Note, message).value("transaction", transaction)
+}
+
+pub(crate) fn stake_shares(shares: &str) -> Draft {
+    Draft::new("stake_shares", Note, format!("shares of the stake, before and after: {shares}")).value("shares", shares)
+}
+
+pub(crate) fn passes_proposals_alone(bank: InstitutionCode, share: &str) -> Draft {
+    let message = format!(
+        "with {share} of the stake, {bank} could pass any proposal alone, including one that replaces another member's keys"
+    );
+    Draft::new("passes_proposals_alone", Warning, message)
+        .value("bank", bank)
+        .value("share", share)
+        .advice(CHECK_STAKES)
+}
+
+pub(crate) fn blocks_proposals_alone(bank: InstitutionCode, share: &str) -> Draft {
+    let message =
+        format!("with {share} of the stake, {bank} could block any proposal alone, including its own suspension");
+    Draft::new("blocks_proposals_alone", Warning, message)
+        .value("bank", bank)
+        .value("share", share)
+        .advice(CHECK_STAKES)
 }
 
 pub(crate) fn refund_to_settlement_account(account: AccountId) -> Draft {

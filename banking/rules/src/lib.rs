@@ -20,5 +20,6 @@ pub mod review;
 pub mod sale_numbers;
 pub mod sales;
 pub mod source;
+pub mod stakes;
 pub mod statuses;
 pub mod tenders;

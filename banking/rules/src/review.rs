@@ -2,6 +2,7 @@
 
 mod closure;
 mod conditions;
+mod proposals;
 mod reach;
 mod refunds;
 mod vouchers;
@@ -75,6 +76,7 @@ pub async fn review(source: &dyn Source, plan: &Plan) -> Result<Review> {
     conditions::check(source, plan, &mut findings).await?;
     vouchers::check(source, plan, &mut findings).await?;
     closure::check(source, plan, &mut findings).await?;
+    proposals::check(source, plan, &mut findings).await?;
     if !source.head().await?.is_current {
         let unchecked = findings::not_checked(
             FindingSeverity::Warning,

@@ -1,6 +1,7 @@
 //! The facts that rules ask for. A source shows only what its caller may read, and refuses the rest as a node does.
 
 use crate::assets::Decimals;
+use crate::stakes::StakeChange;
 use async_trait::async_trait;
 use syndic_api_schema::account::{AccountsAnswer, AccountsRequest};
 use syndic_api_schema::approval_request::ApprovalPage;
@@ -122,6 +123,8 @@ pub trait Source: Send + Sync {
     async fn clearings(&self) -> Result<Vec<Clearing>>;
     /// The transaction that has used an idempotency key.
     async fn first_use(&self, claim: &idempotency::Instruction) -> Result<Option<TransactionId>>;
+    /// What the proposal that an instruction makes or votes on would do to the stakes; none if the source cannot tell.
+    async fn stake_change(&self, instruction: &Instruction) -> Result<Option<StakeChange>>;
     /// On the shared ledger, whether an id can only be in its bank's own books.
     async fn is_in_books(&self, account: AccountId) -> Result<bool>;
     async fn mandates(&self, query: MandatesQuery) -> Result<MandatePage>;

@@ -9,6 +9,7 @@ use crate::failure::Failure;
 use crate::history::missing::missing_history;
 use crate::objects::{account_keys, accounts, approval_requests, entitlements, mandates, orders, vouchers};
 use crate::reports::{bookings, notices, open_items, outstanding, payment_statuses, stored_files};
+use crate::state::stakes;
 use crate::statuses::other_banks::other_banks;
 use async_trait::async_trait;
 use std::sync::Arc;
@@ -50,6 +51,7 @@ use syndic_node_core::context::freshness::Stale;
 use syndic_node_core::process::clock;
 use syndic_rules::assets::Decimals;
 use syndic_rules::source::{Error, Head, Result, Source};
+use syndic_rules::stakes::StakeChange;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, List, Version};
 use syndic_types::families::payment_order::OrderKind;
@@ -221,6 +223,16 @@ impl Source for NodeSource {
     async fn first_use(&self, claim: &idempotency::Instruction) -> Result<Option<TransactionId>> {
         self.caller.scope.check(claim.owner())?;
         Ok(self.service.first_use(claim)?)
+    }
+
+    async fn stake_change(&self, instruction: &Instruction) -> Result<Option<StakeChange>> {
+        // Visitors may read neither the members nor their proposals.
+        if self.caller.role.is_none() {
+            return Ok(None);
+        }
+        let instruction = instruction.clone();
+        let read = move |service: &Service| stakes::change_by(&service.shared, &instruction);
+        Ok(Some(self.service()?.long_read(read).await?))
     }
 
     async fn is_in_books(&self, account: AccountId) -> Result<bool> {

@@ -6,4 +6,5 @@ pub mod leaders;
 pub mod ledger_view;
 pub mod pagination;
 pub mod parameters;
+pub mod stakes;
 pub mod top_k;

@@ -7,7 +7,7 @@
 mod channel;
 
 use super::genesis::volume::Volume;
-use super::genesis::{check_founding, describe, make};
+use super::genesis::{check_founding, describe, make, warn_of_stakes};
 use crate::context::GlobalArguments;
 use crate::signing::key_file;
 use crate::terminal::output;
@@ -153,6 +153,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Found) -> Result<(),
     if let (Found::Join { .. }, Some(sizes)) = (command, Sizes::implied_by(&genesis.parameters)) {
         output::note(format_args!("{sizes}"));
     }
+    warn_of_stakes(global, &genesis);
     let report = serde_json::json!({"chain": genesis.chain().to_string(), "name": genesis.name.as_str(), "directory": own.dir.display().to_string()});
     global.answer_done(&report, || {
         format!(

@@ -24,6 +24,7 @@ use syndic_client::genesis_file::{
 };
 use syndic_client::sizing::Sizes;
 use syndic_client::submission::now;
+use syndic_rules::stakes::Stakes;
 use syndic_types::asset::DECIMALS_MAX;
 use syndic_types::genesis::{Candidate, Genesis as TypesGenesis, Parameters};
 use syndic_types::institution::InstitutionCode;
@@ -234,8 +235,18 @@ fn note_if_unreleased(genesis: &TypesGenesis) {
     }
 }
 
+/// Warns of each founder that can pass or block proposals alone.
+pub(super) fn warn_of_stakes(global: &GlobalArguments, genesis: &TypesGenesis) {
+    let members = genesis.institutions.iter().map(|member| (member.code, member.stake));
+    Stakes::new(members, genesis.parameters.approval_share)
+        .warnings()
+        .iter()
+        .for_each(|each| global.show_finding(each));
+}
+
 fn report(global: &GlobalArguments, genesis: &TypesGenesis, validators: usize, file: &Path) {
     note_if_unreleased(genesis);
+    warn_of_stakes(global, genesis);
     let report = Report {
         chain: genesis.chain().to_string(),
         name: genesis.name.as_str(),

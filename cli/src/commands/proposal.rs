@@ -5,18 +5,24 @@ use crate::context::GlobalArguments;
 use crate::submission::acting::{SigningArguments, act, act_for_id};
 use crate::terminal::display_names::{self, note_look_alikes};
 use crate::terminal::output;
+use crate::terms::signed_terms::confirm;
 use clap::{Args, Subcommand};
 use std::collections::BTreeMap;
+use std::io::{IsTerminal, stderr, stdin, stdout};
 use std::path::PathBuf;
 use syndic_back_office::assets::AssetBook;
 use syndic_back_office::failure::Failure;
 use syndic_back_office::failure::parse;
 use syndic_back_office::reading;
+use syndic_back_office::review::{self, Plan};
 use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::governance::{ChangeKind, Proposal, ProposalStatus, Tally, TrialRequest};
+use syndic_client::api::review::{Finding, FindingSeverity};
 use syndic_client::client::{Client, ClientError};
 use syndic_client::genesis_file::InstitutionEntry;
 use syndic_client::time_text;
+use syndic_rules::findings::DECIDES_ALONE;
+use syndic_rules::review::unreviewed;
 use syndic_types::account::{KeySet, WeightedKey};
 use syndic_types::codec::List;
 use syndic_types::dated_keys::WINDOW_DAYS_MAX;
@@ -157,10 +163,36 @@ pub(crate) async fn run(global: &GlobalArguments, command: &ProposalCommand) -> 
         }
         ProposalCommand::Show(show) => {
             let proposal = client.proposal(show.proposal).await?;
-            global.answer(&proposal, || describe(&proposal));
+            let findings = if is_open(&proposal) {
+                let by = parse("the proposer", &proposal.by)?;
+                let vote = Instruction::Vote { by, proposal: ProposalNumber(show.proposal), approves: true };
+                findings_of(&client, vote).await.unwrap_or_else(|failure| unreviewed(failure.error).findings)
+            } else {
+                Vec::new()
+            };
+            // Not as `warnings`, with which clients refuse to vote.
+            global.list_findings(findings.clone());
+            global.answer(&proposal, || describe(&proposal, &findings));
             Ok(())
         }
     }
+}
+
+async fn findings_of(client: &Client, instruction: Instruction) -> Result<Vec<Finding>, Failure> {
+    review::findings(client, &Plan { instructions: vec![instruction], ..Plan::default() }).await
+}
+
+/// Asks a person at a terminal before they let one member decide alone. Unattended, the command only warns.
+async fn confirm_stakes(global: &GlobalArguments, client: &Client, instruction: &Instruction) -> Result<(), Failure> {
+    if global.json || !(stdin().is_terminal() && stdout().is_terminal() && stderr().is_terminal()) {
+        return Ok(());
+    }
+    let findings = findings_of(client, instruction.clone()).await?;
+    if !findings.iter().any(|finding| DECIDES_ALONE.contains(&finding.code.as_str())) {
+        return Ok(());
+    }
+    findings.iter().for_each(|finding| global.show_finding(finding));
+    confirm("Approve these stakes? Type yes:")
 }
 
 fn is_open(proposal: &Proposal) -> bool {
@@ -189,7 +221,7 @@ fn status_text(proposal: &Proposal) -> String {
     }
 }
 
-fn describe(proposal: &Proposal) -> String {
+fn describe(proposal: &Proposal, findings: &[Finding]) -> String {
     let mut lines = vec![format!("proposal {} by {}: {}", proposal.number, proposal.by, status_text(proposal))];
     lines.extend(proposal.reason.iter().map(|reason| format!("reason: {reason}")));
     for difference in &proposal.differences {
@@ -210,6 +242,10 @@ fn describe(proposal: &Proposal) -> String {
     lines.push(format!("against:   {}", voted(false)));
     lines.extend(proposal.election.iter().map(|election| format!("if enacted, {}", election.summary())));
     lines.extend(proposal.warnings.iter().map(|warning| format!("warning: {warning}")));
+    lines.extend(findings.iter().map(|finding| match finding.severity {
+        FindingSeverity::Note => review::text(finding),
+        _ => format!("warning: {}", review::text(finding)),
+    }));
     if is_open(proposal) {
         let changes = &proposal.changes;
         let named = |kind: ChangeKind| {
@@ -241,6 +277,9 @@ async fn propose(global: &GlobalArguments, client: &Client, new: &New) -> Result
     }
     let reason = parse("--reason", &new.reason)?;
     let instruction = Instruction::Propose { by, changes, reason };
+    if !new.force {
+        confirm_stakes(global, client, &instruction).await?;
+    }
     let id = act_for_id(global, client, &new.signing, &AssetBook::default(), vec![instruction]).await?;
     // It is made, whatever can be read of it now.
     if !global.json
@@ -304,6 +343,9 @@ async fn cast(global: &GlobalArguments, client: &Client, vote: &Vote) -> Result<
         }
     }
     let instruction = Instruction::Vote { by, proposal: ProposalNumber(vote.proposal), approves: vote.approve };
+    if !vote.force {
+        confirm_stakes(global, client, &instruction).await?;
+    }
     let voted = act(global, client, &vote.signing, &AssetBook::default(), vec![instruction]).await;
     // Also after a refusal, whose message cannot say how the voting ended.
     if !global.json

@@ -86,6 +86,7 @@ mod dev {
     mod shop_orders;
     mod signing;
     mod simulations;
+    mod stakes;
     mod statements;
 }
 

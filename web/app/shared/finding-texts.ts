@@ -32,6 +32,7 @@ const terms = defineMessages<Record<'sources' | 'checks' | 'uses', Record<string
       refund: 'whether this is meant for a customer of that bank',
       pay_out: 'whether this payment is the debit of a pay-out',
       closure: 'everything that depends on this account',
+      stakes: 'who would decide proposals',
     },
     uses: { now: 'can be used only in part', later: 'cannot be used at present', never: 'can no longer be used' },
   },
@@ -56,6 +57,7 @@ const terms = defineMessages<Record<'sources' | 'checks' | 'uses', Record<string
       refund: '这笔款项是否本应退给该行的客户',
       pay_out: '这笔款项是否为提现扣款',
       closure: '与该账户相关的全部事项',
+      stakes: '今后由谁决定提案',
     },
     uses: { now: '只能使用部分面值', later: '暂时无法使用', never: '已无法使用' },
   },
@@ -78,6 +80,13 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
   {
     not_checked: (value) => [`The bank’s service could not check ${terms.checks[value('check')] ?? 'this'}.`],
     key_used: (value) => [`Transaction ${value('transaction')} has already done this, so it is not done again.`],
+    stake_shares: (value) => [`Shares of the stake, before and after: ${value('shares')}`],
+    passes_proposals_alone: (value) => [
+      `With ${value('share')} of the stake, ${value('bank')} could pass any proposal alone, including one that replaces another member’s keys.`,
+    ],
+    blocks_proposals_alone: (value) => [
+      `With ${value('share')} of the stake, ${value('bank')} could block any proposal alone, including its own suspension.`,
+    ],
     refund_to_settlement_account: (value) => [
       `${value('account')} is the settlement account of bank ${value('bank')}, whose customers have paid you through it. A payment to it reaches none of them.`,
       'To pay a customer back, refund their payment or ask for their account number.',
@@ -183,6 +192,13 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
   {
     not_checked: (value) => [`银行的服务无法核实${terms.checks[value('check')] ?? '此操作'}。`],
     key_used: (value) => [`交易 ${value('transaction')} 已完成此操作，不会重复执行。`],
+    stake_shares: (value) => [`各机构权益占比的变化：${value('shares')}`],
+    passes_proposals_alone: (value) => [
+      `${value('bank')} 将持有 ${value('share')} 的权益，可单独通过任何提案，包括更换其他成员的密钥。`,
+    ],
+    blocks_proposals_alone: (value) => [
+      `${value('bank')} 将持有 ${value('share')} 的权益，可单独否决任何提案，包括暂停其成员资格的提案。`,
+    ],
     refund_to_settlement_account: (value) => [
       `${value('account')} 是 ${value('bank')} 银行的结算账户，该行客户曾通过它向你付款。转入该账户的款项不会到达任何客户。`,
       '如需退还客户，请对原付款退款或索取其账号。',

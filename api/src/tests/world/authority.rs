@@ -162,6 +162,22 @@ async fn a_key_check_takes_the_date_from_its_field_or_from_the_claim() {
 }
 
 #[tokio::test]
+async fn a_review_shows_the_stakes_to_no_visitor() {
+    let world = World::of(five_banks()).await;
+    let public = router_for(Arc::new(Api::new(world.shared.clone(), Arc::default())), Listener::Public, Hosts::any());
+    let changes = json!([{"kind": "set-stake", "institution": "BB", "stake": "101"}]);
+    let body = json!({"instructions": [{"kind": "propose", "by": "AA", "changes": changes}]}).to_string();
+    for (router, expected) in [(&world.router, "stake_shares"), (&public, "not_checked")] {
+        let request =
+            Request::post("/v1/reviews").header("host", "localhost").header("content-type", "application/json");
+        let answer = router.clone().oneshot(request.body(Body::from(body.clone())).unwrap()).await.unwrap();
+        let bytes = axum::body::to_bytes(answer.into_body(), 1 << 20).await.unwrap();
+        let review: Value = serde_json::from_slice(&bytes).unwrap();
+        assert_eq!(review["findings"][0]["code"], expected, "{review}");
+    }
+}
+
+#[tokio::test]
 async fn a_proposal_names_its_new_changes_where_released_clients_skip_them() {
     let mut world = World::of(five_banks()).await;
     let changes =

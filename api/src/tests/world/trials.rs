@@ -152,7 +152,7 @@ async fn a_proposal_shows_what_weight_it_leaves_and_how_it_is_taken_back() {
     assert!(proposal.warnings[0].contains("no quorum (connected voting weight 100 of 400)"), "{:?}", proposal.warnings);
     let undo: Vec<String> = proposal.differences.into_iter().filter_map(|difference| difference.undo).collect();
     assert!(undo[0].starts_with("not possible: "), "{undo:?}");
-    assert_eq!(undo[1], "a proposal with --stake BB=100");
+    assert_eq!(undo[1], "only with the vote of BB: a proposal with --stake BB=100");
 }
 
 #[tokio::test]

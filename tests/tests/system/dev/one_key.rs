@@ -34,7 +34,7 @@ const COMMANDS: [(&str, &str); 8] = [
 
 pub(super) struct Scene {
     pub(super) network: TestNetwork,
-    shell: Shell,
+    pub(super) shell: Shell,
     pub(super) alice: TestAccount,
     pub(super) bob: TestAccount,
 }
