@@ -16,7 +16,7 @@ fn a_member_that_would_decide_alone_is_named_at_every_step() {
     let cases: [(&str, &[&str]); 4] = [
         ("--stake EF=110", &["stake_shares"]),
         ("--stake CD=200", &["stake_shares", "blocks_proposals_alone"]),
-        ("--suspend EF --stake CD=150", &["stake_shares", "blocks_proposals_alone"]),
+        ("--set approval_share=7000 --stake CD=150", &["stake_shares", "blocks_proposals_alone"]),
         ("--set idle_interval=5000", &[]),
     ];
     for (changes, expected) in cases {
