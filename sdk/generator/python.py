@@ -15,8 +15,8 @@ INDENT = "    "
 HANDWRITTEN = ("AccountId", "PublicKey")
 #: Lists that must not be empty, which the schema cannot express.
 NON_EMPTY = frozenset({("ReceiptVersion2", "events")})
-#: Enums that were released with one variant. Their name is that variant's class, which programs may call, so the union of
-#: all variants has the prefix `Any`.
+#: Enums that were released with one variant. Their name is that variant's class, which programs may call, so the
+#: union of all variants has the prefix `Any`.
 RELEASED_AS_CLASS = frozenset({"IdempotencyInstruction"})
 #: A field with one of these names would hide a type in the annotations of its class.
 BUILTIN_TYPES = frozenset({"bool", "bytes", "int", "str", "tuple"})
