@@ -1,7 +1,7 @@
 # Unit tests of the alert rules: promtool test rules deploy/monitoring/alerts-test.yml
 #
-# Samples are one minute apart. Each alert must be silent at first, and later fire for the instance "bad" alone.
-# The other instances stay just within the threshold, recover in time, or are exempt from the rule.
+# Samples are one minute apart. Each alert must be silent at first, and later fire for the instance "bad".
+# Unless a test expects them too, the others stay within the threshold, recover in time, or are exempt from the rule.
 rule_files:
   - alerts.yml
 evaluation_interval: 1m
@@ -28,14 +28,10 @@ tests:
   - name: SyndicQuorumLost
     interval: 1m
     input_series:
-      - series: syndic_quorum_weight_connected{job="syndic", instance="bad"}
-        values: 4 2x10
-      - series: syndic_quorum_weight_required{job="syndic", instance="bad"}
-        values: 3x10
-      - series: syndic_quorum_weight_connected{job="syndic", instance="good"}
-        values: 4 3x10
-      - series: syndic_quorum_weight_required{job="syndic", instance="good"}
-        values: 3x10
+      - series: syndic_condition{job="syndic", instance="bad", condition="quorum", verdict="failed"}
+        values: _ 1x10
+      - series: syndic_condition{job="syndic", instance="good", condition="quorum", verdict="warning"}
+        values: 1x20
     alert_rule_test:
       - alertname: SyndicQuorumLost
         eval_time: 1m
@@ -97,24 +93,40 @@ tests:
   - name: SyndicNodeProblem
     interval: 1m
     input_series:
+      - series: syndic_condition{job="syndic", instance="bad", condition="node", verdict="failed"}
+        values: _ 1x10
       - series: syndic_problem{job="syndic", instance="bad"}
         values: 0 1x10
-      - series: syndic_quorum_weight_connected{job="syndic", instance="bad"}
-        values: 4x10
-      - series: syndic_quorum_weight_required{job="syndic", instance="bad"}
-        values: 3x10
+      - series: syndic_condition{job="syndic", instance="bad", condition="future", subject="x", verdict="failed"}
+        values: _ 1x10
+      - series: syndic_condition{job="syndic", instance="good", condition="node", verdict="failed"}
+        values: _ 1 stale
       - series: syndic_problem{job="syndic", instance="good"}
         values: 0 1 0x10
-      - series: syndic_quorum_weight_connected{job="syndic", instance="good"}
-        values: 4x10
-      - series: syndic_quorum_weight_required{job="syndic", instance="good"}
-        values: 3x10
+      - series: syndic_condition{job="syndic", instance="good", condition="future", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="catching-up", condition="node", verdict="failed"}
+        values: 1x20
+      - series: syndic_problem{job="syndic", instance="catching-up"}
+        values: 0x20
+      - series: syndic_condition{job="syndic", instance="no-quorum", condition="node", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="no-quorum", condition="quorum", verdict="failed"}
+        values: 1x20
       - series: syndic_problem{job="syndic", instance="no-quorum"}
-        values: 1x10
-      - series: syndic_quorum_weight_connected{job="syndic", instance="no-quorum"}
-        values: 2x10
-      - series: syndic_quorum_weight_required{job="syndic", instance="no-quorum"}
-        values: 3x10
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="fault", condition="node", verdict="failed"}
+        values: 1x20
+      - series: syndic_problem{job="syndic", instance="fault"}
+        values: 1x20
+      - series: syndic_fault{job="syndic", instance="fault"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="suspended", condition="node", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="suspended", condition="membership", verdict="failed"}
+        values: 1x20
+      - series: syndic_problem{job="syndic", instance="suspended"}
+        values: 1x20
     alert_rule_test:
       - alertname: SyndicNodeProblem
         eval_time: 0m
@@ -122,9 +134,17 @@ tests:
       - alertname: SyndicNodeProblem
         eval_time: 3m
         exp_alerts:
-          - exp_labels: {severity: critical, job: syndic, instance: bad}
+          - exp_labels: {severity: critical, job: syndic, instance: bad, condition: node, verdict: failed}
             exp_annotations:
-              summary: "The status of bad reports a problem"
+              summary: "The condition node of bad has failed"
+              runbook: docs/operate/alerts.md#syndicnodeproblem
+          - exp_labels: {severity: critical, job: syndic, instance: bad, condition: future, subject: x, verdict: failed}
+            exp_annotations:
+              summary: "The condition future of bad has failed"
+              runbook: docs/operate/alerts.md#syndicnodeproblem
+          - exp_labels: {severity: critical, job: syndic, instance: suspended, condition: membership, verdict: failed}
+            exp_annotations:
+              summary: "The condition membership of suspended has failed"
               runbook: docs/operate/alerts.md#syndicnodeproblem
 
   - name: SyndicNodeBehind
@@ -134,14 +154,24 @@ tests:
         values: 0x10
       - series: syndic_problem{job="syndic", instance="bad"}
         values: 0x10
+      - series: syndic_condition{job="syndic", instance="bad", condition="node", verdict="failed"}
+        values: 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale
+      - series: syndic_condition{job="syndic", instance="bad", condition="node", verdict="warning"}
+        values: stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1
       - series: syndic_synced{job="syndic", instance="good"}
         values: 0 0 0 1x10
-      - series: syndic_problem{job="syndic", instance="good"}
+      - series: syndic_condition{job="syndic", instance="good", condition="node", verdict="warning"}
+        values: 1x20
+      - series: syndic_synced{job="syndic", instance="ready"}
         values: 0x10
+      - series: syndic_condition{job="syndic", instance="ready", condition="node", verdict="ok"}
+        values: 1x20
       - series: syndic_synced{job="syndic", instance="with-problem"}
         values: 0x10
       - series: syndic_problem{job="syndic", instance="with-problem"}
-        values: 1x10
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="with-problem", condition="node", verdict="failed"}
+        values: 1x20
     alert_rule_test:
       - alertname: SyndicNodeBehind
         eval_time: 4m
@@ -176,10 +206,28 @@ tests:
   - name: SyndicNodeWarning
     interval: 1m
     input_series:
-      - series: syndic_warnings{job="syndic", instance="bad"}
-        values: 1x15
-      - series: syndic_warnings{job="syndic", instance="good"}
-        values: 1x5 0x10
+      - series: syndic_condition{job="syndic", instance="bad", condition="future", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="good", condition="future", verdict="warning"}
+        values: 1x8 stale
+      - series: syndic_condition{job="syndic", instance="good", condition="future", verdict="ok"}
+        values: _x9 1x10
+      - series: syndic_condition{job="syndic", instance="good", condition="clock", verdict="unknown"}
+        values: 1 1 stale
+      - series: syndic_condition{job="syndic", instance="good", condition="clock", verdict="warning"}
+        values: _ _ 1x15
+      - series: syndic_condition{job="syndic", instance="behind", condition="node", verdict="failed"}
+        values: 1x20
+      - series: syndic_synced{job="syndic", instance="behind"}
+        values: 0x20
+      - series: syndic_condition{job="syndic", instance="jailed", condition="membership", verdict="warning"}
+        values: 1x20
+      - series: syndic_jailed{job="syndic", instance="jailed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="standby", condition="seat", verdict="failed"}
+        values: 1x20
+      - series: syndic_role{job="syndic", instance="standby", role="standby"}
+        values: 1x20
     alert_rule_test:
       - alertname: SyndicNodeWarning
         eval_time: 9m
@@ -187,18 +235,74 @@ tests:
       - alertname: SyndicNodeWarning
         eval_time: 11m
         exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad, condition: future, verdict: warning}
+            exp_annotations:
+              summary: "The condition future of bad has the verdict warning"
+              runbook: docs/operate/alerts.md#syndicnodewarning
+          - exp_labels: {severity: warning, job: syndic, instance: standby, condition: seat, verdict: failed}
+            exp_annotations:
+              summary: "The condition seat of standby has the verdict failed"
+              runbook: docs/operate/alerts.md#syndicnodewarning
+
+  - name: A condition that alternates between two verdicts raises SyndicNodeWarning
+    interval: 1m
+    input_series:
+      - series: syndic_condition{job="syndic", instance="bad", condition="future", verdict="warning"}
+        values: 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale
+      - series: syndic_condition{job="syndic", instance="bad", condition="future", verdict="failed"}
+        values: stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1
+      - series: syndic_condition{job="syndic", instance="good", condition="future", verdict="warning"}
+        values: 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale
+      - series: syndic_condition{job="syndic", instance="good", condition="future", verdict="ok"}
+        values: stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1
+    alert_rule_test:
+      - alertname: SyndicNodeWarning
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad, condition: future, verdict: warning}
+            exp_annotations:
+              summary: "The condition future of bad has the verdict warning"
+              runbook: docs/operate/alerts.md#syndicnodewarning
+      - alertname: SyndicNodeWarning
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad, condition: future, verdict: warning}
+            exp_annotations:
+              summary: "The condition future of bad has the verdict warning"
+              runbook: docs/operate/alerts.md#syndicnodewarning
+
+  - name: SyndicConditionsMissing
+    interval: 1m
+    input_series:
+      - series: up{job="syndic", instance="bad"}
+        values: 1x20
+      - series: up{job="syndic", instance="good"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="good", condition="node", verdict="ok"}
+        values: 1x20
+      - series: up{job="syndic", instance="down"}
+        values: 0x20
+    alert_rule_test:
+      - alertname: SyndicConditionsMissing
+        eval_time: 9m
+        exp_alerts: []
+      - alertname: SyndicConditionsMissing
+        eval_time: 11m
+        exp_alerts:
           - exp_labels: {severity: warning, job: syndic, instance: bad}
             exp_annotations:
-              summary: "The status of bad lists warnings"
-              runbook: docs/operate/alerts.md#syndicnodewarning
+              summary: "bad exports no health conditions"
+              runbook: docs/operate/alerts.md#syndicconditionsmissing
 
   - name: SyndicPeerDisconnected
     interval: 1m
     input_series:
-      - series: syndic_peer_connected{job="syndic", instance="bad", peer="CD"}
-        values: 0x15
-      - series: syndic_peer_connected{job="syndic", instance="good", peer="CD"}
-        values: 0x5 1x10
+      - series: syndic_condition{job="syndic", instance="bad", condition="link", subject="CD", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="bad", condition="link", subject="EF", verdict="ok"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="good", condition="link", subject="CD", verdict="failed"}
+        values: 1x5 stale
     alert_rule_test:
       - alertname: SyndicPeerDisconnected
         eval_time: 9m
@@ -214,44 +318,72 @@ tests:
   - name: SyndicNotVoting
     interval: 1m
     input_series:
-      - series: syndic_voting{job="syndic", instance="bad"}
-        values: 1 0x10
+      - series: syndic_condition{job="syndic", instance="bad", condition="seat", verdict="failed"}
+        values: _ 1x10
+      - series: syndic_role{job="syndic", instance="bad", role="validator"}
+        values: 1x20
       - series: syndic_build_info{job="syndic", instance="bad", institution="AB"}
-        values: 1x90
-      - series: syndic_validator_leader_slots{job="syndic", instance="bad", validator="AB"}
-        values: 5x10
-      - series: syndic_voting{job="syndic", instance="good"}
-        values: 1 0 1x10
-      - series: syndic_build_info{job="syndic", instance="good", institution="CD"}
-        values: 1x90
-      - series: syndic_validator_leader_slots{job="syndic", instance="good", validator="CD"}
-        values: 5x10
-      - series: syndic_voting{job="syndic", instance="observer"}
-        values: 0x10
-      - series: syndic_build_info{job="syndic", instance="observer", institution="YZ"}
-        values: 1x10
-      - series: syndic_validator_leader_slots{job="syndic", instance="observer", validator="AB"}
-        values: 5x10
-      - series: syndic_voting{job="syndic", instance="standby"}
-        values: 0x10
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="standby", condition="seat", verdict="failed"}
+        values: _ 1x10
       - series: syndic_role{job="syndic", instance="standby", role="standby"}
-        values: 1x10
-      - series: syndic_role{job="syndic", instance="bad", role="standby"}
-        values: 0x10
+        values: 1x20
       - series: syndic_build_info{job="syndic", instance="standby", institution="AB"}
-        values: 1x10
-      - series: syndic_validator_leader_slots{job="syndic", instance="standby", validator="AB"}
-        values: 5x10
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="replica", condition="seat", verdict="failed"}
+        values: _ 1x10
+      - series: syndic_role{job="syndic", instance="replica", role="replica"}
+        values: 1x20
+      - series: syndic_build_info{job="syndic", instance="replica", institution="AB"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="lone-standby", condition="seat", verdict="failed"}
+        values: _ 1x10
+      - series: syndic_role{job="syndic", instance="lone-standby", role="standby"}
+        values: 1x20
+      - series: syndic_build_info{job="syndic", instance="lone-standby", institution="CD"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="its-replica", condition="seat", verdict="failed"}
+        values: _ 1x10
+      - series: syndic_role{job="syndic", instance="its-replica", role="replica"}
+        values: 1x20
+      - series: syndic_build_info{job="syndic", instance="its-replica", institution="CD"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="lone-replica", condition="seat", verdict="failed"}
+        values: _ 1x10
+      - series: syndic_role{job="syndic", instance="lone-replica", role="replica"}
+        values: 1x20
+      - series: syndic_build_info{job="syndic", instance="lone-replica", institution="EF"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="good", condition="seat", verdict="failed"}
+        values: _ 1 stale
+      - series: syndic_condition{job="syndic", instance="unsure", condition="seat", verdict="unknown"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="with-problem", condition="seat", verdict="failed"}
+        values: 1x20
+      - series: syndic_problem{job="syndic", instance="with-problem"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="fault", condition="seat", verdict="failed"}
+        values: 1x20
+      - series: syndic_fault{job="syndic", instance="fault"}
+        values: 1x20
     alert_rule_test:
       - alertname: SyndicNotVoting
-        eval_time: 1m
+        eval_time: 2m
         exp_alerts: []
       - alertname: SyndicNotVoting
         eval_time: 4m
         exp_alerts:
           - exp_labels: {severity: critical, job: syndic, instance: bad}
             exp_annotations:
-              summary: "bad is in the validator set but does not vote"
+              summary: "bad reports that no machine votes for the seat of its institution"
+              runbook: docs/operate/alerts.md#syndicnotvoting
+          - exp_labels: {severity: critical, job: syndic, instance: lone-standby}
+            exp_annotations:
+              summary: "lone-standby reports that no machine votes for the seat of its institution"
+              runbook: docs/operate/alerts.md#syndicnotvoting
+          - exp_labels: {severity: critical, job: syndic, instance: lone-replica}
+            exp_annotations:
+              summary: "lone-replica reports that no machine votes for the seat of its institution"
               runbook: docs/operate/alerts.md#syndicnotvoting
 
   - name: SyndicLeftValidatorSet
@@ -327,10 +459,14 @@ tests:
   - name: SyndicClockOffset
     interval: 1m
     input_series:
-      - series: syndic_clock_offset_seconds{job="syndic", instance="bad"}
-        values: -0.3x10
-      - series: syndic_clock_offset_seconds{job="syndic", instance="good"}
-        values: 0.15x10
+      - series: syndic_condition{job="syndic", instance="bad", condition="clock", verdict="warning"}
+        values: 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale
+      - series: syndic_condition{job="syndic", instance="bad", condition="clock", verdict="failed"}
+        values: stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1
+      - series: syndic_condition{job="syndic", instance="good", condition="clock", verdict="ok"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="unsure", condition="clock", verdict="unknown"}
+        values: 1x20
     alert_rule_test:
       - alertname: SyndicClockOffset
         eval_time: 4m
@@ -340,7 +476,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: syndic, instance: bad}
             exp_annotations:
-              summary: "The clock of bad differs from its peers' by more than 200 ms"
+              summary: "The clock of bad differs from its peers' by more than half of clock_drift_max"
               runbook: docs/operate/alerts.md#syndicclockoffset
 
   - name: SyndicEquivocation
@@ -549,10 +685,14 @@ tests:
   - name: SyndicCertificateExpiring
     interval: 1m
     input_series:
-      - series: syndic_tls_certificate_expiry_timestamp_seconds{job="syndic", instance="bad", listener="api"}
-        values: 1728000x10
-      - series: syndic_tls_certificate_expiry_timestamp_seconds{job="syndic", instance="good", listener="api"}
-        values: 1900800x10
+      - series: syndic_condition{job="syndic", instance="bad", condition="certificate", subject="api", verdict="warning"}
+        values: 1x2 stale
+      - series: syndic_condition{job="syndic", instance="bad", condition="certificate", subject="api", verdict="failed"}
+        values: _x3 1x10
+      - series: syndic_condition{job="syndic", instance="bad", condition="certificate", verdict="failed"}
+        values: _x3 1x10
+      - series: syndic_condition{job="syndic", instance="good", condition="certificate", subject="api", verdict="ok"}
+        values: 1x20
     alert_rule_test:
       - alertname: SyndicCertificateExpiring
         eval_time: 4m
@@ -587,10 +727,12 @@ tests:
   - name: SyndicReloadFailed
     interval: 1m
     input_series:
-      - series: syndic_config_last_reload_successful{job="syndic", instance="bad"}
-        values: 0x10
-      - series: syndic_config_last_reload_successful{job="syndic", instance="good"}
-        values: 0 0 1x10
+      - series: syndic_condition{job="syndic", instance="bad", condition="reload", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="bad", condition="credentials-file", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="good", condition="reload", verdict="warning"}
+        values: 1 1 stale
     alert_rule_test:
       - alertname: SyndicReloadFailed
         eval_time: 4m
@@ -639,39 +781,37 @@ tests:
   - name: SyndicCredentialExpiring
     interval: 1m
     input_series:
-      - series: syndic_credential_expiry_timestamp_seconds{job="syndic", instance="bad"}
-        values: 1209720x20
-      - series: syndic_credential_expiry_timestamp_seconds{job="syndic", instance="good"}
-        values: 1296000x20
-      - series: syndic_credential_expiry_timestamp_seconds{job="syndic", instance="none"}
-        values: 0x20
+      - series: syndic_condition{job="syndic", instance="bad", condition="credential", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="good", condition="credential", verdict="warning"}
+        values: 1 1 stale
     alert_rule_test:
       - alertname: SyndicCredentialExpiring
-        eval_time: 1m
+        eval_time: 4m
         exp_alerts: []
       - alertname: SyndicCredentialExpiring
-        eval_time: 10m
+        eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: warning, job: syndic, instance: bad}
             exp_annotations:
-              summary: "A credential of bad has less than 14 days left"
+              summary: "A credential of bad has less than 21 days left"
               runbook: docs/operate/alerts.md#syndiccredentialexpiring
 
   - name: SyndicCaExpiring
     interval: 1m
     input_series:
-      - series: syndic_tls_ca_expiry_timestamp_seconds{job="syndic", instance="bad"}
-        values: 7776120x20
-      - series: syndic_tls_ca_expiry_timestamp_seconds{job="syndic", instance="good"}
-        values: 7862400x20
-      - series: syndic_tls_ca_expiry_timestamp_seconds{job="syndic", instance="none"}
-        values: 0x20
+      - series: syndic_condition{job="syndic", instance="bad", condition="authority", subject="node", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="bad", condition="authority", subject="client", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="good", condition="authority", subject="node", verdict="ok"}
+        values: 1x20
     alert_rule_test:
       - alertname: SyndicCaExpiring
-        eval_time: 1m
+        eval_time: 4m
         exp_alerts: []
       - alertname: SyndicCaExpiring
-        eval_time: 10m
+        eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: warning, job: syndic, instance: bad}
             exp_annotations:
@@ -681,24 +821,22 @@ tests:
   - name: SyndicUpstreamDisconnected
     interval: 1m
     input_series:
-      - series: syndic_upstreams_connected{job="syndic", instance="bad"}
-        values: 2 1x10
-      - series: syndic_upstreams_configured{job="syndic", instance="bad"}
-        values: 2x11
-      - series: syndic_upstreams_connected{job="syndic", instance="good"}
-        values: 2 1 2x10
-      - series: syndic_upstreams_configured{job="syndic", instance="good"}
-        values: 2x11
+      - series: syndic_condition{job="syndic", instance="bad", condition="upstream", subject="a", verdict="warning"}
+        values: 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale
+      - series: syndic_condition{job="syndic", instance="bad", condition="upstream", subject="a", verdict="failed"}
+        values: stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1
+      - series: syndic_condition{job="syndic", instance="good", condition="upstream", subject="a", verdict="warning"}
+        values: 1 stale
     alert_rule_test:
       - alertname: SyndicUpstreamDisconnected
-        eval_time: 2m
+        eval_time: 4m
         exp_alerts: []
       - alertname: SyndicUpstreamDisconnected
-        eval_time: 8m
+        eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: warning, job: syndic, instance: bad}
             exp_annotations:
-              summary: "The replica bad is not connected to all of its upstreams"
+              summary: "An upstream of the replica bad is not connected, or is behind"
               runbook: docs/operate/alerts.md#syndicupstreamdisconnected
 
   - name: SyndicReplicaDisconnected
@@ -727,47 +865,51 @@ tests:
   - name: SyndicReplicaBehind
     interval: 1m
     input_series:
-      - series: syndic_replica_lag_blocks{job="syndic", instance="bad"}
-        values: 0 21x10
-      - series: syndic_replica_lag_blocks{job="syndic", instance="good"}
-        values: 20x11
+      - series: syndic_condition{job="syndic", instance="bad", condition="replica", subject="a", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="bad", condition="replica", subject="b", verdict="warning"}
+        values: 1x20
+      - series: syndic_replicas_configured{job="syndic", instance="bad"}
+        values: 2x20
+      - series: syndic_replicas_connected{job="syndic", instance="bad"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="good", condition="replica", subject="a", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="good", condition="replica", subject="b", verdict="ok"}
+        values: 1x20
+      - series: syndic_replicas_configured{job="syndic", instance="good"}
+        values: 2x20
+      - series: syndic_replicas_connected{job="syndic", instance="good"}
+        values: 1x20
     alert_rule_test:
       - alertname: SyndicReplicaBehind
-        eval_time: 2m
+        eval_time: 4m
         exp_alerts: []
       - alertname: SyndicReplicaBehind
-        eval_time: 8m
+        eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: warning, job: syndic, instance: bad}
             exp_annotations:
-              summary: "A replica of bad is more than 20 blocks behind"
+              summary: "A replica of bad is more than ready_behind blocks behind"
               runbook: docs/operate/alerts.md#syndicreplicabehind
 
   - name: SyndicStandbyDisconnected
     interval: 1m
     input_series:
-      - series: syndic_standby_connected{job="syndic", instance="bad"}
-        values: 1 0x10
-      - series: syndic_standby_registered{job="syndic", instance="bad"}
-        values: 1x11
-      - series: syndic_standby_connected{job="syndic", instance="good"}
-        values: 1x11
-      - series: syndic_standby_registered{job="syndic", instance="good"}
-        values: 1x11
-      - series: syndic_standby_connected{job="syndic", instance="none"}
-        values: 0x11
-      - series: syndic_standby_registered{job="syndic", instance="none"}
-        values: 0x11
+      - series: syndic_condition{job="syndic", instance="bad", condition="partner", subject="a", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="good", condition="partner", subject="a", verdict="ok"}
+        values: 1x20
     alert_rule_test:
       - alertname: SyndicStandbyDisconnected
-        eval_time: 2m
+        eval_time: 4m
         exp_alerts: []
       - alertname: SyndicStandbyDisconnected
-        eval_time: 8m
+        eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: warning, job: syndic, instance: bad}
             exp_annotations:
-              summary: "bad is not connected to the other machine of its institution"
+              summary: "The other machine of the institution of bad is not connected, or is behind"
               runbook: docs/operate/alerts.md#syndicstandbydisconnected
 
   - name: SyndicJailed
@@ -794,8 +936,12 @@ tests:
     input_series:
       - series: syndic_backfill_stuck{job="syndic", instance="bad"}
         values: 0 1x70
+      - series: syndic_condition{job="syndic", instance="bad", condition="backfill", verdict="warning"}
+        values: _ 1x70
       - series: syndic_backfill_stuck{job="syndic", instance="good"}
         values: 0 1x10 0x60
+      - series: syndic_condition{job="syndic", instance="good", condition="backfill", verdict="warning"}
+        values: _ 1x10 stale
     alert_rule_test:
       - alertname: SyndicBackfillStuck
         eval_time: 30m
@@ -808,14 +954,13 @@ tests:
               summary: "The backfill of bad has made no progress for 1 hour"
               runbook: docs/operate/alerts.md#syndicbackfillstuck
 
-  # The clock starts at 0, so -129000 is 35 hours and 50 minutes ago.
   - name: SyndicBankStoreDown
     interval: 1m
     input_series:
-      - series: syndic_bank_store_up{job="syndic", instance="bad"}
-        values: 1 0x10
-      - series: syndic_bank_store_up{job="syndic", instance="good"}
-        values: 1 0 0 1x10
+      - series: syndic_condition{job="syndic", instance="bad", condition="bank-store", verdict="failed"}
+        values: _ 1x10
+      - series: syndic_condition{job="syndic", instance="good", condition="bank-store", verdict="failed"}
+        values: _ 1 1 stale
     alert_rule_test:
       - alertname: SyndicBankStoreDown
         eval_time: 2m
@@ -828,6 +973,7 @@ tests:
               summary: "bad cannot use the bank store"
               runbook: docs/operate/alerts.md#syndicbankstoredown
 
+  # The clock starts at 0, so -129000 is 35 hours and 50 minutes ago.
   - name: SyndicBackupOld
     interval: 1m
     input_series:
@@ -854,6 +1000,109 @@ tests:
             exp_annotations:
               summary: "No node of AB has been backed up for 36 hours"
               runbook: docs/operate/alerts.md#syndicbackupold
+
+  - name: Each verdict raises exactly one alert
+    interval: 1m
+    input_series:
+      - series: syndic_condition{job="syndic", instance="authority-failed", condition="authority", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="bank-store-failed", condition="bank-store", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="certificate-failed", condition="certificate", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="clock-failed", condition="clock", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="clock-unknown", condition="clock", verdict="unknown"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="credential-warning", condition="credential", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="credentials-file-warning", condition="credentials-file", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="damage-failed", condition="damage", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="disk-failed", condition="disk", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="disk-warning", condition="disk", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="failover-failed", condition="failover", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="future-failed", condition="future", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="future-unknown", condition="future", verdict="unknown"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="future-warning", condition="future", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="link-failed", condition="link", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="membership-failed", condition="membership", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="membership-warning", condition="membership", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="node-failed", condition="node", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="node-warning", condition="node", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="node-key-failed", condition="node-key", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="partner-warning", condition="partner", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="quorum-failed", condition="quorum", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="quorum-warning", condition="quorum", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="reload-warning", condition="reload", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="replica-warning", condition="replica", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="seat-failed", condition="seat", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="seat-unknown", condition="seat", verdict="unknown"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="seat-warning", condition="seat", verdict="warning"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="upstream-failed", condition="upstream", verdict="failed"}
+        values: 1x20
+      - series: syndic_condition{job="syndic", instance="future-ok", condition="future", verdict="ok"}
+        values: 1x20
+      - series: syndic_disk_free_bytes{job="syndic", instance="disk-failed"}
+        values: 200000000x20
+      - series: syndic_replicas_configured{job="syndic", instance="replica-warning"}
+        values: 2x20
+      - series: syndic_replicas_connected{job="syndic", instance="replica-warning"}
+        values: 1x20
+    promql_expr_test:
+      - expr: count by (instance, alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{instance="authority-failed", alertname="SyndicCaExpiring"}', value: 1}
+          - {labels: '{instance="bank-store-failed", alertname="SyndicBankStoreDown"}', value: 1}
+          - {labels: '{instance="certificate-failed", alertname="SyndicNodeWarning"}', value: 1}
+          - {labels: '{instance="clock-failed", alertname="SyndicClockOffset"}', value: 1}
+          - {labels: '{instance="clock-unknown", alertname="SyndicNodeWarning"}', value: 1}
+          - {labels: '{instance="credential-warning", alertname="SyndicCredentialExpiring"}', value: 1}
+          - {labels: '{instance="credentials-file-warning", alertname="SyndicReloadFailed"}', value: 1}
+          - {labels: '{instance="damage-failed", alertname="SyndicNodeWarning"}', value: 1}
+          - {labels: '{instance="disk-failed", alertname="SyndicDiskAlmostFull"}', value: 1}
+          - {labels: '{instance="disk-warning", alertname="SyndicNodeWarning"}', value: 1}
+          - {labels: '{instance="failover-failed", alertname="SyndicNodeWarning"}', value: 1}
+          - {labels: '{instance="future-failed", alertname="SyndicNodeProblem"}', value: 1}
+          - {labels: '{instance="future-unknown", alertname="SyndicNodeWarning"}', value: 1}
+          - {labels: '{instance="future-warning", alertname="SyndicNodeWarning"}', value: 1}
+          - {labels: '{instance="link-failed", alertname="SyndicPeerDisconnected"}', value: 1}
+          - {labels: '{instance="membership-failed", alertname="SyndicNodeProblem"}', value: 1}
+          - {labels: '{instance="membership-warning", alertname="SyndicNodeWarning"}', value: 1}
+          - {labels: '{instance="node-failed", alertname="SyndicNodeWarning"}', value: 1}
+          - {labels: '{instance="node-warning", alertname="SyndicNodeWarning"}', value: 1}
+          - {labels: '{instance="node-key-failed", alertname="SyndicNodeWarning"}', value: 1}
+          - {labels: '{instance="partner-warning", alertname="SyndicStandbyDisconnected"}', value: 1}
+          - {labels: '{instance="quorum-failed", alertname="SyndicQuorumLost"}', value: 1}
+          - {labels: '{instance="quorum-warning", alertname="SyndicNodeWarning"}', value: 1}
+          - {labels: '{instance="reload-warning", alertname="SyndicReloadFailed"}', value: 1}
+          - {labels: '{instance="replica-warning", alertname="SyndicReplicaDisconnected"}', value: 1}
+          - {labels: '{instance="seat-failed", alertname="SyndicNotVoting"}', value: 1}
+          - {labels: '{instance="seat-unknown", alertname="SyndicNodeWarning"}', value: 1}
+          - {labels: '{instance="seat-warning", alertname="SyndicNodeWarning"}', value: 1}
+          - {labels: '{instance="upstream-failed", alertname="SyndicUpstreamDisconnected"}', value: 1}
 
   - name: SyndicGatewayDown
     interval: 1m

@@ -1,5 +1,9 @@
 # Prometheus alert rules for Syndic nodes and gateways. The nodes' scrape job must be named "syndic".
 # Severity "critical" should page an operator; "warning" should open a ticket.
+#
+# A node judges its own health and exports the verdicts as syndic_condition; see docs/reference/health-conditions.md.
+# An alert for one condition drops the label `verdict`, because a changed label would restart its `for`.
+# SyndicNodeProblem and SyndicNodeWarning report every condition that has no alert of its own.
 groups:
   - name: syndic-availability
     rules:
@@ -25,7 +29,10 @@ groups:
           runbook: docs/operate/alerts.md#syndicnodedown
 
       - alert: SyndicQuorumLost
-        expr: syndic_quorum_weight_connected{job="syndic"} < syndic_quorum_weight_required{job="syndic"}
+        expr: |
+          max without (condition, subject, verdict) (
+            syndic_condition{job="syndic", condition="quorum", verdict="failed"}
+          )
         for: 15s
         labels:
           severity: critical
@@ -52,20 +59,31 @@ groups:
           summary: "{{ $labels.instance }} has stopped work because of a fault"
           runbook: docs/operate/alerts.md#syndicnodefault
 
-      # A lost quorum has its own alert.
+      # Every failed condition pages, except for those with their own alert (the first list) and those that
+      # SyndicNodeWarning reports (the second). `node` pages only if the node is disconnected or stalled, or the chain is
+      # halted, and no other page gives the cause. A node that is catching up raises SyndicNodeBehind.
       - alert: SyndicNodeProblem
         expr: |
-          syndic_problem{job="syndic"} == 1
-          unless syndic_quorum_weight_connected{job="syndic"} < syndic_quorum_weight_required{job="syndic"}
+          syndic_condition{job="syndic", verdict="failed", condition!="node"}
+            unless syndic_condition{job="syndic",
+              condition=~"authority|bank-store|certificate|clock|disk|link|quorum|seat|upstream"}
+            unless syndic_condition{job="syndic", condition=~"damage|failover|node-key"}
+          or syndic_condition{job="syndic", verdict="failed", condition="node"}
+            and on (instance) syndic_problem{job="syndic"} == 1
+            unless on (instance) syndic_fault{job="syndic"} == 1
+            unless on (instance) syndic_condition{job="syndic", verdict="failed", condition=~"membership|quorum"}
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: "The status of {{ $labels.instance }} reports a problem"
+          summary: "The condition {{ $labels.condition }} of {{ $labels.instance }} has failed"
           runbook: docs/operate/alerts.md#syndicnodeproblem
 
       - alert: SyndicNodeBehind
-        expr: syndic_synced{job="syndic"} == 0 unless syndic_problem{job="syndic"} == 1
+        expr: |
+          syndic_synced{job="syndic"} == 0
+          and on (instance) syndic_condition{job="syndic", condition="node", verdict!="ok"}
+          unless syndic_problem{job="syndic"} == 1
         for: 5m
         labels:
           severity: warning
@@ -81,17 +99,49 @@ groups:
           summary: "{{ $labels.instance }} has restarted at least 3 times in 30 minutes"
           runbook: docs/operate/alerts.md#syndicnoderestarting
 
+      # Every other condition that is not ok. A verdict counts for 5 more minutes unless the condition becomes ok, so
+      # that a condition which alternates between two verdicts does not restart `for`.
       - alert: SyndicNodeWarning
-        expr: syndic_warnings{job="syndic"} > 0
+        expr: |
+          (
+            max_over_time(syndic_condition{job="syndic", verdict="unknown"}[5m])
+            or max_over_time(syndic_condition{job="syndic", verdict="warning",
+              condition!~"authority|backfill|certificate|clock|credential|credentials-file|partner|reload|replica|upstream"
+            }[5m])
+            or max_over_time(syndic_condition{job="syndic", verdict="failed", condition=~"damage|failover|node|node-key"}[5m])
+            or max_over_time(syndic_condition{job="syndic", verdict="failed", condition="certificate", subject=""}[5m])
+            or max_over_time(syndic_condition{job="syndic", verdict="failed", condition="seat"}[5m])
+              and on (instance) syndic_role{job="syndic", role=~"standby|replica"} == 1
+          )
+          and ignoring (verdict) syndic_condition{job="syndic", verdict!="ok"}
+          unless ignoring (verdict) (
+            syndic_condition{job="syndic", condition="node"}
+              and on (instance) max_over_time(syndic_synced{job="syndic"}[5m]) == 0
+            or syndic_condition{job="syndic", condition="membership"} and on (instance) syndic_jailed{job="syndic"} == 1
+          )
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: "The status of {{ $labels.instance }} lists warnings"
+          summary: "The condition {{ $labels.condition }} of {{ $labels.instance }} has the verdict {{ $labels.verdict }}"
           runbook: docs/operate/alerts.md#syndicnodewarning
 
+      # Most alerts would be silent for such a node.
+      - alert: SyndicConditionsMissing
+        expr: up{job="syndic"} == 1 unless on (instance) syndic_condition{job="syndic"}
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} exports no health conditions"
+          runbook: docs/operate/alerts.md#syndicconditionsmissing
+
       - alert: SyndicPeerDisconnected
-        expr: syndic_peer_connected{job="syndic"} == 0
+        expr: |
+          max without (condition, subject, verdict) (label_replace(
+            syndic_condition{job="syndic", condition="link", verdict="failed"},
+            "peer", "$1", "subject", "(.+)"
+          ))
         for: 10m
         labels:
           severity: warning
@@ -101,29 +151,34 @@ groups:
 
   - name: syndic-consensus
     rules:
-      # The second operand selects the nodes whose own institution is in the validator set. A standby or a replica
-      # of such an institution is not meant to vote. Neither is a machine that has taken over, while the other one
-      # votes until the epoch ends.
+      # A problem or a fault has its own page. All machines of an institution judge its seat, so a standby pages only if
+      # the other machine is not scraped, and a replica only if neither is.
       - alert: SyndicNotVoting
         expr: |
-          (syndic_voting{job="syndic"} == 0 unless syndic_problem{job="syndic"} == 1)
-          and on (instance) (
-            syndic_validator_leader_slots{job="syndic"}
-            and on (instance, validator)
-            label_replace(syndic_build_info{job="syndic"}, "validator", "$1", "institution", "(.+)")
+          max without (condition, subject, verdict) (
+            syndic_condition{job="syndic", condition="seat", verdict="failed"}
           )
-          unless on (instance) syndic_role{job="syndic", role=~"standby|replica"} == 1
+          unless on (instance) syndic_problem{job="syndic"} == 1
+          unless on (instance) syndic_fault{job="syndic"} == 1
           unless on (instance) (
             syndic_build_info{job="syndic"}
+            and on (instance) syndic_role{job="syndic", role="standby"} == 1
             and on (chain, institution) (
-              syndic_build_info{job="syndic"} and on (instance) syndic_voting{job="syndic"} == 1
+              syndic_build_info{job="syndic"} and on (instance) syndic_role{job="syndic", role=~"validator|observer"} == 1
+            )
+          )
+          unless on (instance) (
+            syndic_build_info{job="syndic"}
+            and on (instance) syndic_role{job="syndic", role="replica"} == 1
+            and on (chain, institution) (
+              syndic_build_info{job="syndic"} and on (instance) syndic_role{job="syndic", role!="replica"} == 1
             )
           )
         for: 2m
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} is in the validator set but does not vote"
+          summary: "{{ $labels.instance }} reports that no machine votes for the seat of its institution"
           runbook: docs/operate/alerts.md#syndicnotvoting
 
       - alert: SyndicLeftValidatorSet
@@ -157,12 +212,15 @@ groups:
           runbook: docs/operate/alerts.md#syndicmissedproposals
 
       - alert: SyndicClockOffset
-        expr: abs(syndic_clock_offset_seconds{job="syndic"}) > 0.2
+        expr: |
+          max without (condition, subject, verdict) (
+            syndic_condition{job="syndic", condition="clock", verdict=~"warning|failed"}
+          )
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "The clock of {{ $labels.instance }} differs from its peers' by more than 200 ms"
+          summary: "The clock of {{ $labels.instance }} differs from its peers' by more than half of clock_drift_max"
           runbook: docs/operate/alerts.md#syndicclockoffset
 
       - alert: SyndicEquivocation
@@ -196,6 +254,7 @@ groups:
 
   - name: syndic-resources
     rules:
+      # The condition `disk` warns earlier, and fails later.
       - alert: SyndicDiskAlmostFull
         expr: syndic_disk_free_bytes{job="syndic"} < 2^30
         for: 1m
@@ -254,7 +313,11 @@ groups:
   - name: syndic-access
     rules:
       - alert: SyndicCertificateExpiring
-        expr: syndic_tls_certificate_expiry_timestamp_seconds{job="syndic"} - time() < 21 * 86400
+        expr: |
+          max without (condition, subject, verdict) (label_replace(
+            syndic_condition{job="syndic", condition="certificate", subject!="", verdict=~"warning|failed"},
+            "listener", "$1", "subject", "(.+)"
+          ))
         for: 5m
         labels:
           severity: warning
@@ -272,7 +335,10 @@ groups:
           runbook: docs/operate/alerts.md#syndiccertificateexpiryimminent
 
       - alert: SyndicReloadFailed
-        expr: syndic_config_last_reload_successful{job="syndic"} == 0
+        expr: |
+          max without (condition, subject, verdict) (
+            syndic_condition{job="syndic", condition=~"reload|credentials-file", verdict="warning"}
+          )
         for: 5m
         labels:
           severity: warning
@@ -297,16 +363,22 @@ groups:
           runbook: docs/operate/alerts.md#syndichttperrors
 
       - alert: SyndicCredentialExpiring
-        expr: (syndic_credential_expiry_timestamp_seconds{job="syndic"} > 0) - time() < 14 * 86400
+        expr: |
+          max without (condition, subject, verdict) (
+            syndic_condition{job="syndic", condition="credential", verdict="warning"}
+          )
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "A credential of {{ $labels.instance }} has less than 14 days left"
+          summary: "A credential of {{ $labels.instance }} has less than 21 days left"
           runbook: docs/operate/alerts.md#syndiccredentialexpiring
 
       - alert: SyndicCaExpiring
-        expr: (syndic_tls_ca_expiry_timestamp_seconds{job="syndic"} > 0) - time() < 90 * 86400
+        expr: |
+          max without (condition, subject, verdict) (
+            syndic_condition{job="syndic", condition="authority", verdict=~"warning|failed"}
+          )
         for: 5m
         labels:
           severity: warning
@@ -317,12 +389,15 @@ groups:
   - name: syndic-machines
     rules:
       - alert: SyndicUpstreamDisconnected
-        expr: syndic_upstreams_connected{job="syndic"} < syndic_upstreams_configured{job="syndic"}
+        expr: |
+          max without (condition, subject, verdict) (
+            syndic_condition{job="syndic", condition="upstream", verdict=~"warning|failed"}
+          )
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "The replica {{ $labels.instance }} is not connected to all of its upstreams"
+          summary: "An upstream of the replica {{ $labels.instance }} is not connected, or is behind"
           runbook: docs/operate/alerts.md#syndicupstreamdisconnected
 
       - alert: SyndicReplicaDisconnected
@@ -334,22 +409,28 @@ groups:
           summary: "A replica of {{ $labels.instance }} is not connected"
           runbook: docs/operate/alerts.md#syndicreplicadisconnected
 
+      # The condition `replica` warns of a replica that is disconnected or behind. This rule subtracts the former.
       - alert: SyndicReplicaBehind
-        expr: syndic_replica_lag_blocks{job="syndic"} > 20
+        expr: |
+          count without (condition, subject, verdict) (syndic_condition{job="syndic", condition="replica", verdict="warning"})
+            > syndic_replicas_configured{job="syndic"} - syndic_replicas_connected{job="syndic"}
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "A replica of {{ $labels.instance }} is more than 20 blocks behind"
+          summary: "A replica of {{ $labels.instance }} is more than ready_behind blocks behind"
           runbook: docs/operate/alerts.md#syndicreplicabehind
 
       - alert: SyndicStandbyDisconnected
-        expr: syndic_standby_connected{job="syndic"} < syndic_standby_registered{job="syndic"}
+        expr: |
+          max without (condition, subject, verdict) (
+            syndic_condition{job="syndic", condition="partner", verdict="warning"}
+          )
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} is not connected to the other machine of its institution"
+          summary: "The other machine of the institution of {{ $labels.instance }} is not connected, or is behind"
           runbook: docs/operate/alerts.md#syndicstandbydisconnected
 
       - alert: SyndicJailed
@@ -361,8 +442,11 @@ groups:
           summary: "The validator of the institution of {{ $labels.instance }} is jailed"
           runbook: docs/operate/alerts.md#syndicjailed
 
+      # The condition is ok during each new attempt, so the rule averages over several.
       - alert: SyndicBackfillStuck
-        expr: avg_over_time(syndic_backfill_stuck{job="syndic"}[15m]) > 0.5
+        expr: |
+          avg_over_time(syndic_backfill_stuck{job="syndic"}[15m]) > 0.5
+          and on (instance) max_over_time(syndic_condition{job="syndic", condition="backfill", verdict="warning"}[15m])
         for: 1h
         labels:
           severity: warning
@@ -371,7 +455,10 @@ groups:
           runbook: docs/operate/alerts.md#syndicbackfillstuck
 
       - alert: SyndicBankStoreDown
-        expr: syndic_bank_store_up{job="syndic"} == 0
+        expr: |
+          max without (condition, subject, verdict) (
+            syndic_condition{job="syndic", condition="bank-store", verdict="failed"}
+          )
         for: 2m
         labels:
           severity: critical

@@ -12,6 +12,7 @@ STEP_SECONDS = 15
 MINUTES = 12
 STEPS = MINUTES * 60 // STEP_SECONDS
 ROLES = ("validator", "standby", "replica", "observer")
+VERDICTS = ("ok", "warning", "unknown", "failed")
 REQUESTS = 'syndic_http_requests_total{listener="api",route="/v1/bank-requests",status="%d"}'
 OWN_SLOTS = 'syndic_validator_leader_slots{validator="AB"}'
 
@@ -38,22 +39,26 @@ class Machine:
             "process_start_time_seconds": 0,
             "syndic_problem": 0,
             "syndic_synced": 1,
-            "syndic_bank_store_up": 1,
-            "syndic_quorum_weight_connected": 4,
-            "syndic_quorum_weight_required": 3,
             "syndic_standby_registered": is_paired,
             "syndic_standby_connected": is_paired,
-            "syndic_upstreams_configured": 2 - 2 * is_paired,
-            "syndic_upstreams_connected": 2 - 2 * is_paired,
         }
         for series, value in healthy.items():
             self.set(series, value)
+        for condition in ("node", "seat", *(("quorum", "partner") if is_paired else ("upstream",))):
+            self.judge(condition, "ok")
         self.become(role)
 
     def set(self, series: str, value: int | None, start: float = 0, end: float = MINUTES) -> None:
         samples = self.series.setdefault(series, [None] * STEPS)
         for step in steps(start, end):
             samples[step] = value
+
+    def judge(self, condition: str, verdict: str, start: float = 0, end: float = MINUTES) -> None:
+        """A node exports only the present verdict of a condition."""
+        for each in VERDICTS:
+            series = f'syndic_condition{{condition="{condition}",verdict="{each}"}}'
+            if each == verdict or series in self.series:
+                self.set(series, 1 if each == verdict else None, start, end)
 
     def become(self, role: str, start: float = 0) -> None:
         for each in ROLES:
@@ -67,7 +72,7 @@ class Machine:
 
     def lose_store(self, start: float, end: float) -> None:
         """A fifth of the requests need the store."""
-        self.set("syndic_bank_store_up", 0, start, end)
+        self.judge("bank-store", "failed", start, end)
         for count, step in enumerate(steps(start, end), 1):
             self.set(REQUESTS % 503, 20 * count, step * STEP_SECONDS / 60)
 
@@ -94,8 +99,14 @@ class Bank:
         if machine is not self.replica:
             for partner in (self.first, self.second):
                 partner.set("syndic_standby_connected", 0, start, end)
-            self.replica.set("syndic_upstreams_connected", 1, start, end)
+                partner.judge("partner", "warning", start, end)
+                partner.judge("failover", "failed", start, end)
+            self.replica.judge("upstream", "warning", start, end)
         machine.stop(start, end)
+
+    def lose_votes(self, start: float, end: float) -> None:
+        for machine in (self.first, self.second, self.replica):
+            machine.judge("seat", "failed", start, end)
 
     def take_over(self, start: float, epoch_end: float) -> None:
         self.second.become("observer", start)
@@ -111,13 +122,32 @@ def take_over_for_maintenance(bank: Bank) -> list[str]:
 
 def upgrade_each_machine(bank: Bank) -> list[str]:
     for start, machine in ((1, bank.second), (4, bank.first), (7, bank.replica)):
+        if machine is bank.first:
+            bank.lose_votes(start, start + 1.75)
         bank.stop(machine, start, start + 0.75)
         # The first scrape comes before the node has found its peers.
-        machine.set("syndic_quorum_weight_connected", 1, start + 0.75, start + 1)
+        machine.judge("upstream" if machine is bank.replica else "quorum", "failed", start + 0.75, start + 1)
+        machine.judge("node", "failed", start + 0.75, start + 2)
         machine.set("syndic_problem", 1, start + 0.75, start + 1)
         machine.set("syndic_synced", 0, start + 0.75, start + 2)
         machine.set("syndic_voting", 0, start + 0.75, start + 2)
     return []
+
+
+def stop_the_standby(bank: Bank) -> list[str]:
+    """The failed condition `failover` opens a ticket."""
+    bank.stop(bank.second, 0.5, MINUTES)
+    return [
+        "warning SyndicStandbyDisconnected first",
+        "warning SyndicNodeWarning first",
+        "warning SyndicUpstreamDisconnected replica",
+    ]
+
+
+def let_a_replica_catch_up(bank: Bank) -> list[str]:
+    bank.replica.set("syndic_synced", 0)
+    bank.replica.judge("node", "failed")
+    return ["warning SyndicNodeBehind replica"]
 
 
 def add_a_standby(bank: Bank) -> list[str]:
@@ -131,7 +161,7 @@ def add_a_standby(bank: Bank) -> list[str]:
 
 def rotate_the_node_key(bank: Bank) -> list[str]:
     """`upstream` lists both keys until the members have voted."""
-    bank.replica.set("syndic_upstreams_configured", 3, 1, 8)
+    bank.replica.judge("upstream", "warning", 1, 8)
     return ["warning SyndicUpstreamDisconnected replica"]
 
 
@@ -156,24 +186,28 @@ def failure_the_database_stays_down(bank: Bank) -> list[str]:
 def failure_neither_machine_votes_during_a_take_over(bank: Bank) -> list[str]:
     bank.take_over(1, 10)
     bank.first.set("syndic_voting", 0, 5, 10)
+    bank.lose_votes(5, 10)
     return ["critical SyndicNotVoting first", "critical SyndicNotVoting second"]
 
 
 def failure_the_validator_does_not_vote_beside_its_standby(bank: Bank) -> list[str]:
     bank.first.set("syndic_voting", 0, 5)
+    bank.lose_votes(5, MINUTES)
     return ["critical SyndicNotVoting first"]
 
 
 def failure_the_old_machine_stops_before_the_epoch_ends(bank: Bank) -> list[str]:
     bank.take_over(1, 9)
+    bank.lose_votes(5, 9)
     bank.stop(bank.first, 5, 9)
     return ["critical SyndicNodeDown first", "critical SyndicNotVoting second"]
 
 
 def failure_both_machines_stop(bank: Bank) -> list[str]:
+    bank.lose_votes(5, 9)
     bank.stop(bank.second, 5, 9)
     bank.first.stop(5, 9)
-    return ["critical SyndicNodeDown first", "critical SyndicNodeDown second"]
+    return ["critical SyndicNodeDown first", "critical SyndicNodeDown second", "critical SyndicNotVoting replica"]
 
 
 def failure_a_replica_stops_while_the_standby_is_down(bank: Bank) -> list[str]:
@@ -190,6 +224,8 @@ def failure_a_connected_standby_is_not_scraped(bank: Bank) -> list[str]:
 CASES = (
     take_over_for_maintenance,
     upgrade_each_machine,
+    stop_the_standby,
+    let_a_replica_catch_up,
     add_a_standby,
     rotate_the_node_key,
     withdraw_the_candidacy,
