@@ -12,6 +12,8 @@ pub mod bank;
 mod context;
 #[doc(hidden)]
 pub mod dev;
+#[doc(hidden)]
+pub mod inspection;
 mod listener;
 mod routes;
 
@@ -27,6 +29,8 @@ pub mod decoders;
 mod tests;
 
 pub use listener::{Listeners, Progress, serve};
+#[doc(hidden)]
+pub use routes::conditions::upkeep as conditions;
 pub use routes::{metrics, router};
 pub use server::connection_limit::HANDLES_MAX;
 

@@ -9,6 +9,7 @@ pub use syncing::Progress;
 
 use crate::access::{Access, Listener};
 use crate::context::Api;
+use crate::inspection::Inspector;
 use crate::routes::{router_for, start};
 use crate::server::connection_limit::{Bounds, ConnectionLimit, HANDLES_MAX};
 use crate::server::guard::Hosts;
@@ -49,6 +50,7 @@ pub struct Listeners {
     access: Arc<Access>,
     sockets: Vec<(Listener, std::net::TcpListener)>,
     grpc: Option<(Listener, std::net::TcpListener)>,
+    inspector: Arc<Inspector>,
 }
 
 const fn of_api(endpoint: Endpoint) -> (Listener, Endpoint) {
@@ -89,7 +91,14 @@ impl Listeners {
             Some((listener, endpoint)) => Some((listener, bind("gRPC", endpoint.address).await?)),
             None => None,
         };
-        Ok(Self { access: access.clone(), sockets, grpc })
+        Ok(Self { access: access.clone(), sockets, grpc, inspector: Arc::default() })
+    }
+
+    /// Lets an inspector answer for the node once it serves. Internal to Syndic's crates.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn inspected_by(self, inspector: Arc<Inspector>) -> Self {
+        Self { inspector, ..self }
     }
 
     /// Serves on some workers until `stopping` turns true; then no connection is taken any more, and what was begun ends
@@ -103,8 +112,9 @@ impl Listeners {
         shared: Arc<NodeContext>,
         stopping: watch::Receiver<bool>,
     ) -> io::Result<()> {
-        let Self { access, sockets, grpc } = self;
+        let Self { access, sockets, grpc, inspector } = self;
         let (own_api, mut visitors, mut tasks) = (Arc::new(Api::new(shared.clone(), access.clone())), None, Vec::new());
+        inspector.runs(&own_api);
         workers.spawn(syndic_service::search_index::maintain(Arc::downgrade(&own_api)));
         workers.spawn(crate::bank::upkeep::run(Arc::downgrade(&own_api)));
         let mut spawn = |workers: &Handle, service: Service, socket| {
@@ -206,7 +216,9 @@ pub async fn serve(
     stopping: watch::Receiver<bool>,
 ) -> io::Result<()> {
     let sockets = vec![(Listener::Local, listener.into_std()?)];
-    Listeners { access: Arc::default(), sockets, grpc: None }.serve(workers, shared, stopping).await
+    Listeners { access: Arc::default(), sockets, grpc: None, inspector: Arc::default() }
+        .serve(workers, shared, stopping)
+        .await
 }
 
 /// What one socket serves.

@@ -22,6 +22,7 @@ mod cards;
 mod cases;
 mod catalogue;
 mod checkouts;
+pub(crate) mod conditions;
 mod customers;
 mod deposits;
 #[cfg(feature = "openapi")]
@@ -118,6 +119,7 @@ use syndic_api_schema::families::{
 };
 use syndic_api_schema::fees::{FEE_TARIFFS, FEES};
 use syndic_api_schema::gateway::{GATEWAY, OUTBOUND, OUTBOUND_PROOF, OUTBOUND_QUERY, PAYEES};
+use syndic_api_schema::health::HEALTH;
 use syndic_api_schema::held::{HELD_DECISION, HELD_PAYMENTS};
 use syndic_api_schema::history::HISTORY_RANGE;
 use syndic_api_schema::location::{LOCATION, LOCATIONS_QUERY};
@@ -166,6 +168,7 @@ macro_rules! routed {
 routed! {
     get routes::STATUS => status::get_status (Read, Scoped, Public) Nothing;
     get NODE => node::get_node (Read, Open, Private) Nothing;
+    get HEALTH => conditions::get_health (Read, Open, Private) Nothing;
     get NETWORK => network::get_network (Read, Open, Private) Nothing;
     post routes::TRANSACTIONS => transactions::submit_transaction (Submit, Scoped, Public) State;
     post routes::TRANSACTIONS_BATCH => transactions::submit_batch (Submit, Scoped, Private) State;

@@ -435,6 +435,12 @@ impl NetworkHandle {
         self.link().shared.peers.get(key)?.duplicate()
     }
 
+    /// Why the last dial of a peer, or the last connection with it, failed. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn failure_of(&self, key: &PublicKey) -> Option<String> {
+        self.link().shared.peers.get(key)?.failure()
+    }
+
     /// How long a peer has been connected, by the monotonic clock. Internal to Syndic's crates.
     #[doc(hidden)]
     pub fn connected_for(&self, key: &PublicKey) -> Option<Duration> {

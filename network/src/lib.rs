@@ -43,6 +43,8 @@ pub use handle::{
     ResponseToken, Verdict,
 };
 pub use peers::PeerState;
+#[doc(hidden)]
+pub use peers::TURNED_AWAY;
 pub use swarm::Network;
 
 #[doc(hidden)]

@@ -38,6 +38,11 @@ pub struct PeerState {
     pub dropped_messages: u64,
 }
 
+/// The failure of a peer that has the expected key, and does not admit this node's. Internal to Syndic's crates.
+pub const TURNED_AWAY: &str = "it answers, but turns this node away";
+/// The failure of a connection that had worked.
+pub(crate) const ENDED: &str = "the connection ended";
+
 /// A count that several tasks add to.
 #[derive(Debug, Default)]
 pub(crate) struct Tally(AtomicU64);
@@ -84,6 +89,8 @@ struct Link {
     presence: Option<Vec<u8>>,
     /// Where and when a second process last came with its key.
     duplicate: Option<(String, Instant)>,
+    /// Why the last dial or connection failed.
+    failure: Option<String>,
 }
 
 impl PeerRecord {
@@ -105,6 +112,7 @@ impl PeerRecord {
                 statuses: VecDeque::new(),
                 presence: None,
                 duplicate: None,
+                failure: None,
             }),
             notes: Mutex::default(),
         }
@@ -158,6 +166,14 @@ impl PeerRecord {
 
     pub(crate) fn duplicate(&self) -> Option<String> {
         self.link().duplicate.clone().filter(|(_, at)| at.elapsed() < DUPLICATE_REMEMBERED).map(|(address, _)| address)
+    }
+
+    pub(crate) fn failed(&self, reason: &str) {
+        self.link().failure = Some(reason.to_owned());
+    }
+
+    pub(crate) fn failure(&self) -> Option<String> {
+        self.link().failure.clone()
     }
 
     pub(crate) fn probed(&self, round_trip: Duration) {

@@ -410,6 +410,9 @@ impl Driver {
         } else {
             let lived = established.map_or(Duration::ZERO, |since| now.saturating_duration_since(since));
             slot.dial.ended(now, lived);
+            // A node closes a connection that it does not admit as soon as the handshake has shown the key.
+            let has_worked = slot.record.shortest_round_trip().is_some();
+            slot.record.failed(if has_worked { crate::peers::ENDED } else { crate::peers::TURNED_AWAY });
             self.answering.retain(|_, asker| *asker != peer);
             slot.answering = 0;
             self.disconnected(&mut slot);

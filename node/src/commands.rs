@@ -15,6 +15,8 @@ pub mod doctor;
 pub mod incremental;
 pub mod init;
 #[doc(hidden)]
+pub mod key_backup;
+#[doc(hidden)]
 pub mod move_journal;
 #[doc(hidden)]
 pub mod move_records;
@@ -40,6 +42,18 @@ pub(crate) mod encrypted_backup;
 use std::os::unix::fs::MetadataExt;
 use syndic_node_core::config::Config;
 use syndic_node_core::process::run_error::RunError;
+
+/// Reads a configuration file, with the overrides of the environment and of `--set`. Internal to Syndic's crates.
+///
+/// # Errors
+/// It cannot be read, or is invalid.
+#[doc(hidden)]
+pub fn load(file: &std::path::Path, set: &[(String, String)]) -> Result<Config, RunError> {
+    // Other programs' variables need not be UTF-8.
+    let text = |text: std::ffi::OsString| text.to_string_lossy().into_owned();
+    let environment = std::env::vars_os().map(|(name, value)| (text(name), text(value)));
+    Config::load(file, environment, set).map_err(|error| RunError::Said(error.to_string()))
+}
 
 /// Refuses to write as root into the stores of a node that another user runs: it could not read them any more.
 ///

@@ -16,6 +16,7 @@ mod sync;
 
 pub mod steps;
 
+mod inspection;
 mod logging;
 mod output;
 mod sealing_keys;

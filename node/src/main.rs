@@ -1,12 +1,14 @@
 //! `syndic-node`: the node of one institution.
 
+mod help;
+
 use clap::{CommandFactory, Parser, Subcommand};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use syndic_node::commands::{
     accept_store, backup, certificate, check_backup, check_config, check_user, configure, dev, doctor, incremental,
-    init, move_journal, move_records, new_node_key, new_vote_key, promote, recover, restore, run, take_over, token,
-    verify, wrap_keys,
+    init, key_backup, move_journal, move_records, new_node_key, new_vote_key, promote, recover, restore, run,
+    take_over, token, verify, wrap_keys,
 };
 use syndic_node::config::Config;
 use syndic_node::run::RunError;
@@ -21,7 +23,7 @@ static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
 /// Run and maintain an institution's node in a Syndic network.
 #[derive(Parser)]
-#[command(name = "syndic-node", version, about)]
+#[command(name = "syndic-node", version, about, max_term_width = 100)]
 struct Arguments {
     #[command(subcommand)]
     command: Command,
@@ -50,14 +52,14 @@ enum Command {
         #[command(flatten)]
         machine: Box<init::Machine>,
     },
-    /// Write one file with everything that this bank's next replica or standby needs.
+    /// Write one file with everything that a new member, or this bank's next replica or standby, needs.
     Invite {
         #[command(flatten)]
         place: Place,
         #[command(flatten)]
         options: init::Invite,
     },
-    /// Create a replica or a standby from the file of `syndic-node invite`.
+    /// Create a replica or a standby from the file of `syndic-node invite`, or update this node from a network file.
     Join(Box<init::Join>),
     /// Change settings in the configuration file. Nothing is written if a key or value is invalid.
     Configure {
@@ -76,13 +78,39 @@ enum Command {
     Dev(dev::Dev),
     /// Make this running standby the validator from the next epoch, for maintenance of the other machine.
     TakeOver(Place),
-    /// Check the membership, ports, clock, disk, history, certificates and the links to other nodes.
+    /// Check the node's health, configuration and machine, and say what to do about each finding.
     Doctor {
         #[command(flatten)]
         place: Place,
         /// Print one JSON object.
         #[arg(long)]
         json: bool,
+        /// Only report whether the other validators keep a quorum if this machine stops; exit status 1 if they do not, or if
+        /// the node cannot tell.
+        #[arg(long)]
+        if_stopped: bool,
+    },
+    /// Back up the keys and the configuration, encrypted with a passphrase or to an age key. Never includes the vote journal.
+    BackupKeys {
+        #[command(flatten)]
+        place: Place,
+        /// The new file.
+        file: PathBuf,
+        /// Encrypt the backup to this age public key (age1...). Can be repeated. Without it, the command asks for a
+        /// passphrase, or reads the file that SYNDIC_PASSPHRASE_FILE names.
+        #[arg(long, value_name = "RECIPIENT")]
+        encrypt_to: Vec<age::x25519::Recipient>,
+    },
+    /// Restore the keys and the configuration from the file of `syndic-node backup-keys`. Replaces no file.
+    RestoreKeys {
+        /// The backup.
+        file: PathBuf,
+        /// The node's directory. Created if it does not exist.
+        #[arg(long, default_value = ".")]
+        dir: PathBuf,
+        /// The age identity file, for a backup that was made with --encrypt-to.
+        #[arg(long, value_name = "FILE")]
+        identity: Option<PathBuf>,
     },
     /// Create, list and revoke API tokens.
     Token {
@@ -241,10 +269,7 @@ fn read_pair(text: &str) -> Result<(String, String), String> {
 }
 
 fn load(place: &Place) -> Result<Config, RunError> {
-    // Other programs' variables need not be UTF-8.
-    let text = |text: std::ffi::OsString| text.to_string_lossy().into_owned();
-    let environment = std::env::vars_os().map(|(name, value)| (text(name), text(value)));
-    Config::load(&place.config, environment, &place.set).map_err(|error| RunError::Said(error.to_string()))
+    syndic_node::commands::load(&place.config, &place.set)
 }
 
 /// The same for a command that writes into the stores.
@@ -264,7 +289,7 @@ fn main() -> ExitCode {
         eprintln!("error: cannot install signal handlers: {error}");
         return ExitCode::FAILURE;
     }
-    let result = match Arguments::parse().command {
+    let result = match Arguments::try_parse().unwrap_or_else(|error| help::exit(error, Arguments::command())).command {
         Command::Init { init, listening, machine } => init::execute_for(&init, &listening, &machine),
         Command::Invite { place, options } => {
             load_for_stores(&place).and_then(|config| init::invite(&config, &options))
@@ -276,7 +301,14 @@ fn main() -> ExitCode {
         Command::Configure { config, changes } => configure::execute(&config, &changes),
         Command::Dev(options) => dev::execute(&options),
         Command::TakeOver(place) => load_for_stores(&place).and_then(|config| take_over::execute(&config)),
-        Command::Doctor { place, json } => load(&place).and_then(|config| doctor::execute(&config, json)),
+        Command::Doctor { place, json, if_stopped: true } => {
+            load(&place).and_then(|config| doctor::if_stopped(&config, json))
+        }
+        Command::Doctor { place, json, .. } => load(&place).and_then(|config| doctor::execute(&config, json)),
+        Command::BackupKeys { place, file, encrypt_to } => {
+            load(&place).and_then(|config| key_backup::back_up(&config, &file, &encrypt_to))
+        }
+        Command::RestoreKeys { file, dir, identity } => key_backup::restore(&file, identity.as_deref(), &dir),
         Command::Token { place, command } => {
             load_for_stores(&place).and_then(|config| token::execute_command(&config, &command))
         }

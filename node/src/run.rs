@@ -8,15 +8,18 @@ mod startup_log;
 mod stores;
 mod wiring;
 
+use crate::inspection::Answering;
 use crate::sync::state_sync;
 use crate::systemd;
 use crate::tasks::peer_admission::{self, Advertising};
+use futures::StreamExt;
 use futures::future::LocalBoxFuture;
 use signals::Signals;
 use std::sync::Arc;
 use stores::Stores;
 use syndic_api::Listeners;
 use syndic_api::access::Access;
+use syndic_api::inspection::Inspector;
 use syndic_node_core::chain::members;
 use syndic_node_core::config::Config;
 use syndic_node_core::keys::identity::Identity;
@@ -85,7 +88,7 @@ async fn run_with(
     config: Config,
     api_workers: tokio::runtime::Handle,
     mut stops: Signals,
-    reloads: Signals,
+    mut reloads: Signals,
 ) -> Result<Ended, RunError> {
     let watchdog = systemd::Watchdog::start();
     let identity = Identity::read(&config)?;
@@ -93,11 +96,15 @@ async fn run_with(
     access.load_names(&config)?;
     let connections = machines_max(identity.genesis.institutions.len(), &config);
     fd_limit::prepare(Listeners::handles_max(&config.access), connections).map_err(said)?;
-    tokio::select! {
-        joined = state_sync::join(&config, &identity, &access) => joined?,
+    let inspector = Arc::new(Inspector::default());
+    let _answering = Answering::start(&config.data, inspector.clone());
+    let was_reloaded = tokio::select! {
+        joined = state_sync::join(&config, &identity, (&access, &inspector), &mut reloads) => joined?,
         // The next start continues an interrupted state sync, as after a crash.
         () = signals::stop_requested(&mut stops) => return Ok(Ended::Stopped),
-    }
+    };
+    // The running node takes over the settings that were reloaded during state sync.
+    let reloads = futures::stream::iter(was_reloaded.then_some(())).chain(reloads).boxed();
     let stores = Stores::open(&config, &identity)?;
     let listeners = Listeners::bind(&access).await.inspect_err(|_| stores.close_unused())?;
     let own_key = OwnKey::of(&config, &identity, stores.members.node_key_of(&config.institution))
@@ -144,7 +151,7 @@ async fn run_with(
     watchdog.follow(&running.shared);
     systemd::ready("running");
     tracing::info!(api = %config.api, listen = %config.listen, institution = %config.institution, chain = %running.shared.chain, "running");
-    let served = listeners.serve(&api_workers, running.shared.clone(), stopping.clone()).await;
+    let served = listeners.inspected_by(inspector).serve(&api_workers, running.shared.clone(), stopping.clone()).await;
     if let Err(error) = served {
         stopper.fail(format!("the API server stopped: {error}"));
     }

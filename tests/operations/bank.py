@@ -1,4 +1,4 @@
-"""Sets up bank AB as the production guide says, and then loses, restores, moves and fails over its database."""
+"""Extends bank AB as the production guide says, and then loses, restores, moves and fails over its database."""
 
 import json
 import re
@@ -9,9 +9,10 @@ import time
 from http.client import HTTPSConnection
 from typing import Any
 
+import aged
 import manual
 from blake3 import blake3
-from machines import PATIENCE_SECONDS, Case, Machine, all_ready, eventually, found, main, on_all
+from machines import PATIENCE_SECONDS, Case, Machine, all_ready, enact, eventually, main, on_all
 from postgres import Server
 
 from syndic import Key
@@ -19,14 +20,6 @@ from syndic import Key
 GUIDE, PAGE = "production.md", "bank-database.md"
 ALICE, CAROL, BOB = "AB11-1001", "AB33-7007", "CD23-2002"
 CONNECTION = "dbname=bank user=syndic_ab sslmode=verify-full sslrootcert=database-ca.pem"
-DESCRIPTION = """\
-name = "Operations"
-assets = [{{ asset = "EUR", issuer = "AB", kind = "currency", decimals = 2, name = "Euro" }}]
-accounts = [
-  {{ account = "AB-1001", keys = ["{alice}"], holdings = {{ EUR = "100.00" }} }},
-  {{ account = "CD-2002", keys = ["{bob}"] }},
-]
-"""
 
 
 def now() -> int:
@@ -92,11 +85,13 @@ def advice(machine: Machine) -> list[str]:
 class Bank:
     def __init__(self, case: Case) -> None:
         self.case = case
-        self.members = [Machine(case, name) for name in ("ab", "cd", "ef", "gh")]
+        self.office = office = Machine(case, "office")
+        self.members = aged.consortium(case, office)
+        # With short epochs, every restart would make the standby take over.
+        enact(self.members[:3], f"{aged.PROPOSE} --set epoch_length=3600000 --set idle_interval=2000")
         self.validator, self.standby, self.replica = self.members[0], Machine(case, "standby"), Machine(case, "replica")
         self.machines = [self.validator, self.standby, self.replica]
         self.tls_port = case.port()
-        self.office = office = Machine(case, "office")
         office.run(
             "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=127.0.0.1"
             " -addext subjectAltName=IP:127.0.0.1 -keyout database.key -out database-ca.pem"
@@ -131,28 +126,28 @@ class Bank:
             self.office.follow(manual.block(PAGE, "Restore", f'psql --dbname "$database" --command \'{statement}'))
 
     def start_the_validator(self) -> str:
-        validator, keys = self.validator, {name: self.office.new_key(f"{name}.key") for name in ("alice", "bob")}
+        validator = self.validator
         self.first.initialise()
         self.first.create_bank(self.password)
         self.office.send("database-ca.pem", validator)
         validator.run(f"umask 077; echo {self.password} > database.password")
-        found(self.members, DESCRIPTION.format(**keys))
-        for member in self.members[1:]:
-            member.start()
-        examples = {"db.ab.example": f"127.0.0.1 port={self.first.port}", "syndic status": "syndic status || true"}
+        embedded = stored_request(validator)
+        examples = {"db.ab.example": f"127.0.0.1 port={self.first.port}", "0.0.0.0:7300": validator.metrics}
         validator.follow(manual.block(GUIDE, "Start the validator", "syndic-node configure", examples))
         all_ready(self.members)
 
-        self.requests.add(stored_request(validator))
+        self.requests |= {embedded, stored_request(validator)}
+        self.await_service([validator])
         assert name_customer(validator, ALICE, "Alice Example") == 200
-        sale = {"account": ALICE, "till": keys["alice"], "kind": "sale", "id": "1", "version": 1, "body": "{}"}
+        till = validator.new_key("till.key")
+        sale = {"account": ALICE, "till": till, "kind": "sale", "id": "1", "version": 1, "body": "{}"}
         assert validator.post("/v1/till-records", {**sale, "time": str(now() - 3 * 3_600_000)})[0] == 200
         # A node copies a closed account from the chain into the store, where it could collide with a restored row.
         validator.run(f"syndic staff add AB {validator.new_key('teller.key')} --key operator.key")
         validator.run(f"syndic account open {CAROL} --holder {validator.new_key('carol.key')} --key operator.key")
         validator.run(f"syndic account close {CAROL} --key carol.key --key operator.key")
         eventually("the store has the closing", lambda: "closed" in str(validator.get(f"/v1/bank/customers/{CAROL}")))
-        return "a validator on PostgreSQL with TLS keeps its first records"
+        return "a running validator moves to PostgreSQL with TLS, and keeps its records"
 
     def add_the_standby(self) -> str:
         validator, standby, heading = self.validator, self.standby, "Add the standby"

@@ -76,6 +76,7 @@ class Machine:
     def __init__(self, case: Case, name: str) -> None:
         self.case, self.name, self.directory = case, name, case.directory / name
         self.directory.mkdir()
+        self.code = name.upper()
         self.listen, self.api, self.metrics = case.address(), case.address(), case.address()
         self.environment = {**ENVIRONMENT, "SYNDIC_NODE": f"http://{self.api}", "HOME": str(self.directory)}
         self.node: subprocess.Popen[bytes] | None = None
@@ -173,6 +174,18 @@ class Machine:
             text = response.read().decode()
             return response.status, json.loads(text) if "json" in response.headers.get("Content-Type", "") else text
 
+    def status(self) -> Any:
+        return self.get("/v1/status")[1]
+
+    def vote_keys(self) -> dict[str, str]:
+        """The validators that this node knows."""
+        return {each["institution"]: each["vote_key"] for each in self.get("/v1/validators")[1].get("validators", [])}
+
+    def checks(self) -> dict[str, Any]:
+        """The checks of `syndic-node doctor`, by name. Of several with one name, the first counts."""
+        report = json.loads(self.attempt("syndic-node doctor --json").stdout)
+        return {each["check"]: each for each in reversed(report["checks"])}
+
     def metric(self, name: str) -> float | None:
         found = re.search(rf"(?m)^syndic_{re.escape(name)} (\S+)$", str(self.get("/metrics")[1]))
         return float(found[1]) if found else None
@@ -195,24 +208,31 @@ def all_ready(machines: Iterable[Machine]) -> None:
 
 
 def found(members: Sequence[Machine], description: str) -> None:
-    """Founds a network of AB, CD, EF and GH with CD as the coordinator, and starts no node."""
+    """Founds a network with the second machine as the coordinator, and starts no node."""
 
-    def own(machine: Machine) -> dict[str, str]:
+    def command(machine: Machine, beginning: str, examples: dict[str, str]) -> str:
         machine.new_key("operator.key")
-        return {
-            "--institution AB --name 'Bank AB'": f"--institution {machine.name.upper()}",
-            "ab.example:7000": machine.listen,
-            "--metrics 0.0.0.0:7300": f"--metrics {machine.metrics} --api {machine.api} --reveal-links 65536",
-        }
+        text = manual.block("one-node.md", "Found the consortium", beginning, examples).strip()
+        return f"{text} -- --api {machine.api} --reveal-links 65536"
 
     host = members[1]
+    guests = [machine for machine in members if machine is not host]
     (host.directory / "genesis.toml").write_text(description)
-    command = manual.block("bootstrap.md", "Steps", "syndic found host", {"CD,EF,GH": "AB,EF,GH", **own(host)})
-    running = [host.launch("found.log", command)]
+    examples = {"AB,EF,GH": ",".join(guest.code for guest in guests), "cd.example:7000": host.listen}
+    running = [host.launch("found.log", command(host, "syndic found host", examples))]
     invitation = eventually("CD invites", lambda: re.search(r"syndic found join (\S+) ", host.read("found.log")))[1]
-    for machine in members:
-        if machine is not host:
-            examples = {"INVITATION": invitation, **own(machine)}
-            command = manual.block("production.md", "Start the validator", "syndic found join", examples)
-            running.append(machine.launch("found.log", command))
+    for guest in guests:
+        examples = {"AB --name 'Bank AB'": guest.code, "ab.example:7000": guest.listen, "INVITATION": invitation}
+        running.append(guest.launch("found.log", command(guest, "syndic found join", examples)))
     assert [process.wait(PATIENCE_SECONDS) for process in running] == [0] * len(members), "the founding failed"
+
+
+def enact(voters: Sequence[Machine], proposal: str) -> None:
+    """The first machine runs a command that creates a proposal, and the others approve it."""
+    first = voters[0]
+    first.run(proposal)
+    number = first.get("/v1/proposals")[1]["proposals"][0]["number"]
+    for voter in voters[1:]:
+        height = max(int(each.status()["height"]) for each in voters)
+        voter.run(f"syndic --min-height {height} proposal vote {number} --approve --by {voter.code} --key operator.key")
+    on_all(voters, "knows the result", lambda each: each.get(f"/v1/proposals/{number}")[1].get("status") == "enacted")

@@ -24,3 +24,8 @@ def block(page: str, heading: str, beginning: str, examples: Mapping[str, str] |
     left = re.search(r"\.example\b|0\.0\.0\.0|:7\d{3}\b", text)
     assert not left, f"{page}, {heading}: an example address is left in\n{text}"
     return text
+
+
+def count_commands(page: str) -> int:
+    blocks = re.findall(r"(?ms)^ *```sh\n(.*?)^ *```$", (PAGES / page).read_text())
+    return sum(len(each.replace("\\\n", "").splitlines()) for each in blocks)

@@ -2,6 +2,7 @@
 
 pub mod accounts;
 pub mod cluster;
+pub mod conditions;
 pub mod dev;
 pub mod fixture;
 pub mod http;

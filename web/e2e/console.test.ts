@@ -287,6 +287,12 @@ browserTest('cash, recovery and votes happen once, and only with a second office
   await proposal.waitFor();
   assert.equal((await proposal.innerText()).match(/stake of GH/gi)?.length, 1);
   await checkScreen(page, 'console-votes');
+  await proposal.getByRole('button', { name: 'Vote in favour' }).click();
+  const confirmation = page.getByRole('dialog');
+  await confirmation.locator('[data-finding=stake_shares]', { hasText: 'GH 25.0% → 50.0%' }).waitFor();
+  await confirmation.locator('[data-finding=blocks_proposals_alone]', { hasText: 'GH could block' }).waitFor();
+  await confirmation.getByRole('button', { name: 'Close', exact: true }).click();
+  await confirmation.waitFor({ state: 'detached' });
   await proposal.getByRole('button', { name: 'Vote against' }).click();
   await sign(page, 'Send for approval');
   await second(page, third);

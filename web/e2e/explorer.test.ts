@@ -88,6 +88,8 @@ async function screens(): Promise<[string, string, (string | RegExp)[], (string 
       `proposal/${proposal}`,
       [
         MARKUP,
+        'With 40.0% of the stake, GH could block any proposal alone',
+        'EF 25.0% → 20.0%, GH 25.0% → 40.0%',
         'New value Stake 1 2',
         /Most validators \d+ 9/,
         'Bank AB In favour',
@@ -95,7 +97,7 @@ async function screens(): Promise<[string, string, (string | RegExp)[], (string 
         'Bank EF Not voted',
         'Not voted yet: EF, GH.',
       ],
-      ['反对', '权益 1 2', '尚未投票：EF, GH。', '选出 4 个验证节点'],
+      ['反对', '权益 1 2', '尚未投票：EF, GH。', '选出 4 个验证节点', '可单独否决任何提案'],
     ],
     ['node', 'node', [network.chain, '127.0.0.1:', 'Run audit'], ['对等节点']],
     ['search', `search/${endToEndId}`, [alice.account, '€42.50'], ['搜索结果', endToEndId]],
@@ -312,8 +314,32 @@ browserTest('follows the chain, and survives a lost connection', async ({ open }
 
 browserTest('shows the problems and warnings of a node', async ({ open }) => {
   const { page } = await open('', { ...LOOPBACK, desktop: true });
+  const shownConditions = (): Promise<string[]> =>
+    page
+      .locator('[data-condition]')
+      .evaluateAll((all) =>
+        all.map((each) => `${each.getAttribute('data-condition')} ${each.getAttribute('data-verdict')}`),
+      );
+  await visit(page, 'node', 'Run audit');
+  await eventually(async () => {
+    const { verdict, conditions } = await api.get('/v1/health');
+    const expected = conditions.filter((each) => each.verdict !== 'ok').map((each) => `${each.name} ${each.verdict}`);
+    assert.deepEqual((await shownConditions()).sort(), expected.sort());
+    assert.equal(await page.getByText('reports no problems').count(), verdict === 'ok' ? 1 : 0);
+  });
+  await visit(page, 'overview', 'Latest blocks');
+
   // Other tests need the validators, so this one edits the node's answers instead of stopping them.
-  const faults = { is_synced: false, problem: 'no connected quorum', warnings: ['the disk is nearly full'] };
+  const faults = { is_synced: false, problem: 'no connected quorum' };
+  await edit(page, '/v1/health', (): Api['HealthReport'] => ({
+    verdict: 'failed',
+    conditions: [
+      { name: 'disk', verdict: 'warning', cause: 'the disk is nearly full', next_step: 'add space' },
+      { name: 'seat', verdict: 'ok', cause: 'this machine votes for AB' },
+      { name: 'later-name', verdict: 'unknown', cause: MARKUP, next_step: MARKUP },
+      { name: 'link', subject: 'GH', verdict: 'failed', cause: 'not connected', next_step: 'check the firewalls' },
+    ],
+  }));
   await edit(page, '/v1/status', (status: Api['Status']) => ({
     ...status,
     ...faults,
@@ -334,10 +360,14 @@ browserTest('shows the problems and warnings of a node', async ({ open }) => {
     failures_tolerated: 0,
   }));
   await page.reload();
-  await shows(page, 'no connected quorum', 'The node has 1 warning', '2 / 4');
+  await shows(page, 'Failed: Link to a member · GH not connected 2 more conditions need attention', '2 / 4');
   await visit(page, 'validators', 'Too few validators are online', 'GH Bank GH Unreachable Not measured');
   lost = ['GH'];
   await shows(page, 'one more validator failure could halt it', '3 / 4 a quorum');
-  await visit(page, 'node', 'Stalled', 'the disk is nearly full');
+  await visit(page, 'node', 'Stalled', 'Warning: Disk space the disk is nearly full Next step: add space');
+  await shows(page, `Unknown: later-name ${MARKUP} Next step: ${MARKUP}`);
+  assert.deepEqual(await shownConditions(), ['link failed', 'later-name unknown', 'disk warning']);
   await checkScreen(page, 'explorer-node-problem');
+  await page.route('**/v1/health', (route) => route.abort());
+  assert.doesNotMatch(await shows(page, 'health is unknown'), /reports no problems|nearly full/);
 });

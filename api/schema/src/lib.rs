@@ -40,8 +40,11 @@ pub mod file_review;
 pub mod gateway;
 pub mod gift;
 pub mod governance;
+pub mod health;
 pub mod held;
 pub mod history;
+#[doc(hidden)]
+pub mod if_stopped;
 pub mod institution;
 pub mod instruction;
 pub mod location;

@@ -61,6 +61,11 @@ pub(crate) async fn get_live(State(api): State<Arc<Api>>) -> Result<&'static str
     responses((status = 200, description = "The node is ready.", body = Text, content_type = "text/plain"), Problems)
 ))]
 pub(crate) async fn get_ready(State(api): State<Arc<Api>>) -> Result<&'static str, Failure> {
+    readiness(&api).map(|()| "ready\n")
+}
+
+/// Why the node is not ready, if it is not. The condition `node` is `ok` exactly if it is.
+pub(super) fn readiness(api: &Api) -> Result<(), Failure> {
     let (shared, now) = (&api.shared, clock::now());
     let standing = Standing::of(shared, now);
     let observed = Observed {
@@ -77,7 +82,7 @@ pub(crate) async fn get_ready(State(api): State<Arc<Api>>) -> Result<&'static st
         idle_interval: shared.epoch().terms.parameters.idle_interval,
     };
     api.readiness.judge(&observed).map_err(|reason| Failure::new(ProblemKind::NotReady, reason))?;
-    Stale::of(shared).map_or(Ok("ready\n"), |stale| Err(stale.into()))
+    Stale::of(shared).map_or(Ok(()), |stale| Err(stale.into()))
 }
 
 /// Serving probe: checks that the node can answer reads, even while the chain is halted or the node is read-only.
@@ -149,7 +154,7 @@ pub(crate) async fn get_metrics(State(api): State<Arc<Api>>) -> impl IntoRespons
         reveal_links_left: health.reveal_links_left,
         log_lines_dropped: log_queue::dropped(),
         waited_for: shared.waiters.len() as u64,
-        clock_offset: shared.board.clock_offset(now),
+        clock_offset: shared.board.measured_clock_offset(now),
         peers: shared.machines(),
         network: shared.network.counters(),
         memory: memory(shared),
@@ -162,6 +167,7 @@ pub(crate) async fn get_metrics(State(api): State<Arc<Api>>) -> impl IntoRespons
     });
     text += &metrics::render_service(&service, &shared.board);
     text += &metrics::upkeep::render(shared, &api.access);
+    text += &metrics::upkeep::render_health(&super::conditions::judge(&api, false));
     ([(header::CONTENT_TYPE, metrics::CONTENT_TYPE)], text)
 }
 

@@ -10,6 +10,7 @@ use syndic_api_schema::network::{MemberLink, NETWORK, NetworkReport};
 use syndic_api_schema::node::NodeRole;
 use syndic_api_schema::number::Whole;
 use syndic_consensus::agreement::VotingState;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::health::presence;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::status::Health;
@@ -32,6 +33,10 @@ pub(crate) async fn get_network(State(api): State<Arc<Api>>) -> Result<Json<Netw
             "this node is a replica and is not connected to the other members: ask the validator or its standby",
         ));
     }
+    Ok(Json(report(shared)))
+}
+
+pub(super) fn report(shared: &NodeContext) -> NetworkReport {
     let (epoch, topology, is_simulated) = (shared.epoch(), shared.board.topology(), shared.board.is_simulating());
     let (connections, neighbours) = (shared.peers(), presence::neighbours(shared, clock::now()));
     let heard = heard(shared, &neighbours);
@@ -60,5 +65,5 @@ pub(crate) async fn get_network(State(api): State<Arc<Api>>) -> Result<Json<Netw
     }
     let mut report = NetworkReport::of(links);
     report.is_simulated = is_simulated;
-    Ok(Json(report))
+    report
 }

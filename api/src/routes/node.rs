@@ -46,7 +46,7 @@ pub(super) fn describe(shared: &NodeContext, shows_addresses: bool) -> NodeInfo 
 }
 
 /// After a takeover, the old machine remains the validator until the epoch ends.
-pub(super) fn role(shared: &NodeContext) -> NodeRole {
+pub(crate) fn role(shared: &NodeContext) -> NodeRole {
     let machines = shared.board.machines();
     if !machines.upstreams.is_empty() {
         NodeRole::Replica

@@ -72,7 +72,7 @@ pub(crate) async fn get_status(State(api): State<Arc<Api>>, caller: Caller) -> J
         voting: voting(shared, &health, &neighbours),
         problem: health.problem.or_else(|| stale.map(|stale| stale.to_string())),
         warnings: health.warnings,
-        clock_offset_milliseconds: shared.board.clock_offset(now).map(milliseconds),
+        clock_offset_milliseconds: shared.board.measured_clock_offset(now).map(milliseconds),
         invalid_batches_of: invalid_batches::authors(&shared.data),
         peers: peers(shared, &connections, &neighbours),
         views: views(shared, &head),

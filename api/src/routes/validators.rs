@@ -55,7 +55,7 @@ pub(crate) async fn list_epochs(
     api.scan(move |api| epochs::page(api, &query)).await.map(Json)
 }
 
-pub(super) fn seats(api: &Api) -> Seats {
+pub(crate) fn seats(api: &Api) -> Seats {
     let epoch = api.shared.epoch();
     let set = &epoch.set;
     // The set was elected by the rules of the epoch before its own.

@@ -1,7 +1,7 @@
 //! The layout of the help: `syndic --help` lists the commands in groups, and `-h` shows only the common options.
 
 use crate::commands::CommandLine;
-use clap::error::ErrorKind;
+use clap::error::{ContextKind, ErrorKind};
 use clap::{Arg, Command, CommandFactory};
 
 /// The headings, each with its commands in the order in which they are listed.
@@ -18,6 +18,19 @@ const GROUPS: [(&str, &str); 8] = [
     ("Govern", "institution staff proposal validators candidates delegate evidence"),
     ("Run a network", "status testnet found genesis recovery bench completions"),
 ];
+
+const FIRST_STEPS: &str = "\
+To begin:
+  syndic testnet up    try a network on this machine
+  syndic found --help  found a consortium with other banks (docs/operate/one-node.md)
+  syndic status        see whether a node is healthy
+  syndic transfer ...  make a payment
+The other program, `syndic-node`, runs and repairs a node: it has `run`, `doctor` and `backup`.
+
+";
+
+/// The commands of `syndic-node` that operators look for here.
+const OF_THE_NODE: [&str; 8] = ["run", "init", "invite", "doctor", "configure", "backup", "backup-keys", "restore"];
 
 const FOOTER: &str = "-h shows the common options, and --help shows all.";
 
@@ -52,8 +65,14 @@ const RARE_OPTIONS: &[(&str, &str)] = &[
     ("syndic voucher create", "reversible passes per-holder group budget"),
 ];
 
-/// Replaces the plain help that an error carries with the arranged one. Other errors are returned as they are.
+/// Replaces the plain help that an error carries with the arranged one, and names the other program for its commands.
 pub(crate) fn arranged(error: clap::Error) -> clap::Error {
+    let name = error.get(ContextKind::InvalidSubcommand).map(ToString::to_string);
+    let is_first = |name: &String| std::env::args_os().nth(1).is_some_and(|first| first == name.as_str());
+    if let Some(name) = name.filter(|name| OF_THE_NODE.contains(&name.as_str()) && is_first(name)) {
+        let text = format!("`{name}` is a command of the other program: run `syndic-node {name}`\n");
+        return clap::Error::raw(ErrorKind::InvalidSubcommand, text);
+    }
     if !matches!(error.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand) {
         return error;
     }
@@ -91,6 +110,8 @@ fn grouped(mut command: Command) -> Command {
         if let Some((heading, _)) = GROUPS.iter().find(|(_, names)| names.split(' ').next() == name) {
             // Indented, so that a program that reads the section `Commands:` still finds all of them in it.
             text += &format!("\n {heading_style}{heading}{heading_style:#}\n");
+        } else if plain.starts_with("Usage:") {
+            text += FIRST_STEPS;
         }
         text += styled;
         text += "\n";

@@ -1,16 +1,15 @@
 //! `syndic status`: the state of a node on one screen, and why it votes or does not.
 
-pub(crate) mod if_stopped;
-
 use crate::context::GlobalArguments;
 use clap::Args;
-use if_stopped::IfStopped;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use syndic_back_office::failure::{Exit, Failure};
 use syndic_back_office::tables::text::{table, text};
 use syndic_client::api::election::ElectionQuery;
+use syndic_client::api::health::{HEALTH, HealthReport, HealthVerdict};
 use syndic_client::api::history::{HISTORY_RANGE, HistoryRange};
+use syndic_client::api::if_stopped::{IfStopped, by_role};
 use syndic_client::api::network::{NETWORK, NetworkReport};
 use syndic_client::api::node::{Membership, NODE, NodeInfo, NodeRole};
 use syndic_client::api::number::Whole;
@@ -19,10 +18,14 @@ use syndic_client::client::{Client, ClientError};
 use syndic_client::time_text::utc;
 use syndic_types::numbers::Timestamp;
 
+/// The JSON has all parts of the disk.
+const DISK_PARTS_SHOWN: usize = 4;
+
 /// Show a node's status, including whether it is voting and why
 #[derive(Debug, Args)]
 pub(crate) struct StatusCommand {
-    /// Only report whether the other validators keep a quorum if this node stops; exit status 1 if they do not
+    /// Only report whether the other validators keep a quorum if the node that answers stops; exit status 1 if they do not.
+    /// Behind a load balancer, use `syndic-node doctor --if-stopped` on the machine instead
     #[arg(long)]
     if_stopped: bool,
 }
@@ -38,6 +41,8 @@ struct Report {
     history: Option<HistoryRange>,
     #[serde(skip_serializing_if = "Option::is_none")]
     network: Option<NetworkReport>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    health: Option<HealthReport>,
 }
 
 pub(crate) async fn run(global: &GlobalArguments, command: &StatusCommand) -> Result<(), Failure> {
@@ -45,10 +50,17 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StatusCommand) -> Re
     let status = client.status().await?;
     let node: Option<NodeInfo> = optional(&client, &status, NODE).await?;
     if command.if_stopped {
-        if let Some(role @ (NodeRole::Replica | NodeRole::Standby)) = node.as_ref().map(|node| node.role) {
-            let answer = serde_json::json!({"institution": status.institution, "role": role, "affects_quorum": false});
-            global
-                .answer(&answer, || format!("this node is a {}: stopping it does not affect the quorum", role.name()));
+        if let Some((mut answer, text)) = node.and_then(|node| by_role(&status.institution, node.role)) {
+            // A load balancer or a list of nodes may have led to another machine than the one that is meant.
+            let warning = format!(
+                "this answer is about the machine that answered at {}, and says nothing about the validator of {}: run \
+                 `syndic-node doctor --if-stopped` on the machine that you will stop",
+                client.node(),
+                status.institution
+            );
+            eprintln!("warning: {warning}");
+            answer.as_object_mut().map(|fields| fields.insert("warning".to_owned(), warning.into()));
+            global.answer(&answer, || text.clone());
             return Ok(());
         }
         let left = if_stopped(&client, &status).await?;
@@ -57,7 +69,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StatusCommand) -> Re
     }
     let history = optional(&client, &status, HISTORY_RANGE).await?;
     let network = optional(&client, &status, NETWORK).await?;
-    let report = Report { status, node, history, network };
+    let health = optional(&client, &status, HEALTH).await?;
+    let report = Report { status, node, history, network, health };
     global.answer(&report, || screen(&report, client.node()));
     Ok(())
 }
@@ -88,6 +101,7 @@ fn screen(report: &Report, node: &str) -> String {
     let is_replica = report.node.as_ref().is_some_and(|node| node.role == NodeRole::Replica);
     let mut lines = vec![
         format!("{} of {} at {node}, version {}", status.institution, status.name, status.version),
+        format!("health     {}", health_text(report)),
         format!("chain      {}", status.chain),
         format!(
             "height     {} executed, {} final, {} attested; epoch {}, view {}",
@@ -123,31 +137,51 @@ fn screen(report: &Report, node: &str) -> String {
         lines.push(format!("history    {}", history.held_text()));
         lines.extend(history.backfill_text().map(|text| format!("backfill   {text}")));
     }
-    lines.extend(status.warnings.iter().map(|warning| format!("warning    {warning}")));
-    for code in &status.invalid_batches_of {
-        lines.push(format!(
-            "evidence   the node of {code} signed an invalid batch; in this node's data directory, run: syndic \
-             evidence check invalid-batches/{code}.batch"
-        ));
-    }
+    lines.extend(findings(report));
     if !is_replica {
         lines.extend([String::new(), peers_text(status, report.network.as_ref()), String::new(), views_text(status)]);
     }
     let queues = status.queues.iter().map(|queue| format!("{} {}/{}", queue.name, queue.length, queue.limit));
     lines.push(format!("\nqueues     {}", joined(queues.collect())));
-    let disk = status
-        .disk
-        .iter()
-        .filter(|part| part.bytes.0 > 0)
-        .map(|part| format!("{} {}", part.part, mebibytes(part.bytes)));
+    let mut largest = Vec::from_iter(status.disk.iter().filter(|part| part.bytes.0 > 0));
+    largest.sort_by_key(|part| std::cmp::Reverse(part.bytes.0));
+    let disk = largest.iter().take(DISK_PARTS_SHOWN).map(|part| format!("{} {}", part.part, mebibytes(part.bytes)));
     let free = status.disk_free_bytes.map(|free| format!("; {} free", mebibytes(free))).unwrap_or_default();
     let used = Whole(status.disk.iter().fold(0, |sum: u64, part| sum.saturating_add(part.bytes.0)));
-    lines.push(format!("disk       {} used{free}: {}", mebibytes(used), joined(disk.collect())));
+    lines.push(format!("disk       {} used{free}; largest: {}", mebibytes(used), joined(disk.collect())));
     lines.push(format!(
         "state      {}",
         state_text(status.state_entries.0, status.state_entries_max.0, status.protocol.in_force)
     ));
     lines.join("\n")
+}
+
+fn health_text(report: &Report) -> &'static str {
+    match report.health.as_ref().map(|health| health.verdict) {
+        None => "unknown: this listener does not report it",
+        Some(HealthVerdict::Ok) => "ok",
+        Some(HealthVerdict::Warning) => "warning: see below",
+        Some(HealthVerdict::Failed) => "FAILED: see below",
+        Some(_) => "unknown: see below",
+    }
+}
+
+/// The lines for what needs attention.
+fn findings(report: &Report) -> Vec<String> {
+    let Some(health) = &report.health else {
+        let Status { warnings, invalid_batches_of, .. } = &report.status;
+        let evidence =
+            invalid_batches_of.iter().map(|code| format!("evidence   the node of {code} signed an invalid batch"));
+        return warnings.iter().map(|warning| format!("warning    {warning}")).chain(evidence).collect();
+    };
+    let lines = health.conditions.iter().filter_map(|condition| {
+        let (name, step) = (&condition.name, condition.next_step.as_ref()?);
+        // A machine's key begins the cause too.
+        let subject = condition.subject.as_ref().filter(|subject| !condition.cause.starts_with(subject.as_str()));
+        let subject = subject.map(|subject| format!(" {subject}")).unwrap_or_default();
+        Some(format!("{:<10} {name}{subject}: {}\n           next: {step}", condition.verdict.label(), condition.cause))
+    });
+    lines.collect()
 }
 
 /// How full the state is, and from nine tenths on what to do.
@@ -209,7 +243,7 @@ fn synced_text(status: &Status) -> String {
 
 fn clock_text(offset: Option<i32>) -> String {
     match offset {
-        None => "no peer to compare with".to_owned(),
+        None => "unknown: no timely report of a peer to compare with".to_owned(),
         Some(offset) if offset >= 0 => format!("{offset} ms ahead of the peers' median"),
         Some(offset) => format!("{} ms behind the peers' median", offset.unsigned_abs()),
     }

@@ -6,7 +6,7 @@ use crate::admission::Refusal;
 use crate::bounds::{BAN_FIRST, DIAL_WAIT_FIRST, UNACKNOWLEDGED_MAX, WRITE_BYTES};
 use crate::config::{NetworkConfig, Peer};
 use crate::handle::{Command, Link, PeerChange, Queues, Shared, command_queue};
-use crate::peers::PeerRecord;
+use crate::peers::{ENDED, PeerRecord};
 use crate::replication::Role;
 use crate::violation::Violation;
 use std::collections::BTreeMap;
@@ -131,6 +131,9 @@ impl Endpoint {
                     if let Some(to) = self.switch.find(self.config.chain, *key, &peer.addresses) {
                         self.switch
                             .send(Route { from: self.address, to, connection: self.switch.next_id() }, Body::Dial);
+                        peer.record.failed(crate::TURNED_AWAY);
+                    } else if !peer.addresses.is_empty() {
+                        peer.record.failed(&format!("no node with its key answers at {}", peer.addresses.join(", ")));
                     }
                 }
             }
@@ -217,6 +220,7 @@ impl Endpoint {
         self.switch.send(connection.route, Body::Close);
         peer.record.outbox.close();
         peer.record.disconnected();
+        peer.record.failed(ENDED);
         if peer.role == Role::Member {
             let _ = self.queues.changes.try_send(PeerChange::Down(key));
         }

@@ -67,6 +67,7 @@ impl Driver {
         let (now, should_hurry) = (Instant::now(), !has_answered && self.is_cut_off());
         let Some(slot) = self.slots.get_mut(&peer) else { return };
         slot.dialling = false;
+        slot.record.failed(reason);
         if should_hurry {
             slot.dial.hurry(now);
         } else {
@@ -103,7 +104,9 @@ fn dial_reason(error: &DialError) -> String {
         DialError::Transport(errors) => {
             let each = errors.iter().map(|(address, error)| format!("{}: {}", dial::readable(address), causes(error)));
             let each = each.collect::<Vec<_>>().join("; ");
-            format!("{each} (a failed handshake means a different chain or protocol)")
+            // Nothing has answered there, so no handshake has begun.
+            let is_silent = ["refused", "unreachable", "No route"].iter().any(|word| each.contains(word));
+            if is_silent { each } else { format!("{each} (a failed handshake means a different chain or protocol)") }
         }
         other => other.to_string(),
     }

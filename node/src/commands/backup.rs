@@ -12,6 +12,7 @@ use age::x25519::Recipient;
 use std::io::{ErrorKind, IsTerminal};
 use std::os::unix::fs::MetadataExt;
 use std::path::Path;
+use syndic_api_schema::health::HealthVerdict;
 use syndic_node_core::chain::disaster_recovery::RECOVERIES;
 use syndic_node_core::config::Config;
 use syndic_node_core::process::clock;
@@ -148,10 +149,11 @@ fn check_chain(data: &Path) -> Result<(), RunError> {
 pub(super) fn request_copy(config: &Config) -> Result<Request, RunError> {
     let data = &config.data;
     check_chain(data)?;
-    if ChainStore::is_in_use(data)
-        && let Some(problem) = super::doctor::running::ask_locally(config).and_then(|(status, _)| status.problem)
+    let conditions = super::doctor::asking::ask(data).and_then(Result::ok).map(|answer| answer.health.conditions);
+    if let Some(node) =
+        conditions.iter().flatten().find(|each| each.name == "node" && each.verdict == HealthVerdict::Failed)
     {
-        eprintln!("warning: this backup may lack the newest blocks: {problem}");
+        eprintln!("warning: this backup may lack the newest blocks: {}", node.cause);
     }
     let request = Request::place(data)?;
     if ChainStore::is_in_use(data) {

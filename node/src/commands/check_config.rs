@@ -3,11 +3,14 @@
 use crate::address_book::AddressBook;
 use crate::output::say;
 use crate::tasks::pruning;
+use std::collections::BTreeSet;
 use std::net::SocketAddr;
+use syndic_node_core::chain::members::noted_keys;
 use syndic_node_core::config::{Config, KEYS};
 use syndic_node_core::keys::identity::Identity;
 use syndic_node_core::keys::journal;
 use syndic_node_core::process::run_error::{RunError, said};
+use syndic_types::institution::InstitutionCode;
 
 /// Prints every key, its default and its meaning.
 pub fn print_keys() {
@@ -80,10 +83,26 @@ pub(super) fn check_listeners(config: &Config) -> Result<(), RunError> {
     Ok(())
 }
 
+/// Says so if the node publishes an address on another machine's network, and listens only on loopback.
+pub(super) fn unreachable_listener(config: &Config) -> Option<String> {
+    let is_local = |address: &String| {
+        address.starts_with("localhost:") || address.parse::<SocketAddr>().is_ok_and(|own| own.ip().is_loopback())
+    };
+    let published = config.advertised().into_iter().find(|address| !is_local(address))?;
+    config.listen.ip().is_loopback().then(|| {
+        format!(
+            "the node publishes {published}, but listens only on {}: unless a proxy forwards to it, run `syndic-node configure \
+             listen=0.0.0.0:{}`",
+            config.listen,
+            config.listen.port()
+        )
+    })
+}
+
 /// What does not keep the node from starting, and is hardly meant.
 fn warnings(config: &Config, identity: &Identity) -> Vec<String> {
     let (genesis, own) = (&identity.genesis, config.institution);
-    let others = genesis.institutions.iter().filter(|other| other.node_key.is_some() && other.code != own);
+    let members = other_members(config, identity);
     let book = AddressBook::read(&config.data, identity.set.chain());
     let has_published = |code: &str| {
         !config.dial_policy().is_closed()
@@ -91,13 +110,14 @@ fn warnings(config: &Config, identity: &Identity) -> Vec<String> {
     };
     // A replica dials only its upstream nodes, and the others dial a node that publishes its address.
     let needs_addresses = !config.is_replica() && (config.advertised().is_empty() || config.peers.is_empty());
-    let unnamed = others.filter(|other| {
-        needs_addresses && !config.peers.contains_key(&other.code) && !has_published(other.code.as_str())
-    });
-    let unnamed = unnamed.map(|other| {
-        format!("{} runs a node, but `peers` has no address for it: that node must connect to this one", other.code)
+    let unnamed = members
+        .iter()
+        .filter(|code| needs_addresses && !config.peers.contains_key(code) && !has_published(code.as_str()));
+    let unnamed = unnamed.map(|code| {
+        format!("{code} runs a node, but `peers` has no address for it: that node must connect to this one")
     });
     let useless = config.peers.keys().filter_map(|code| match genesis.institution(*code) {
+        _ if members.contains(code) => None,
         None => Some(format!("`peers` names {code}, which is not in the genesis")),
         Some(other) if other.node_key.is_none() => Some(format!("`peers` names {code}, which runs no node")),
         Some(_) if *code == own && config.link_key().is_none() => {
@@ -105,7 +125,18 @@ fn warnings(config: &Config, identity: &Identity) -> Vec<String> {
         }
         Some(_) => None,
     });
-    useless.chain(unnamed).chain(pruning::warning(config, &genesis.parameters).map(str::to_owned)).collect()
+    let pruning = pruning::warning(config, &genesis.parameters).map(str::to_owned);
+    useless.chain(unnamed).chain(pruning).chain(unreachable_listener(config)).collect()
+}
+
+/// The other institutions that run a node, as far as this node has learnt them, or else by the genesis.
+pub(super) fn other_members(config: &Config, identity: &Identity) -> BTreeSet<InstitutionCode> {
+    let mut codes = match noted_keys::read(&config.data, identity.set.chain()) {
+        Some((_, machines)) => BTreeSet::from_iter(machines.iter().map(|(machine, _)| machine.institution)),
+        None => identity.terms.authors.iter().map(|(code, _)| *code).collect(),
+    };
+    codes.remove(&config.institution);
+    codes
 }
 
 #[cfg(test)]

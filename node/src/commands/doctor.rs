@@ -1,71 +1,64 @@
-//! `syndic-node doctor`: checks what a node needs from its machine and its network, whether it runs or not.
+//! `syndic-node doctor`: shows the running node's conditions, and checks what it needs from its machine, whether it runs or not.
 
+pub(super) mod asking;
 mod bank_store;
 mod key_files;
-pub(super) mod running;
+mod stopped;
 
 use crate::output::say;
 use serde::Serialize;
 use std::io::Write;
-use std::net::{SocketAddr, TcpListener, TcpStream, ToSocketAddrs};
+use std::net::{TcpListener, TcpStream};
 use std::path::Path;
 use std::time::{Duration, Instant};
-use syndic_api::access::{Access, credentials, real_time};
-use syndic_api_schema::node::{Membership, NodeInfo};
-use syndic_api_schema::status::Status;
+use syndic_api::access::{Access, real_time};
+use syndic_api::conditions;
+use syndic_api_schema::health::{HealthCondition, HealthVerdict as Verdict};
+use syndic_api_schema::if_stopped::by_role;
+use syndic_api_schema::node::NodeRole;
 use syndic_node_core::config::Config;
 use syndic_node_core::keys::identity::Identity;
 use syndic_node_core::keys::journal::{check_place, check_present};
+use syndic_node_core::process::backfill::DUPLICATE_WINDOW;
 use syndic_node_core::process::free_space::free_bytes;
 use syndic_node_core::process::run_error::{RunError, said};
 use syndic_storage::ChainStore;
-use syndic_types::numbers::Timestamp;
 use syndic_types::time_text::utc;
 
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
-const DAY: u64 = 24 * 60 * 60 * 1000;
-/// Certificates and credentials that expire sooner get a warning.
-const EXPIRY_NOTICE: u64 = 21 * DAY;
-/// `syndic` compares a new payment with those of this period, and pays nothing if it cannot.
-const DUPLICATE_WINDOW: u64 = 5 * DAY;
-const GIGABYTE: u64 = 1_000_000_000;
 /// The check of a separate journal volume, which needs little space.
 const JOURNAL_DISK: &str = "journal disk";
 /// Every vote waits for a durable write, so a slower disk slows the chain.
 const SLOW_SYNC: Duration = Duration::from_millis(50);
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "lowercase")]
-enum Verdict {
-    Ok,
-    Warning,
-    Failed,
-}
+const NOT_ANSWERING: &str = "the data directory is in use, but not by a node of this release";
 
 #[derive(Serialize)]
 struct Finding {
     check: String,
     result: Verdict,
+    /// The cause, and what to do.
     detail: String,
+    /// Absent from the checks that only this command makes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    condition: Option<HealthCondition>,
 }
 
 struct Doctor<'a> {
     config: &'a Config,
     is_running: bool,
-    /// Whether a joining replica says that no upstream accepts it.
-    is_refused: bool,
-    status: Option<Status>,
-    info: Option<NodeInfo>,
+    /// Known once the running node has a chain.
+    role: Option<NodeRole>,
     findings: Vec<Finding>,
 }
 
 /// Prints a line for each check, or one JSON object.
 ///
 /// # Errors
-/// A check failed. Warnings are no error.
+/// A check failed. A warning is no error, and neither is a check that a stopped node does not allow.
 pub fn execute(config: &Config, is_json: bool) -> Result<(), RunError> {
-    let is_running = ChainStore::is_in_use(&config.data);
-    let mut doctor = Doctor { config, is_running, is_refused: false, status: None, info: None, findings: Vec::new() };
+    let answer = asking::ask(&config.data);
+    let is_running = answer.is_some() || ChainStore::is_in_use(&config.data);
+    let role = answer.as_ref().and_then(|answer| answer.as_ref().ok()?.role);
+    let mut doctor = Doctor { config, is_running, role, findings: Vec::new() };
     let identity = Identity::read(config);
     doctor.note("configuration", identity.as_ref().map(|identity| format!("chain {}", identity.set.chain())));
     if let Ok(identity) = &identity
@@ -73,7 +66,20 @@ pub fn execute(config: &Config, is_json: bool) -> Result<(), RunError> {
     {
         doctor.add("vote journal", Verdict::Failed, error.to_string());
     }
-    doctor.node();
+    role.inspect(|role| doctor.add("role", Verdict::Ok, role.name()));
+    let node = |verdict, cause: &str, step: &str| vec![HealthCondition::new("node", verdict, cause, step)];
+    let has_answered = matches!(answer, Some(Ok(_)));
+    let conditions = match answer {
+        Some(Ok(answer)) => answer.health.conditions,
+        Some(Err(cause)) => node(Verdict::Failed, &cause, "check its log, its disk and its load"),
+        None if is_running => {
+            node(Verdict::Unknown, NOT_ANSWERING, "use `syndic status`, and restart the node after an upgrade")
+        }
+        None => {
+            node(Verdict::Unknown, "not running, so this machine does not vote", "start it, and run this command again")
+        }
+    };
+    conditions.into_iter().for_each(|condition| doctor.show(condition));
     doctor.ports();
     doctor.clock(identity.as_ref().ok());
     doctor.disks();
@@ -81,28 +87,91 @@ pub fn execute(config: &Config, is_json: bool) -> Result<(), RunError> {
     doctor.certificates();
     doctor.key_files();
     doctor.bank_store();
-    doctor.links(identity.as_ref().ok());
-    let count = |verdict| doctor.findings.iter().filter(|finding| finding.result == verdict).count();
-    let (failed, warnings) = (count(Verdict::Failed), count(Verdict::Warning));
-    if is_json {
-        say!("{}", serde_json::json!({"is_healthy": failed == 0, "checks": doctor.findings}));
-    } else {
-        for Finding { check, result, detail } in &doctor.findings {
-            let result = match result {
-                Verdict::Ok => "ok",
-                Verdict::Warning => "warning",
-                Verdict::Failed => "FAILED",
-            };
-            say!("{result:<8} {check:<20} {detail}");
-        }
-        say!("\n{} checks: {failed} failed, {warnings} with a warning", doctor.findings.len());
+    if !has_answered {
+        doctor.probe_links(identity.as_ref().ok());
     }
-    if failed == 0 { Ok(()) } else { Err(said(format!("{failed} check(s) failed"))) }
+    if let Some(identity) = identity.as_ref().ok().filter(|_| config.is_replica()) {
+        let detail = format!("{}, which each upstream must list in `replicas`", identity.node_key.public());
+        doctor.add("replica key", Verdict::Ok, detail);
+    }
+    doctor.report(is_json)
+}
+
+/// Says whether the other validators keep a quorum without this machine. Internal to Syndic's crates.
+///
+/// # Errors
+/// They do not, or the node cannot tell.
+#[doc(hidden)]
+pub fn if_stopped(config: &Config, is_json: bool) -> Result<(), RunError> {
+    let cannot_tell = |reason: &str| said(format!("cannot tell whether the quorum needs this machine: {reason}"));
+    let answer = asking::ask(&config.data).unwrap_or_else(|| {
+        Err(match ChainStore::is_in_use(&config.data) {
+            true => format!("{NOT_ANSWERING}; use `syndic status --if-stopped` with this machine's own API"),
+            false => "its node is not running".to_owned(),
+        })
+    });
+    let answer = answer.map_err(|reason| cannot_tell(&reason))?;
+    let role = answer.role.or(config.is_replica().then_some(NodeRole::Replica));
+    let (json, text, is_safe) = match role.and_then(|role| by_role(config.institution.as_str(), role)) {
+        Some((json, text)) => (json, text, true),
+        None => {
+            let left = answer.if_stopped.map_err(|reason| cannot_tell(&reason))?;
+            (serde_json::json!(left), left.text(), left.is_quorum)
+        }
+    };
+    say!("{}", if is_json { json.to_string() } else { text });
+    if is_safe { Ok(()) } else { Err(said("the quorum needs this machine")) }
 }
 
 impl Doctor<'_> {
+    fn report(&self, is_json: bool) -> Result<(), RunError> {
+        let count = |verdict| self.findings.iter().filter(|finding| finding.result == verdict).count();
+        let (failed, unknown, warnings) = (count(Verdict::Failed), count(Verdict::Unknown), count(Verdict::Warning));
+        if is_json {
+            let verdict = self.findings.iter().map(|finding| finding.result).max();
+            say!(
+                "{}",
+                serde_json::json!({"is_healthy": failed + unknown == 0, "verdict": verdict, "checks": self.findings})
+            );
+        } else {
+            for Finding { check, result, detail, condition } in &self.findings {
+                let (cause, step) =
+                    condition.as_ref().map_or((detail, None), |own| (&own.cause, own.next_step.as_ref()));
+                say!("{:<8} {check:<20} {cause}", result.label());
+                step.inspect(|step| say!("{:<29} next: {step}", ""));
+            }
+            let unknown = if unknown == 0 { String::new() } else { format!(", {unknown} could not be made") };
+            say!("\n{} checks: {failed} failed, {warnings} with a warning{unknown}", self.findings.len());
+        }
+        if failed == 0 { Ok(()) } else { Err(said(format!("{failed} check(s) failed"))) }
+    }
+
     fn add(&mut self, check: impl Into<String>, result: Verdict, detail: impl Into<String>) {
-        self.findings.push(Finding { check: check.into(), result, detail: detail.into() });
+        self.findings.push(Finding { check: check.into(), result, detail: detail.into(), condition: None });
+    }
+
+    /// Adds a condition, under the name that programs know its check by.
+    fn show(&mut self, condition: HealthCondition) {
+        let check = match (condition.name.as_str(), &condition.subject, self.role) {
+            ("link", Some(code), _) => format!("link to {code}"),
+            ("certificate", Some(listener), _) => format!("certificate `{listener}`"),
+            ("authority", Some(authority), _) => format!("{authority} CA"),
+            ("partner", _, Some(NodeRole::Standby)) => "validator".to_owned(),
+            ("partner", _, Some(NodeRole::Validator)) => "standby".to_owned(),
+            (
+                name @ ("seat" | "membership" | "quorum" | "partner" | "upstream" | "replica" | "clock" | "disk"
+                | "history" | "backfill" | "credential"),
+                ..,
+            ) => name.to_owned(),
+            _ => "node".to_owned(),
+        };
+        let detail =
+            Vec::from_iter([condition.cause.as_str()].into_iter().chain(condition.next_step.as_deref())).join("; ");
+        self.findings.push(Finding { check, result: condition.verdict, detail, condition: Some(condition) });
+    }
+
+    fn has(&self, check: &str) -> bool {
+        self.findings.iter().any(|finding| finding.check == check)
     }
 
     fn note(&mut self, check: impl Into<String>, found: Result<String, impl ToString>) {
@@ -120,6 +189,8 @@ impl Doctor<'_> {
             // No connection is made: the node would log it as a stranger's.
             let found = match (TcpListener::bind(address), self.is_running) {
                 (Ok(_), false) => Ok(format!("{address} is free")),
+                // The node opens its stores before it listens.
+                (Ok(_), true) if self.role.is_none() => continue,
                 (Ok(_), true) => Err(format!("nothing listens on {address}: restart the node if `{key}` was changed")),
                 (Err(error), true) if error.kind() == std::io::ErrorKind::AddrInUse => {
                     Ok(format!("{address} is listening"))
@@ -133,20 +204,13 @@ impl Doctor<'_> {
             };
             self.note(format!("port `{key}`"), found);
         }
+        super::check_config::unreachable_listener(self.config)
+            .inspect(|text| self.add("advertise", Verdict::Warning, text));
     }
 
     fn clock(&mut self, identity: Option<&Identity>) {
-        let Some(genesis) = identity.map(|identity| &identity.genesis) else { return };
+        let Some(genesis) = identity.map(|identity| &identity.genesis).filter(|_| !self.has("clock")) else { return };
         let allowed = genesis.parameters.clock_drift_max;
-        if let Some(offset) = self.status.as_ref().and_then(|status| status.clock_offset_milliseconds) {
-            let (away, side) = (u64::from(offset.unsigned_abs()), if offset < 0 { "behind" } else { "ahead of" });
-            let detail = format!("{away} ms {side} the peers' median; validators tolerate {allowed} ms");
-            return match away {
-                _ if away <= allowed / 2 => self.add("clock", Verdict::Ok, detail),
-                _ if away <= allowed => self.add("clock", Verdict::Warning, detail + ": synchronise it with NTP"),
-                _ => self.add("clock", Verdict::Failed, detail + ": synchronise it with NTP"),
-            };
-        }
         let now = utc(real_time());
         let asked =
             std::process::Command::new("timedatectl").args(["show", "--value", "-p", "NTPSynchronized"]).output();
@@ -214,159 +278,39 @@ impl Doctor<'_> {
                 return self.add(check, Verdict::Failed, format!("cannot write in {}: {error}", directory.display()));
             }
         };
-        let detail =
-            format!("{:.1} GB free; a durable write takes {:.1} ms", free as f64 / 1e9, sync.as_secs_f64() * 1e3);
-        match free {
-            _ if free < GIGABYTE / 4 => self.add(check, Verdict::Failed, detail + ": free some space now"),
-            _ if free < 5 * GIGABYTE && check != JOURNAL_DISK => {
-                self.add(check, Verdict::Warning, detail + ": add space, or set `keep`")
-            }
-            _ if sync > SLOW_SYNC => {
-                self.add(check, Verdict::Warning, detail + ": every vote waits for one, so use an SSD")
-            }
-            _ => self.add(check, Verdict::Ok, detail),
+        let mut space = conditions::disk(free);
+        if check == JOURNAL_DISK {
+            space.verdict = if space.verdict == Verdict::Failed { Verdict::Failed } else { Verdict::Ok };
+            let advice = if space.verdict == Verdict::Failed { ": free some space now" } else { "" };
+            self.add(check, space.verdict, space.cause + advice);
+        } else if !self.has(check) {
+            self.show(space);
+        }
+        let detail = format!("a durable write takes {:.1} ms", sync.as_secs_f64() * 1e3);
+        if sync > SLOW_SYNC {
+            self.add(format!("{check} speed"), Verdict::Warning, detail + ": every vote waits for one, so use an SSD");
+        } else {
+            self.add(format!("{check} speed"), Verdict::Ok, detail);
         }
     }
 
     fn certificates(&mut self) {
-        let config = &self.config.access;
-        match Access::load_for(self.config) {
-            Ok(access) => {
-                if let Err(error) = access.load_names(self.config) {
-                    self.add("customer names", Verdict::Failed, error.to_string());
-                }
-                for (listener, expires) in access.certificate_expiries() {
-                    self.expiry(format!("certificate `{listener}`"), expires, "renew it, and reload the node");
-                }
-                for (authority, expires) in access.authority_expiries() {
-                    let cure = match authority {
-                        "node" => "run `syndic-node renew-ca`, and give the new ca.pem to the clients",
-                        _ => "replace it, and reload the node",
-                    };
-                    self.expiry(format!("{authority} CA"), expires, cure);
-                }
-            }
+        let access = match Access::load_for(self.config) {
+            Ok(access) => access,
             Err(error) => return self.add("access", Verdict::Failed, error.to_string()),
-        }
-        if !config.is_protected() {
-            return;
-        }
-        for credential in credentials::read(&config.credentials).unwrap_or_default() {
-            let until = Timestamp::new(credential.expires.0);
-            if until.since(real_time()) < EXPIRY_NOTICE {
-                let detail = format!("{} is valid only until {}: replace and revoke it", credential.name, utc(until));
-                self.add("credential", Verdict::Warning, detail);
-            }
-        }
-    }
-
-    fn expiry(&mut self, check: String, expires: Timestamp, cure: &str) {
-        match (expires.since(real_time()), utc(expires)) {
-            (0, at) => self.add(check, Verdict::Failed, format!("expired at {at}: {cure}")),
-            (..EXPIRY_NOTICE, at) => self.add(check, Verdict::Warning, format!("expires at {at}: {cure}")),
-            (left, at) => self.add(check, Verdict::Ok, format!("valid for {} more days, until {at}", left / DAY)),
-        }
-    }
-
-    fn links(&mut self, identity: Option<&Identity>) {
-        let config = self.config;
-        if config.is_replica() {
-            return self.upstreams(identity);
-        }
-        // The other members refuse such a node, so no firewall is to blame.
-        if self.info.as_ref().is_some_and(|info| matches!(info.membership, Membership::Suspended | Membership::Removed))
-        {
-            return;
-        }
-        let members: std::collections::BTreeMap<String, Option<bool>> = match &self.status {
-            Some(status) => {
-                status.peers.iter().map(|peer| (peer.institution.clone(), Some(peer.is_connected))).collect()
-            }
-            None => {
-                let founders = identity.iter().flat_map(|identity| &identity.genesis.institutions);
-                let codes = founders.filter(|member| member.node_key.is_some()).map(|member| &member.code);
-                let others = codes.chain(config.peers.keys()).filter(|code| **code != config.institution);
-                others.map(|code| (code.to_string(), None)).collect()
-            }
         };
-        let found: Vec<_> = std::thread::scope(|scope| {
-            let probes =
-                members.iter().map(|(code, is_connected)| scope.spawn(move || link(config, code, *is_connected)));
-            probes.collect::<Vec<_>>().into_iter().filter_map(|probe| probe.join().ok()).collect()
-        });
-        self.findings.extend(found);
-    }
-
-    /// Probes the upstreams that a replica has not reported as connected.
-    fn upstreams(&mut self, identity: Option<&Identity>) {
-        if let Some(identity) = identity {
-            let detail = format!("{}, which each upstream must list in `replicas`", identity.node_key.public());
-            self.add("replica key", Verdict::Ok, detail);
+        if let Err(error) = access.load_names(self.config) {
+            self.add("customer names", Verdict::Failed, error.to_string());
         }
-        let is_link_down = self.is_refused || self.info.is_some();
-        let links = self.info.iter().flat_map(|info| &info.upstreams);
-        let connected: Vec<String> = links.filter(|link| link.is_connected).map(|link| link.key.clone()).collect();
-        let failure = if connected.is_empty() { Verdict::Failed } else { Verdict::Warning };
-        for upstream in self.config.upstreams().iter().filter(|peer| !connected.contains(&peer.key.to_string())) {
-            match upstream.addresses.iter().map(|address| reach(address)).reduce(Result::or) {
-                Some(Ok(address)) if is_link_down => {
-                    let detail = format!(
-                        "not connected, although {address} accepts connections: check that its key is {}, and that its \
-                         `replicas` setting lists this replica's key; this node's log names any other key that answers",
-                        upstream.key
-                    );
-                    self.add("upstream", failure, detail);
-                }
-                Some(Ok(address)) => {
-                    self.add(
-                        "upstream",
-                        Verdict::Ok,
-                        format!("{address} accepts connections; the keys were not tested"),
-                    );
-                }
-                Some(Err(reason)) => {
-                    self.add("upstream", failure, format!("{reason}; check that its node runs, and the firewalls"));
-                }
-                None => {}
+        // A running node has judged what it serves, and the files count only if the next reload would make that worse.
+        for condition in conditions::expiries(&access, true) {
+            let mut shown = self.findings.iter().filter_map(|finding| finding.condition.as_ref());
+            let is_covered = |own: &HealthCondition| {
+                (&own.name, &own.subject) == (&condition.name, &condition.subject) && own.verdict >= condition.verdict
+            };
+            if !shown.any(is_covered) {
+                self.show(condition);
             }
         }
     }
-}
-
-/// The link to a member, of which the running node may have said whether it is up.
-fn link(config: &Config, code: &str, is_connected: Option<bool>) -> Finding {
-    let addresses = code.parse().ok().and_then(|code| config.peers.get(&code)).map_or(&[][..], Vec::as_slice);
-    let tried =
-        addresses.iter().filter(|_| is_connected != Some(true)).map(|address| reach(address)).reduce(Result::or);
-    let (result, detail) = match (is_connected, tried) {
-        (Some(true), _) => (Verdict::Ok, "connected".to_owned()),
-        (None, Some(Ok(address))) => (Verdict::Ok, format!("{address} accepts connections")),
-        (Some(false), Some(Ok(address))) => {
-            let causes = "it may be another program, or have another genesis or node key; see the node's log";
-            (Verdict::Failed, format!("not connected, although {address} accepts connections: {causes}"))
-        }
-        (None, Some(Err(reason))) => {
-            let cure =
-                "check that its node runs, and the firewalls; if it is no longer a member, delete it from `peers`";
-            (Verdict::Failed, format!("{reason}; {cure}"))
-        }
-        (_, Some(Err(reason))) => (Verdict::Failed, format!("{reason}; check that its node runs, and the firewalls")),
-        (None, None) => (Verdict::Warning, "`peers` has no address for it, so it must connect to this node".to_owned()),
-        (Some(false), None) => (Verdict::Failed, "not connected: check that its node runs, and the firewalls; `peers` has no address for it, so this node's log \
-             names the published one that it dials, if there is one".to_owned()),
-    };
-    Finding { check: format!("link to {code}"), result, detail }
-}
-
-fn reach(address: &str) -> Result<&str, String> {
-    let resolved: Vec<SocketAddr> =
-        address.to_socket_addrs().map_err(|error| format!("cannot resolve {address}: {error}"))?.collect();
-    let mut reason = "it has no IP address".to_owned();
-    for candidate in resolved {
-        match TcpStream::connect_timeout(&candidate, CONNECT_TIMEOUT) {
-            Ok(_) => return Ok(address),
-            Err(error) => reason = error.to_string(),
-        }
-    }
-    Err(format!("cannot connect to {address}: {reason}"))
 }

@@ -2,6 +2,7 @@
 
 mod invitation;
 mod machine;
+pub(super) mod network_file;
 
 #[doc(hidden)]
 pub use invitation::{Invite, Join, invite, join};
@@ -10,10 +11,12 @@ pub use machine::Machine;
 
 use super::new_vote_key::make_vote_key;
 use crate::output::say;
+use network_file::{Joined, Knowledge};
 use std::path::{Path, PathBuf};
 use syndic_api_schema::account::WeightedKey;
-use syndic_api_schema::genesis_file::{self, InstitutionEntry, KeysEntry};
+use syndic_api_schema::genesis_file::{InstitutionEntry, KeysEntry};
 use syndic_client::display_name;
+use syndic_node_core::chain::members::standbys;
 use syndic_node_core::config::{Config, ConfigError};
 use syndic_node_core::keys::key_wrap::KeyWrap;
 use syndic_node_core::keys::node_key::KeyFile;
@@ -57,7 +60,7 @@ pub struct Init {
     /// Comma-separated peer addresses, as CODE=host:port.
     #[arg(long, default_value = "")]
     pub peers: String,
-    /// Join an existing network, using the genesis file from one of its members.
+    /// Join an existing network, with the file of a member's `syndic-node invite --member`, or with its genesis file.
     #[arg(long, value_name = "FILE")]
     pub join: Option<PathBuf>,
     /// Create an observer node, which follows the chain and never votes.
@@ -128,23 +131,27 @@ pub fn execute_for(init: &Init, listening: &Listening, machine: &Machine) -> Res
         ["node.toml", "institution.json", "genesis.json"].map(|name| init.dir.join(name));
     let refused = |reason: &dyn std::fmt::Display| said(format!("no files were created: {reason}"));
     let text = configuration_text(init) + &listening.text() + &machine.text()?;
-    let text = machine.with_shared_settings(init, text).map_err(|error| refused(&error))?;
+    let mut text = machine.with_shared_settings(init, text).map_err(|error| refused(&error))?;
+    let joined = init.join.as_deref().map(Joined::read).transpose()?;
+    let this = standbys::Machine { institution: init.institution, is_second: machine.is_second() };
+    for (change, items) in joined.iter().filter(|_| !machine.replica).flat_map(|joined| joined.changes(this)) {
+        text = super::configure::changed(text, &change, &items).map_err(|error| refused(&error))?;
+    }
     let config = Config::parse(&configuration, &text).map_err(|error| refused(&option_fault(&error)))?;
     let config = Config { file: Some(configuration.clone()), ..config };
     check_directory(init, &config)?;
     check_certificate(&config, listening)?;
-    let joined = init.join.as_deref().map(read_genesis).transpose()?;
     let has_genesis = genesis.exists();
-    if let Some((_, joined)) = &joined
+    if let Some(joined) = &joined
         && has_genesis
-        && read_genesis(&genesis)?.1.chain() != joined.chain()
+        && Joined::read(&genesis)?.genesis.chain() != joined.genesis.chain()
     {
         return Err(said(format!(
             "{} belongs to a different chain: move it aside, or choose another --dir",
             genesis.display()
         )));
     }
-    machine.check(&config, joined.as_ref().map(|(_, joined)| joined)).map_err(|error| refused(&error))?;
+    machine.check(&config, joined.as_ref().map(|joined| &joined.genesis)).map_err(|error| refused(&error))?;
     let node_key = SecretKey::from_seed(&entropy::bytes().map_err(said)?);
     let mut entry = entry_of(init, node_key.public());
     entry.name = display_name::normalised("--name", &entry.name).map_err(|error| refused(&error))?;
@@ -183,8 +190,9 @@ pub fn execute_for(init: &Init, listening: &Listening, machine: &Machine) -> Res
     if config.access.is_protected() && !config.access.credentials.exists() {
         say!("the API needs a credential before the node can start: syndic-node token create NAME --role ROLE");
     }
+    super::check_config::unreachable_listener(&config).inspect(|warning| eprintln!("warning: {warning}"));
     let run = format!("syndic-node run --config {}", configuration.display());
-    let Some((text, joined)) = joined else {
+    let Some(joined) = joined else {
         say!(
             "send {} to the genesis members, who create the genesis with `syndic genesis new --founder FILE`",
             founding.display()
@@ -193,14 +201,18 @@ pub fn execute_for(init: &Init, listening: &Listening, machine: &Machine) -> Res
         return Ok(());
     };
     if !has_genesis {
-        write_new(&genesis, &text)?;
+        write_new(&genesis, &joined.genesis_text)?;
+    }
+    if let Some(knowledge) = &joined.knowledge {
+        knowledge.install(&config.data)?;
+        say!("{}", network_file::check_it(knowledge));
     }
     if steps.is_some() && config.setting("bank_database").is_empty() {
         say!("if the bank takes customers' requests, give all its machines the same `bank_database`");
     }
     match steps {
         Some(steps) => say!("{steps}\nthen start the node: {run}"),
-        None => say!("{}: {run}", how_to_join(&entry, &founding, &joined)),
+        None => say!("{}: {run}", how_to_join(&entry, &founding, &joined.genesis, joined.knowledge.as_ref())),
     }
     Ok(())
 }
@@ -261,23 +273,17 @@ fn entry_of(init: &Init, node_key: PublicKey) -> InstitutionEntry {
     }
 }
 
-/// The text of a genesis file, and its content.
-fn read_genesis(path: &Path) -> Result<(String, Genesis), RunError> {
-    let failed = |error: &dyn std::fmt::Display| said(format!("{}: {error}", path.display()));
-    let text = std::fs::read_to_string(path).map_err(|error| failed(&error))?;
-    let genesis = genesis_file::read(text.as_bytes()).map_err(|error| failed(&error))?;
-    Ok((text, genesis))
-}
-
 /// The next steps of a node that joins a network, up to the command that starts it.
-fn how_to_join(entry: &InstitutionEntry, file: &Path, genesis: &Genesis) -> String {
+fn how_to_join(entry: &InstitutionEntry, file: &Path, genesis: &Genesis, knowledge: Option<&Knowledge>) -> String {
     let InstitutionEntry { code, operator, node_key, candidate, .. } = entry;
     let (chain, node_key) = (genesis.chain(), node_key.as_deref().unwrap_or_default());
     let further = "use `syndic-node init --replica` for a node that serves reads, or `syndic-node init --standby` for one that \
                    takes over";
-    let mut lines =
-        vec![format!("chain {chain}: confirm this chain id by telephone with the member that sent the genesis file")];
-    if genesis.institutions.iter().any(|founder| founder.code.as_str() == code.as_str()) {
+    let mut lines = Vec::from_iter(knowledge.is_none().then(|| {
+        format!("chain {chain}: confirm this chain id by telephone with the member that sent the genesis file")
+    }));
+    let has_joined = knowledge.zip(code.parse().ok()).is_some_and(|(known, code)| known.node_key_of(code).is_some());
+    if has_joined || genesis.institutions.iter().any(|founder| founder.code.as_str() == code.as_str()) {
         lines.extend([
             format!("{code} is already a member, and its peers do not admit this node's key"),
             format!("to add a machine, start again in an empty directory and {further}"),
@@ -287,8 +293,10 @@ fn how_to_join(entry: &InstitutionEntry, file: &Path, genesis: &Genesis) -> Stri
         ]);
         return lines.join("\n");
     }
+    lines.extend(
+        knowledge.is_none().then(|| format!("if {code} became a member after the genesis, stop here and {further}")),
+    );
     lines.extend([
-        format!("if {code} became a member after the genesis, stop here and {further}"),
         format!("send {} to a member, who then proposes to admit {code}:", file.display()),
         "  syndic proposal create --admit institution.json --by CODE --key FILE".to_owned(),
         "the members see these public keys before they vote; confirm them to any member that asks:".to_owned(),

@@ -1,7 +1,7 @@
 //! `syndic-node new-vote-key`: a new vote journal with a new key, for a node whose journal is lost or damaged, was restored from a
 //! copy, or whose key is to be replaced. The old journal is moved aside and never used again.
 
-use super::doctor::running::ask_locally;
+use super::doctor::asking;
 use super::init;
 use crate::output::say;
 use std::path::{Path, PathBuf};
@@ -65,7 +65,7 @@ pub fn execute(config: &Config, is_running: bool) -> Result<(), RunError> {
         say!("the old vote journal was moved to {}: delete it, because it must never be used again", retired.display());
     }
     say!("created the vote key {vote_key}");
-    let role = if is_running { ask_locally(config).and_then(|(_, info)| info).map(|info| info.role) } else { None };
+    let role = asking::ask(&config.data).and_then(|answer| answer.ok()?.role);
     say!("{}", next_steps(&format!("{} --file {} --key FILE", config.institution, file.display()), is_running, role));
     if !is_running {
         say!(

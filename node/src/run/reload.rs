@@ -3,6 +3,7 @@
 
 use super::signals::Signals;
 use crate::logging;
+use crate::sync::backfill;
 use crate::tasks::peer_admission::Advertising;
 use futures::StreamExt;
 use std::sync::Arc;
@@ -82,7 +83,7 @@ impl Reloader {
         self.shared.members.standbys().configure(&config);
         self.peers.send_replace((config.peers.clone(), named_keys, Advertising::of(&config)));
         logging::set_level(config.log_level);
-        self.shared.board.backfill.set_target(config.backfill());
+        backfill::configure(&self.shared, &config, self.started_with.keep);
         // Last, so that a faulty export of names does not hold up a renewed certificate.
         self.access.load_names(&config)?;
         tracing::info!("reloaded the peers, log level, certificates and credentials");

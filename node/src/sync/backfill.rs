@@ -11,9 +11,11 @@
 mod batches;
 pub(crate) mod certificates;
 mod copy;
+pub(crate) mod former;
 pub(crate) mod recent;
 mod replay;
 mod sources;
+mod witnesses;
 
 use replay::Replay;
 use sources::{Link, NetworkLink, Sources};
@@ -24,7 +26,7 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 use syndic_node_core::config::Config;
 use syndic_node_core::context::NodeContext;
-use syndic_node_core::process::backfill::{Phase, Report, Target};
+use syndic_node_core::process::backfill::{Phase, Repair, Report, Target};
 use syndic_node_core::process::free_space::free_bytes;
 use syndic_node_core::process::host;
 use syndic_node_core::process::supervisor::Supervisor;
@@ -92,7 +94,8 @@ pub(crate) fn start(
     first: EpochTerms,
     stopper: &Supervisor,
 ) -> std::io::Result<JoinHandle<()>> {
-    shared.board.backfill.set_target(config.backfill());
+    former::note(&shared, false);
+    configure(&shared, config, config.keep);
     let (keep, runtime) = (config.keep, tokio::runtime::Handle::current());
     stopper.thread("backfill", move |stopper| {
         // Elections of past epochs log as present ones do; the span tells them apart.
@@ -114,6 +117,13 @@ pub(crate) fn start(
     })
 }
 
+/// Sets the targets by a configuration. `keep`, in seconds, is that of the start.
+pub(crate) fn configure(shared: &NodeContext, config: &Config, keep: u64) {
+    shared.board.backfill.set_target(config.backfill());
+    let repair = Repair { had_after: former::wanted_after(shared, config), keep: keep.saturating_mul(1000) };
+    shared.board.backfill.set_repair(repair);
+}
+
 /// The time from which blocks are added, and whether `keep`, in seconds, makes it later than the wanted one.
 fn start_of(wanted: Timestamp, keep: u64, (genesis, head): (Timestamp, Timestamp)) -> (Timestamp, bool) {
     let kept = head.saturating_sub(keep.saturating_mul(1000));
@@ -133,7 +143,10 @@ impl Task<'_> {
     fn run(&self, mut job: Job<'_, NetworkLink>) {
         let (board, mut report) = (&self.shared.board, Report { target: self.target, ..Report::default() });
         let Some(wanted) = self.target.time() else {
-            if let Err(error) = job.discard() {
+            // A repair continues its work once the recent days are back.
+            if board.backfill.repair().had_after.is_none()
+                && let Err(error) = job.discard()
+            {
                 tracing::warn!("{error}");
             }
             board.backfill.post(report);

@@ -6,8 +6,9 @@
 //! - a peer that takes too long is asked after the others, and waited for longer;
 //! - parts that are there stay there: a node that is stopped meanwhile goes on with the same snapshot, though newer ones are
 //!   offered by then;
-//! - whoever asks its API is told how far it is.
+//! - whoever asks its API is told how far it is, and a reload changes whom it asks.
 
+mod contacts;
 mod download;
 pub(crate) mod incoming;
 mod progress;
@@ -15,13 +16,15 @@ mod progress;
 use download::TURN;
 use incoming::UNCOUNTED_BYTES_MAX;
 use syndic_api::access::Access;
+use syndic_api::inspection::{Inspector, joining_failures};
 use syndic_api::{Listeners, Progress};
 use syndic_node_core::process::host;
 use syndic_node_core::process::run_error::said;
 
+use crate::sync::backfill::former;
 use crate::sync::resync;
 use futures::StreamExt;
-use futures::stream::FuturesUnordered;
+use futures::stream::{BoxStream, FuturesUnordered};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -30,7 +33,6 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use syndic_network::NetworkHandle;
 use syndic_node_core::chain::demand::LEASE;
-use syndic_node_core::chain::members;
 use syndic_node_core::config::Config;
 use syndic_node_core::keys::identity::Identity;
 use syndic_node_core::keys::node_key_rotation::OwnKey;
@@ -68,11 +70,17 @@ const KEY_PARTS_MAX: u32 = 1 << 23;
 pub(crate) const FROM_BACKUP: &str =
     "stop the node and restore a recent backup of any member's chain (`syndic-node restore`)";
 
-/// Gives a data directory without a chain that of a snapshot, if the peers have one.
+/// Gives a data directory without a chain that of a snapshot, if the peers have one. Returns whether the configuration was
+/// reloaded meanwhile.
 ///
 /// # Errors
 /// The disk fails, or the addresses can't be used.
-pub(crate) async fn join(config: &Config, identity: &Identity, access: &Arc<Access>) -> Result<(), RunError> {
+pub(crate) async fn join(
+    config: &Config,
+    identity: &Identity,
+    (access, inspector): (&Arc<Access>, &Inspector),
+    reloads: &mut BoxStream<'static, ()>,
+) -> Result<bool, RunError> {
     let terms = &identity.terms;
     // What an attempt left that was killed.
     end_aside(config)?;
@@ -88,17 +96,18 @@ pub(crate) async fn join(config: &Config, identity: &Identity, access: &Arc<Acce
         || config.from_genesis && !rejoins
         || is_new_chain && !rejoins
     {
-        return abandon(config);
+        return abandon(config).map(|()| false);
     }
-    let allowed = if config.is_replica() { Vec::new() } else { members::allowed_to_join(config, terms) };
+    former::assume_for_founder(config, terms.validators.chain);
+    let mut allowed = contacts::allowed(config, terms);
     let mut own_key = OwnKey::of(config, identity, None)?;
     let listeners = Listeners::bind(access).await?;
     // What agreement says is not for a node without a chain: it waits in its queues.
     let (network, _incoming) = host::start_network(own_key.network(allowed.clone())).await.map_err(said)?;
-    network.set_upstreams(config.upstreams());
-    network.set_replicas(config.replicas());
+    contacts::apply(&network, config, terms);
     let progress = Arc::new(Progress::new("looking for a peer with a snapshot".to_owned()));
     let answering = tokio::spawn(listeners.serve_joining(progress.clone()));
+    inspector.joins(progress.clone(), network.clone());
     // State sync can take hours, or wait days for the institution's admission.
     crate::systemd::ready("state sync");
     let joining = Joining {
@@ -113,13 +122,18 @@ pub(crate) async fn join(config: &Config, identity: &Identity, access: &Arc<Acce
         highest_offer: AtomicU64::new(0),
         progress,
     };
-    let mut run = std::pin::pin!(joining.run());
+    let (mut run, mut was_reloaded) = (std::pin::pin!(joining.run()), false);
     let joined = loop {
         tokio::select! {
             joined = &mut run => break joined,
             key = own_key.next(&network, None), if !config.is_replica() => own_key.show(key, &network, &allowed).await,
+            Some(()) = reloads.next() => {
+                was_reloaded = true;
+                allowed = contacts::reload(&network, config, terms, access).await.unwrap_or(allowed);
+            }
         }
     };
+    inspector.starts();
     // The address must be free for the API of the running node.
     answering.abort();
     let _ = answering.await;
@@ -127,7 +141,7 @@ pub(crate) async fn join(config: &Config, identity: &Identity, access: &Arc<Acce
     // Also after an error, so that the next start goes on with the chain that it has.
     let ended = if joined.is_ok() || rejoins { abandon(config) } else { Ok(()) };
     end_aside(config)?;
-    joined.and(ended)
+    joined.and(ended).map(|()| was_reloaded)
 }
 
 /// Where downloads lie.
@@ -281,17 +295,13 @@ impl Joining<'_> {
                 return best;
             }
             let is_alone = self.peers().is_empty();
-            let waits_for = if is_alone && self.config.is_replica() {
-                "no upstream has accepted a connection from this replica yet: check `upstream` here, and `replicas` there".to_owned()
-            } else if is_alone {
-                format!(
-                    "no peer has accepted a connection from this node yet: has {} been admitted? A standby must also be \
-                     registered with `syndic institution standby set`",
-                    self.config.institution
-                )
-            } else {
-                "no peer has offered a snapshot yet".to_owned()
+            let failures = joining_failures(&self.network);
+            let waits_for = match (is_alone, self.config.is_replica()) {
+                (true, true) => format!("no upstream has accepted a connection from this replica yet. {failures}"),
+                (true, false) => format!("no peer has accepted a connection from this node yet. {failures}"),
+                (false, _) => format!("no peer has offered a snapshot yet. {failures}"),
             };
+            let waits_for = waits_for.trim_end_matches(['.', ' ']).to_owned();
             self.progress.say(SAY_EVERY, waits_for);
             tokio::time::sleep(if is_alone { FIRST_PEER_PAUSE } else { PAUSE }).await;
         }

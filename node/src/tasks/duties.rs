@@ -65,7 +65,9 @@ pub(crate) async fn run(shared: Arc<NodeContext>, own: SecretKey, next: Arc<Next
         // Whoever changes its key says with the new one that it is ready.
         let registered = shared.members.present().get(&shared.institution).and_then(|member| member.candidate);
         let registered = registered.map(|candidate| candidate.vote_key);
-        let vote_key = held_key(registered, &own, &next).await.unwrap_or_else(|| own.clone());
+        let held = held_key(registered, &own, &next).await;
+        shared.board.post_machines(|machines| machines.has_other_vote_key = registered.is_some() && held.is_none());
+        let vote_key = held.unwrap_or_else(|| own.clone());
         for instruction in due(&shared, &vote_key, &distance, now).await {
             said = now;
             // It is tried again; another node may have brought the same accusation.

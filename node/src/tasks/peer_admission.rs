@@ -12,7 +12,7 @@ use std::time::Duration;
 use syndic_network::Peer;
 use syndic_node_core::chain::members::standbys::Machine;
 use syndic_node_core::chain::members::{
-    Addresses, NamedKeys, ThisMachine, forget_known, noted_keys, present, replaced,
+    Addresses, MemberList, NamedKeys, ThisMachine, forget_known, noted_keys, present, replaced,
 };
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::keys::node_key_rotation::OwnKey;
@@ -35,6 +35,7 @@ pub(crate) async fn admit(
     let (mut members, mut epochs, mut stopping) =
         (shared.members.subscribe(), shared.epochs.subscribe(), shared.stopping.clone());
     let mut known: Vec<Peer> = Vec::new();
+    let mut noted = noted_keys::Machines::new();
     let mut late_until: Option<Instant> = None;
     let this = Machine { institution: shared.institution, is_second: own.link_key().is_some() };
     let mut giving_way = GivingWay::default();
@@ -56,9 +57,15 @@ pub(crate) async fn admit(
         if allowed != known {
             shared.network.set_allowed(allowed.clone()).await;
             shared.board.keep_peers(&allowed.iter().map(|peer| shared.present_key_of(peer.key)).collect());
-            let others: NamedKeys = present(&list).filter(|(code, _)| *code != shared.institution).collect();
-            noted_keys::write(&shared.data, shared.chain, shared.store.head().height, &others);
             known = allowed;
+        }
+        let machines = machines(&shared, &list);
+        if machines != noted {
+            let height = shared.store.head().height;
+            if let Err(error) = noted_keys::write_machines(&shared.data, shared.chain, height, &machines) {
+                tracing::warn!("{}: cannot note the members' keys: {error}", shared.data.display());
+            }
+            noted = machines;
         }
         exchange.look(&shared, (this, own.shown()), &known, &advertising);
         let isolation = giving_way.notice().or_else(|| own.refusal());
@@ -80,6 +87,16 @@ pub(crate) async fn admit(
             },
         }
     }
+}
+
+/// The machines of the members that take part, with their present keys.
+fn machines(shared: &NodeContext, list: &MemberList) -> noted_keys::Machines {
+    let both = present(list).flat_map(|(institution, node_key)| {
+        let link_key = shared.members.standbys().of(&institution).map(|standby| standby.link_key);
+        let second = link_key.map(|key| (Machine { institution, is_second: true }, key));
+        [(Machine { institution, is_second: false }, node_key)].into_iter().chain(second)
+    });
+    both.collect()
 }
 
 /// The link to the other machine of this institution, while it has a standby.

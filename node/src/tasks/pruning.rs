@@ -1,6 +1,7 @@
 //! What a node does not have to keep goes, now and then: blocks, receipts and batches older than `keep`, unless a peer that
 //! is catching up still needs them. Small table files are merged at the same times.
 
+use crate::sync::backfill::former;
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_node_core::config::Config;
@@ -52,6 +53,9 @@ pub(crate) async fn prune(shared: Arc<NodeContext>, stopper: Supervisor, keep: u
             } else {
                 None
             };
+            if goes_on() || pruned.is_some() {
+                former::note(&pruning, pruned.is_some());
+            }
             let begun = Instant::now();
             let merges = || goes_on() && has_room() && begun.elapsed() < LOOK_EVERY;
             pruning.store.merge_small_files(&pruning.batches, merges).map(|()| pruned)

@@ -8,6 +8,7 @@ mod cluster {
     mod virtual_time;
 
     mod faults {
+        mod conditions;
         mod distance;
         mod health;
         mod links;

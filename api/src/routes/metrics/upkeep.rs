@@ -4,15 +4,14 @@
 
 use super::Page;
 use crate::access::{Access, real_time};
+use crate::routes::conditions::upkeep::EXPIRED_SHOWN_FOR;
 use crate::routes::node;
 use prometheus::proto::MetricType;
+use syndic_api_schema::health::HealthReport;
 use syndic_api_schema::node::{LinkedMachine, Membership, NodeRole};
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::backfill::Phase;
 use syndic_types::numbers::{Height, Timestamp};
-
-/// After so many milliseconds an expired credential no longer hides the next one.
-const EXPIRED_SHOWN_FOR: u64 = 24 * 60 * 60 * 1000;
 
 /// The text.
 pub(crate) fn render(shared: &NodeContext, access: &Access) -> String {
@@ -36,6 +35,21 @@ pub(crate) fn render(shared: &NodeContext, access: &Access) -> String {
         "Unix time at which the first of the node's CA and the client CA expires; 0 if there is neither.",
         seconds(access.authority_expiries().into_iter().map(|(_, expires)| expires).min()),
     );
+    page.text()
+}
+
+/// The text for the node's conditions.
+pub(crate) fn render_health(report: &HealthReport) -> String {
+    let mut page = Page(Vec::new());
+    let help = "Always 1; the labels give a health condition, its subject if it has one, and its present verdict.";
+    page.family("condition", MetricType::GAUGE, help);
+    for condition in &report.conditions {
+        let subject = condition.subject.as_deref().unwrap_or_default();
+        page.sample(
+            &[("condition", &condition.name), ("subject", subject), ("verdict", condition.verdict.name())],
+            1.0,
+        );
+    }
     page.text()
 }
 

@@ -215,7 +215,7 @@ const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v
     /v1/payment-checks /v1/payment-checks/keys /v1/payment-checks/recent/query /v1/payment-checks/payers \
     /v1/payment-details /v1/payment-identities \
     /v1/history /v1/names/check /v1/names/query /v1/payment-statuses /v1/open-items /v1/agreements/awards /v1/node \
-    /v1/network /v1/epochs \
+    /v1/network /v1/health /v1/epochs \
     /v1/interbank/channels /v1/interbank/bundles /v1/deposits /v1/direct/{id} /v1/returns/prepare /v1/settlement/points";
 
 #[tokio::test]

@@ -233,11 +233,17 @@ fn nodes_of_all(members: &MemberList, epoch: &EpochInForce, addresses: &Addresse
 }
 
 /// The same for a node that has no chain yet, or is about to replace the one it has: the founders by the genesis, unless other keys
-/// of theirs are named, and the second machines whose link keys are named.
+/// of theirs are named or they are known to have left, and the second machines whose link keys are named.
 pub fn allowed_to_join(config: &Config, genesis: &EpochTerms) -> Vec<Peer> {
     let mut nodes = named_keys(config, genesis.validators.chain, Height::ZERO);
     let is_named = |code: &InstitutionCode| nodes.iter().any(|(named, _)| named == code);
-    let founders: Vec<_> = genesis.authors.iter().filter(|(code, _)| !is_named(code)).copied().collect();
+    let noted = noted_keys::read(&config.data, genesis.validators.chain).map(|(_, all)| all).unwrap_or_default();
+    let has_left = |code: &InstitutionCode| {
+        !noted.is_empty() && !config.peers.contains_key(code) && noted.iter().all(|(each, _)| each.institution != *code)
+    };
+    // A note of release 0.5.0 lacks the node's own institution.
+    let is_wanted = |code: &InstitutionCode| !is_named(code) && (!has_left(code) || *code == config.institution);
+    let founders: Vec<_> = genesis.authors.iter().filter(|(code, _)| is_wanted(code)).copied().collect();
     nodes.extend(founders);
     let is_second = config.link_key().is_some();
     let others = nodes.into_iter().filter(|(code, _)| is_second || *code != config.institution);
@@ -245,7 +251,10 @@ pub fn allowed_to_join(config: &Config, genesis: &EpochTerms) -> Vec<Peer> {
         let addresses = config.peers.get(&code).cloned().unwrap_or_default();
         Peer { key, name: code.to_string(), addresses }
     };
-    let (addresses, link_keys) = config.standby_peers();
+    let (addresses, mut link_keys) = config.standby_peers();
+    let seconds =
+        noted.iter().filter(|(each, _)| each.is_second && !(is_second && each.institution == config.institution));
+    link_keys.extend(seconds.map(|(each, key)| (each.institution, *key)));
     others.map(peer).chain(link_keys.into_iter().map(|(code, key)| standbys::second(code, key, &addresses))).collect()
 }
 
@@ -348,6 +357,7 @@ mod tests {
         let (_, epoch) = begin(directory.path());
         let (mut config, genesis) = (config(directory.path()), &epoch.terms);
         let [cd, ef, gh]: [InstitutionCode; 3] = ["CD", "EF", "GH"].map(|code| code.parse().unwrap());
+        config.peers = [cd, ef, gh].map(|code| (code, vec!["host:7000".to_owned()])).into();
         let [noted, named, other] = [7, 8, 9].map(|seed| SecretKey::from_seed(&[seed; 32]).public());
         let of_genesis = |code: InstitutionCode| (code, genesis.node_key_of(&code).unwrap());
         let keys = |config: &Config| -> NamedKeys {
@@ -360,5 +370,8 @@ mod tests {
         // Nobody here knows which of CD's two is newer.
         config.peer_keys = NamedKeys::from([(cd, named), (ef, other)]);
         assert_eq!(keys(&config), NamedKeys::from([(cd, noted), (cd, named), (ef, other), of_genesis(gh)]));
+        // The note does not list GH, so it has left.
+        config.peers.remove(&gh);
+        assert_eq!(keys(&config), NamedKeys::from([(cd, noted), (cd, named), (ef, other)]));
     }
 }

@@ -322,13 +322,14 @@ pub const KEYS: &[Key] = &[
         name: "backfill",
         default: Some("off"),
         meaning: "history that the node fetches from its peers in the background: `off`, `genesis` for all of it, or \
-                  the date (YYYY-MM-DD) from which it is needed",
+                  the date (YYYY-MM-DD) from which it is needed; unless this key is set, the node fetches the history \
+                  that it once had",
     },
     Key {
         name: "recent_history_days",
         default: Some("62"),
-        meaning: "days of history that a replica or standby copies from the other machines of its institution \
-                  before it is ready, within `keep`; 0 copies none",
+        meaning: "days of history that a node copies after state sync, within `keep`; a new member's only node copies \
+                  at most 6, and 0 copies none",
     },
     Key {
         name: "rejoin_after",

@@ -1,9 +1,13 @@
 //! The target and the progress of the history backfill, shared by its thread, the reload and the API. Internal to Syndic's
 //! crates.
 
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::time_text;
+
+/// The period that the check for duplicate payments needs, in milliseconds.
+pub const DUPLICATE_WINDOW: u64 = 5 * 24 * 60 * 60 * 1000;
 
 /// The `backfill` setting.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -94,10 +98,30 @@ pub struct Report {
     pub is_limited_by_keep: bool,
 }
 
+/// The history that a node gets back without being asked.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Repair {
+    /// The node once had all blocks after this time, and its operator has not set `backfill`.
+    pub had_after: Option<Timestamp>,
+    /// `keep` in milliseconds; 0 keeps everything.
+    pub keep: u64,
+}
+
+impl Repair {
+    /// The time after which blocks are lost, if the history now begins after `start`, and ends at `head`.
+    pub fn lost_after(self, start: Timestamp, head: Timestamp) -> Option<Timestamp> {
+        let kept = if self.keep == 0 { Timestamp::ZERO } else { head.saturating_sub(self.keep) };
+        self.had_after.map(|after| after.max(kept)).filter(|after| *after < start)
+    }
+}
+
 /// The configured target and the latest report.
 #[derive(Debug, Default)]
 pub struct Backfill {
     target: Mutex<Target>,
+    repair: Mutex<Repair>,
+    /// Whether the copy of the recent days has ended, so that older blocks may be fetched.
+    is_repair_due: AtomicBool,
     report: Mutex<Report>,
     /// The report on recent history and missing batches, and whether readiness waits for them.
     recent: Mutex<(Option<Report>, bool)>,
@@ -108,9 +132,28 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 }
 
 impl Backfill {
-    /// The configured target.
+    /// The configured target, or else that of a repair which is due.
     pub fn target(&self) -> Target {
-        *lock(&self.target)
+        match self.repair().had_after.filter(|_| self.is_repair_due.load(Ordering::Relaxed)) {
+            None => *lock(&self.target),
+            Some(Timestamp::ZERO) => Target::Genesis,
+            Some(after) => Target::Since(after.saturating_add(1)),
+        }
+    }
+
+    /// The history that the node gets back without being asked.
+    pub fn repair(&self) -> Repair {
+        *lock(&self.repair)
+    }
+
+    /// Changes that, at the start and at a reload.
+    pub fn set_repair(&self, repair: Repair) {
+        *lock(&self.repair) = repair;
+    }
+
+    /// Lets the backfill fetch what the copy of the recent days has not brought back.
+    pub fn continue_repair(&self) {
+        self.is_repair_due.store(true, Ordering::Relaxed);
     }
 
     /// Changes the target, at the start and at a reload.

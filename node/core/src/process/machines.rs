@@ -45,4 +45,6 @@ pub struct Machines {
     pub holding: Holding,
     /// The institution's registered node key, if this machine's key file lacks it.
     pub lacked_node_key: Option<PublicKey>,
+    /// Whether this machine has a vote key, but not that of its institution's candidacy.
+    pub has_other_vote_key: bool,
 }

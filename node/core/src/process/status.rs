@@ -157,6 +157,7 @@ pub struct StatusBoard {
     turns: Mutex<Option<(Epoch, Turns)>>,
     counts: Mutex<BTreeMap<Height, (usize, usize)>>,
     peers: Mutex<BTreeMap<PublicKey, PeerReport>>,
+    clock_read: Mutex<Option<Instant>>,
     evidence: Mutex<Vec<Evidence>>,
     fault: Mutex<Option<Fault>>,
     lack: Mutex<Option<String>>,
@@ -335,6 +336,9 @@ impl StatusBoard {
     #[doc(hidden)]
     pub fn post_status(&self, key: PublicKey, mut status: NodeStatus, delay: Duration, age_max: Duration) {
         let heard = super::clock::now().saturating_sub(age_max.as_millis() as u64);
+        if age_max <= CLOCK_READING_AGE_MAX {
+            write(&self.clock_read, |place| *place = Some(Instant::now()));
+        }
         write(&self.peers, |peers| {
             status.clock = if age_max <= CLOCK_READING_AGE_MAX {
                 status.clock.saturating_add(delay.as_millis() as u64).saturating_sub(age_max.as_millis() as u64)
@@ -476,6 +480,13 @@ impl StatusBoard {
         let mut ahead: Vec<i64> = fresh.map(|report| -offset_of(report)).collect();
         ahead.sort_unstable();
         ahead.get(ahead.len() / 2).copied()
+    }
+
+    /// Internal: the same, unless all recent reports were too slow to show a clock.
+    #[doc(hidden)]
+    pub fn measured_clock_offset(&self, now: Timestamp) -> Option<i64> {
+        let is_recent = read(&self.clock_read).flatten().is_some_and(|at| at.elapsed() < Duration::from_secs(30));
+        self.clock_offset(now).filter(|_| is_recent)
     }
 }
 

@@ -1,8 +1,10 @@
 //! `syndic-node invite` and `syndic-node join`: one file carries everything that a bank's next replica or standby needs.
 //!
-//! The file is secret: it has the database's password, and a key under which a machine connects.
+//! The file is secret: it has the database's password, and a key under which a machine connects. For another institution,
+//! they write and read a network file instead.
 
 use super::machine::{Machine, write_secret};
+use super::network_file::{self, Knowledge, Learnt};
 use super::{Init, Listening, REVEAL_LINKS_DEFAULT, execute_for};
 use crate::address_book::AddressBook;
 use crate::commands::copying::at;
@@ -33,14 +35,18 @@ const NODE_KEY: &str = "invited-node.key";
 #[group(skip)]
 pub struct Invite {
     /// Invite a replica, and add its new key to `replicas` in the configuration file.
-    #[arg(long, required_unless_present = "standby", conflicts_with = "standby")]
+    #[arg(long, required_unless_present_any = ["standby", "member"], conflicts_with = "standby")]
     replica: bool,
     /// Invite the standby.
     #[arg(long)]
     standby: bool,
-    /// The invitation to write. It holds secrets, and serves one machine.
-    #[arg(long, value_name = "FILE")]
-    out: PathBuf,
+    /// Write the network file for another institution: the genesis, the members' present keys and addresses, and the
+    /// recoveries. It holds no secret. Without --out, only print its fingerprint.
+    #[arg(long, conflicts_with_all = ["replica", "standby", "with_ca"])]
+    member: bool,
+    /// The file to write. For a replica or a standby, it holds secrets, and serves one machine.
+    #[arg(long, value_name = "FILE", required_unless_present = "member")]
+    out: Option<PathBuf>,
     /// The address at which the new machine reaches this one. Defaults to `advertise`.
     #[arg(long, value_name = "HOST:PORT")]
     address: Option<String>,
@@ -54,7 +60,7 @@ pub struct Invite {
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub struct Join {
-    /// The file that `syndic-node invite` wrote.
+    /// The file that `syndic-node invite` wrote. A network file updates the node that is already in --dir.
     invitation: PathBuf,
     /// The directory for the configuration, keys and data. Created if it does not exist.
     #[arg(long, default_value = ".")]
@@ -85,6 +91,8 @@ struct Invitation {
     settings: BTreeMap<String, String>,
     /// The content of each file, by its path in the new machine's directory.
     files: BTreeMap<String, String>,
+    #[serde(default)]
+    learnt: Option<Learnt>,
 }
 
 /// Whether a path stays inside the directory to which it is relative.
@@ -132,6 +140,7 @@ fn common_part(config: &Config, options: &Invite) -> Result<Invitation, RunError
         replica_key: None,
         settings,
         files,
+        learnt: None,
     })
 }
 
@@ -144,6 +153,15 @@ pub fn invite(config: &Config, options: &Invite) -> Result<(), RunError> {
     if config.is_replica() {
         return Err(said("this machine is a replica: run this command on the validator"));
     }
+    let identity = Identity::read(config)?;
+    let knowledge = Knowledge::of(config, &identity)?;
+    if options.member {
+        say!("{}", knowledge.summary());
+        if !crate::commands::doctor::asking::is_answering(&config.data) {
+            eprintln!("warning: this release of the node is not running here, so these keys may be out of date");
+        }
+    }
+    let Some(out) = &options.out else { return Ok(()) };
     let addresses = options.address.clone().map_or_else(|| config.advertised(), |address| vec![address]);
     Config::check_advertised(&addresses).map_err(|reason| said(format!("--address: {reason}")))?;
     if addresses.is_empty() {
@@ -151,9 +169,14 @@ pub fn invite(config: &Config, options: &Invite) -> Result<(), RunError> {
             "`advertise` is not set: give the address at which this machine is reached with --address HOST:PORT",
         ));
     }
-    let identity = Identity::read(config)?;
-    let own_key = OwnKey::of(config, &identity, None)?.shown().public();
-    let mut invitation = common_part(config, options)?;
+    let file = out.display();
+    if options.member {
+        network_file::write(config, &knowledge, &addresses, out)?;
+        say!("created {file}, which holds no secret: a new member runs `syndic-node init --join {file}` with it");
+        return Ok(());
+    }
+    let own_key = OwnKey::of(config, &identity, knowledge.node_key_of(code))?.shown().public();
+    let mut invitation = Invitation { learnt: Some(knowledge.learnt()), ..common_part(config, options)? };
     let mut next_steps = Vec::new();
     let replica_key =
         options.replica.then(entropy::bytes).transpose().map_err(said)?.map(|seed| SecretKey::from_seed(&seed));
@@ -182,13 +205,12 @@ pub fn invite(config: &Config, options: &Invite) -> Result<(), RunError> {
         let peers = invitation.settings.remove("peers").into_iter().chain(own);
         invitation.settings.insert("peers".to_owned(), Vec::from_iter(peers).join(","));
     }
-    write_secret(&options.out, format!("{:#}\n", serde_json::json!(invitation)).as_bytes())?;
+    write_secret(out, format!("{:#}\n", serde_json::json!(invitation)).as_bytes())?;
     if let Some((key, file)) = replica_key.zip(config.file.as_deref()) {
         let listed = configure::execute(file, &[("replicas+".to_owned(), key.public().to_string())]);
-        listed.inspect_err(|_| drop(std::fs::remove_file(&options.out)))?;
+        listed.inspect_err(|_| drop(std::fs::remove_file(out)))?;
     }
     next_steps.iter().for_each(|step| say!("{step}"));
-    let file = options.out.display();
     say!("created {file}, which holds secrets: move it to the new machine, and run `syndic-node join {file}` there");
     Ok(())
 }
@@ -221,9 +243,14 @@ pub fn join(options: Join) -> Result<(), RunError> {
     let Join { invitation: path, dir, listen, advertise, api, listening, reveal_links } = options;
     let unusable =
         || said(format!("{} is not an invitation of this release: `syndic-node invite` writes one", path.display()));
-    let parsed = serde_json::from_str::<Invitation>(read_text(&path)?.trim_start_matches('\u{feff}')).ok();
-    let Invitation { institution, replica_key, settings, files, .. } =
+    let text = read_text(&path)?;
+    if network_file::is_network_file(&text) {
+        return network_file::apply(&path, &dir);
+    }
+    let parsed = serde_json::from_str::<Invitation>(text.trim_start_matches('\u{feff}')).ok();
+    let Invitation { institution, replica_key, settings, files, learnt, .. } =
         parsed.filter(|parsed| parsed.format == FORMAT).ok_or_else(unusable)?;
+    let knowledge = learnt.as_ref().map(Knowledge::parse).transpose().map_err(|_| unusable())?;
     let replica_key = replica_key.map(|text| parse_hex(&text).ok_or_else(unusable)).transpose()?;
     let init = Init {
         institution: institution.parse().map_err(|_| unusable())?,
@@ -257,7 +284,10 @@ pub fn join(options: Join) -> Result<(), RunError> {
     });
     let unwanted = if made.is_ok() { Vec::from_iter(node_key) } else { created };
     unwanted.iter().for_each(|file| drop(std::fs::remove_file(file)));
-    made.inspect(|()| say!("delete {} here and on the machine that wrote it", path.display()))
+    made?;
+    knowledge.map_or(Ok(()), |knowledge| knowledge.install(&init.dir.join("data")))?;
+    say!("delete {} here and on the machine that wrote it", path.display());
+    Ok(())
 }
 
 #[cfg(test)]

@@ -76,6 +76,11 @@ impl Machine {
         Self { standby: !replica, replica, node_key, advertise, invited, replica_key, ..Self::default() }
     }
 
+    /// Whether the machine will connect with a link key.
+    pub(super) const fn is_second(&self) -> bool {
+        self.standby && self.link_key.is_none()
+    }
+
     pub(super) fn has_shared_settings(&self) -> bool {
         self.settings_from.is_some() || !self.invited.is_empty()
     }
@@ -98,7 +103,7 @@ impl Machine {
             std::path::absolute(path).map(|path| path.display().to_string()).map_err(failed)
         };
         let keys = [
-            ("link_key", (self.standby && self.link_key.is_none()).then(|| "link.key".to_owned())),
+            ("link_key", self.is_second().then(|| "link.key".to_owned())),
             ("upstream", self.upstream.clone()),
             ("advertise", self.advertise.clone()),
             ("journal", self.journal.as_deref().map(absolute).transpose()?),
@@ -227,7 +232,7 @@ pub(super) fn write_secret(target: &Path, bytes: &[u8]) -> Result<(), RunError> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::commands::init::{Listening, execute_for, how_to_join, read_genesis};
+    use crate::commands::init::{Joined, Listening, execute_for, how_to_join};
     use clap::Parser;
     use syndic_node_core::keys::identity::Identity;
     use syndic_node_core::keys::node_key_rotation::OwnKey;
@@ -336,10 +341,10 @@ mod tests {
         create(directory.path(), "copy", &["--observer", "--operator-key", &operator]).unwrap();
         let file = directory.path().join("copy/institution.json");
         let entry = serde_json::from_slice(&std::fs::read(&file).unwrap()).unwrap();
-        let mut genesis = read_genesis(&directory.path().join("AB/genesis.json")).unwrap().1;
-        let said = how_to_join(&entry, &file, &genesis);
+        let mut genesis = Joined::read(&directory.path().join("AB/genesis.json")).unwrap().genesis;
+        let said = how_to_join(&entry, &file, &genesis, None);
         assert!(said.contains("init --replica") && !said.contains("--admit"), "{said}");
         genesis.institutions = syndic_types::codec::List::new();
-        assert!(how_to_join(&entry, &file, &genesis).contains("--admit"));
+        assert!(how_to_join(&entry, &file, &genesis, None).contains("--admit"));
     }
 }

@@ -1,8 +1,8 @@
-//! Copies blocks with their results from the institution's own machines, without executing them.
+//! Copies blocks with their results from other machines, without executing them.
 //!
 //! - Blocks are verified by the hash chain down from the node's origin, and batches by their digests and signatures.
 //! - Validators are proven from the genesis, and their certificates prove the receipts.
-//! - No certificate covers account histories, or the receipts of an unattested block. Only own machines are asked for that reason.
+//! - No certificate covers account histories, or the receipts of an unattested block. `witnesses.rs` says whose word counts for them.
 
 use super::sources::{Checked, Link, Sources, wrong_kind};
 use super::{Node, StepError, batches};

@@ -1,11 +1,13 @@
-//! The history that a node fetches without being asked: lost batches from any peer, and on a replica or standby, the recent
-//! blocks that its institution's other machines have.
+//! The history that a node fetches without being asked: lost batches, and the recent blocks that state sync has left out.
 //!
-//! - After its start, a node is not ready while it lacks recent history and is getting it. Nothing else waits for this thread.
+//! - After its start, a replica or standby is not ready while it lacks recent history and is getting it. Nothing else waits for this
+//!   thread.
 //! - If the history is unavailable, the node becomes ready, states the gap and keeps trying.
+//! - Older blocks that the node once had are left to the backfill, which begins when this copy has ended or is stuck.
 
 use super::copy::HistoryCopy;
 use super::sources::{Link, NetworkLink, Sources};
+use super::witnesses::Witnessed;
 use super::{BACKLOG_MAX, LOG_EVERY, Node, POLL, RETRY_SECONDS_MAX, StepError, batches, check_room};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -13,13 +15,11 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 use syndic_node_core::config::Config;
 use syndic_node_core::context::NodeContext;
-use syndic_node_core::process::backfill::{Phase, Report, Target};
+use syndic_node_core::process::backfill::{DUPLICATE_WINDOW, Phase, Report, Target};
 use syndic_node_core::process::host;
 use syndic_node_core::process::supervisor::Supervisor;
 use syndic_storage::StorageError;
 use syndic_types::epoch::EpochTerms;
-use syndic_types::history::PROBE;
-use syndic_types::message::{Request, Response};
 use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::signature::PublicKey;
 use tokio::time::Instant;
@@ -31,6 +31,10 @@ const DENIED_PATIENCE: Duration = Duration::from_secs(2);
 const RETRY: Duration = Duration::from_millis(500);
 const DENIED: &str = "no connected machine of this institution offers older blocks: it lacks them too, has no indexes, or \
                       runs release 0.3.0; set `backfill` to fetch them from an archive";
+const UNCONFIRMED: &str = "too few connected members offer the same older blocks, and a copy needs validators with more than a \
+                           third of the weight; `backfill` needs only one archive";
+/// What a bank's only node copies first, in milliseconds: the days without which it makes no payments, and one more.
+const FIRST_WINDOW: u64 = DUPLICATE_WINDOW + 24 * 60 * 60 * 1000;
 
 /// Starts the thread. `first` are the terms of the genesis.
 ///
@@ -45,8 +49,10 @@ pub(crate) fn start(
     let has_partner =
         !config.setting("link_key").is_empty() || shared.members.standbys().of(&shared.institution).is_some();
     let window = config.recent_history_milliseconds();
-    let copies = window > 0 && config.has_indexes() && (config.is_replica() || has_partner);
-    let (task, runtime) = (Task { shared, window, copies }, tokio::runtime::Handle::current());
+    let (copies, has_own_source) = (window > 0 && config.has_indexes(), config.is_replica() || has_partner);
+    // The other machine may have lost the same blocks.
+    let asks_members = !config.is_replica() && (!has_partner || shared.board.backfill.repair().had_after.is_some());
+    let (task, runtime) = (Task { shared, window, copies, has_own_source }, tokio::runtime::Handle::current());
     // Before the API answers its first probe.
     if task.lacks_recent() {
         task.post(Phase::Fetching, "fetching recent history".to_owned(), true);
@@ -64,7 +70,14 @@ pub(crate) fn start(
         let link = || NetworkLink::new(shared.network.clone(), runtime.clone());
         let is_own =
             |key: &PublicKey| shared.network.is_replica() || shared.institution_of(key) == Some(shared.institution);
-        task.run(Work::new(node, link(), OwnMachines { link: link(), is_own: &is_own }), stopper);
+        let suffice = |keys: &[PublicKey]| {
+            let set = &shared.epoch().set;
+            let weight = set.weight_of(keys.iter().filter_map(|key| set.index_of(shared.institution_of(key)?)));
+            u128::from(weight.get()) * 3 > u128::from(set.total().get())
+        };
+        let sources = Witnessed { link: link(), is_own: &is_own, asks_members, suffice: &suffice };
+        task.run(Work::new(node, link(), sources), stopper);
+        shared.board.backfill.continue_repair();
     })
 }
 
@@ -74,6 +87,8 @@ struct Task {
     /// The age up to which history is recent, in milliseconds.
     window: u64,
     copies: bool,
+    /// Whether the institution has another machine to copy from.
+    has_own_source: bool,
 }
 
 impl Task {
@@ -87,7 +102,7 @@ impl Task {
                 continue;
             }
             let begun = Instant::now();
-            let stepped = work.step(self.copies.then_some(self.window));
+            let stepped = work.step(self.copies.then(|| self.next_window()));
             let worked = begun.elapsed().saturating_sub(work.peers.take_waited() + work.own.take_waited());
             is_awaited = is_awaited && self.lacks_recent();
             let (phase, reason, patience) = match stepped {
@@ -111,7 +126,8 @@ impl Task {
                     self.pause(worked);
                     continue;
                 }
-                Ok(Step::Denied) => (Phase::Done, DENIED.to_owned(), DENIED_PATIENCE),
+                Ok(Step::Denied) if self.has_own_source => (Phase::Done, DENIED.to_owned(), DENIED_PATIENCE),
+                Ok(Step::Denied) => (Phase::Done, UNCONFIRMED.to_owned(), PATIENCE),
                 Err(StepError::Storage(error @ StorageError::Disk { .. })) => return stopper.rest(&error),
                 Err(error) => (Phase::Stuck, format!("this node lacks history: {error}"), PATIENCE),
             };
@@ -120,20 +136,34 @@ impl Task {
                 continue;
             }
             is_awaited = false;
+            board.backfill.continue_repair();
             self.post(phase, reason, false);
             let is_checking = phase == Phase::Done && work.unchecked.is_some();
             self.pause(if is_checking { worked } else { Duration::from_secs(RETRY_SECONDS_MAX) });
         }
     }
 
+    /// The age up to which blocks are copied now. A bank's only node goes beyond the first days only for blocks that it once had.
+    fn next_window(&self) -> u64 {
+        if self.has_own_source {
+            return self.window;
+        }
+        let (store, repair) = (&self.shared.store, self.shared.board.backfill.repair());
+        let age = |time: Timestamp| store.head().timestamp.since(time);
+        let lacks_first = matches!(store.origin(), Ok(Some(origin)) if age(origin.timestamp) <= FIRST_WINDOW);
+        let had = repair.had_after.filter(|_| !lacks_first).map_or(0, |after| age(after.saturating_add(1)));
+        self.window.min(had.max(FIRST_WINDOW))
+    }
+
     fn since(&self) -> Timestamp {
         self.shared.store.head().timestamp.saturating_sub(self.window)
     }
 
-    /// Whether the node lacks recent history that this thread fetches.
+    /// Whether the node lacks recent history that its readiness waits for.
     fn lacks_recent(&self) -> bool {
         let store = &self.shared.store;
-        let is_fetched = self.copies || (self.window > 0 && matches!(store.lost_batches(), Ok(Some(_))));
+        let is_fetched =
+            (self.copies && self.has_own_source) || (self.window > 0 && matches!(store.lost_batches(), Ok(Some(_))));
         is_fetched && matches!(store.history_start(), Ok(Some(start)) if start.timestamp >= self.since())
     }
 
@@ -154,7 +184,7 @@ pub(super) enum Step {
     Advanced(Option<String>),
     /// A copy has begun or resumed, which is no progress yet.
     Waiting,
-    /// The institution's machines have nothing older.
+    /// The sources have nothing older.
     Denied,
     Complete,
 }
@@ -162,7 +192,7 @@ pub(super) enum Step {
 pub(super) struct Work<'a, L> {
     node: Node<'a>,
     peers: Sources<L>,
-    own: Sources<OwnMachines<'a, L>>,
+    own: Sources<Witnessed<'a, L>>,
     /// The newest block whose batches are still to be checked.
     unchecked: Option<Height>,
     /// Where that check began.
@@ -173,7 +203,7 @@ pub(super) struct Work<'a, L> {
 }
 
 impl<'a, L: Link> Work<'a, L> {
-    pub(super) fn new(node: Node<'a>, peers: L, own: OwnMachines<'a, L>) -> Self {
+    pub(super) fn new(node: Node<'a>, peers: L, own: Witnessed<'a, L>) -> Self {
         let (head, peers, own) = (node.store.head().height, Sources::new(peers), Sources::new(own));
         Self { node, peers, own, unchecked: Some(head), head, copy: None, furthest: None }
     }
@@ -208,25 +238,5 @@ impl<'a, L: Link> Work<'a, L> {
         let step = if reached > self.furthest { Step::Advanced(Some(copy.progress())) } else { Step::Waiting };
         (self.furthest, self.copy) = (self.furthest.max(reached), (!has_ended).then_some(copy));
         Ok(step)
-    }
-}
-
-/// The way to the institution's own machines. One of an older release seems to have no history.
-pub(super) struct OwnMachines<'a, L> {
-    pub(super) link: L,
-    pub(super) is_own: &'a dyn Fn(&PublicKey) -> bool,
-}
-
-impl<L: Link> Link for OwnMachines<'_, L> {
-    fn peers(&self) -> Vec<(PublicKey, String)> {
-        self.link.peers().into_iter().filter(|(key, _)| (self.is_own)(key)).collect()
-    }
-
-    fn ask(&mut self, peer: &PublicKey, request: Request) -> Option<Response> {
-        // Every time, because the peer may have been downgraded.
-        if matches!(request, Request::History(_)) && !matches!(self.link.ask(peer, PROBE)?, Response::History(_)) {
-            return Some(Response::History(None));
-        }
-        self.link.ask(peer, request)
     }
 }

@@ -1,6 +1,7 @@
 //! A pruned chain backfills from an identical archive, through peers that may lie or lack history.
 
-use super::recent::{OwnMachines, Step, Work};
+use super::recent::{Step, Work};
+use super::witnesses::Witnessed;
 use super::*;
 use crate::sync::test_chain::{CREATED, World, account, key};
 use syndic_consensus::election;
@@ -287,11 +288,23 @@ fn a_replica_fetches_the_certificates_that_it_missed_and_takes_no_false_one() {
 
 /// Fetches lost batches and the history of the last milliseconds in at most so many steps; returns the last outcome.
 fn fetch_recent(own: &World, peer: (&World, Forgery), window: u64, steps: usize) -> Result<Step, String> {
+    copy_from(own, &[peer], true, window, steps)
+}
+
+/// The same from own machines, or else from members of which two have more than a third of the weight.
+fn copy_from(
+    own: &World,
+    peers: &[(&World, Forgery)],
+    are_own: bool,
+    window: u64,
+    steps: usize,
+) -> Result<Step, String> {
     let (data, first) = (own.directory.path().join("data"), election::genesis_terms(&own.genesis).unwrap());
     let genesis = || Err::<Genesis, _>("a copy executes nothing".to_owned());
     let node = Node { data: &data, store: &own.store, batches: &own.batches, first: &first, genesis: &genesis };
-    let is_own = |_: &PublicKey| true;
-    let mut work = Work::new(node, Peers(vec![peer]), OwnMachines { link: Peers(vec![peer]), is_own: &is_own });
+    let (is_own, suffice) = (|_: &PublicKey| are_own, |keys: &[PublicKey]| keys.len() > 1);
+    let sources = Witnessed { link: Peers(peers.to_vec()), is_own: &is_own, asks_members: !are_own, suffice: &suffice };
+    let mut work = Work::new(node, Peers(peers.to_vec()), sources);
     (0..steps).try_fold(Step::Waiting, |_, _| work.step(Some(window))).map_err(|error| error.to_string())
 }
 
@@ -317,6 +330,67 @@ fn an_interrupted_copy_claims_nothing_and_ends_with_the_history_of_the_archive()
     fetch_recent(&own, (&archive, HONEST), u64::MAX, 3).unwrap();
     assert!(origin(&own) == Some(8) && own.store.has_receipts(Height::new(1)).unwrap());
     assert_eq!(fetch_recent(&own, (&archive, HONEST), u64::MAX, 9), Ok(Step::Complete));
+    assert_same_history(&own, &archive);
+}
+
+/// Changes an answer of one kind.
+fn change<T: codec::Decode<()> + codec::Encode>(response: &mut Response, how: impl Fn(&mut T)) {
+    if let Response::History(Some(bytes)) = response
+        && let Ok(mut answer) = codec::decode::<T>(bytes, bytes.len())
+    {
+        how(&mut answer);
+        *response = history::response(Some(answer));
+    }
+}
+
+#[test]
+fn another_members_history_counts_only_as_far_as_a_second_one_confirms_it() {
+    let hides_bookings: Forgery = |response| {
+        change(response, |page: &mut history::IndexPage| {
+            let others = page.entries.iter().filter(|((holder, _), _)| *holder != account(2));
+            page.entries = List::try_from(Vec::from_iter(others.cloned())).unwrap();
+        });
+    };
+    let forges_roots: Forgery = |response| {
+        change(response, |page: &mut Page<PastBlock>| {
+            let forged =
+                |past: &PastBlock| PastBlock { roots: (Digest::ZERO, past.roots.1), attested: None, ..past.clone() };
+            *page = List::try_from(Vec::from_iter(page.iter().map(forged))).unwrap();
+        });
+    };
+    let forges_terms: Forgery =
+        |response| change(response, |start: &mut history::Start| start.terms.parameters.idle_interval += 1);
+    let archive = archive();
+    let own = pruned(self::archive());
+    assert_eq!(copy_from(&own, &[(&archive, HONEST)], false, u64::MAX, 9), Ok(Step::Denied));
+    for forgery in [hides_bookings, forges_roots, forges_terms] {
+        let own = pruned(self::archive());
+        assert_ne!(copy_from(&own, &[(&archive, forgery), (&archive, HONEST)], false, u64::MAX, 9), Ok(Step::Complete));
+        assert_eq!(origin(&own), Some(8));
+        let peers = [(&archive, forgery), (&archive, HONEST), (&archive, HONEST)];
+        assert_eq!(copy_from(&own, &peers, false, u64::MAX, 9), Ok(Step::Complete));
+        assert_same_history(&own, &archive);
+    }
+}
+
+#[test]
+fn members_whose_pages_end_at_different_places_confirm_each_other() {
+    let one_entry: Forgery = |response| {
+        change(response, |page: &mut history::IndexPage| {
+            page.next = page.entries.get(1).map(|(key, _)| *key).or(page.next);
+            page.entries = List::try_from(Vec::from_iter(page.entries.first().cloned())).unwrap();
+        });
+    };
+    let one_block: Forgery = |response| {
+        change(response, |page: &mut Page<PastBlock>| {
+            *page = List::try_from(Vec::from_iter(page.first().cloned())).unwrap()
+        });
+    };
+    let (archive, own) = (archive(), pruned(archive()));
+    assert_eq!(
+        copy_from(&own, &[(&archive, one_entry), (&archive, one_block)], false, u64::MAX, 99),
+        Ok(Step::Complete)
+    );
     assert_same_history(&own, &archive);
 }
 

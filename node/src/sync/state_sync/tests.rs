@@ -179,7 +179,9 @@ async fn what_there_is_of_a_snapshot_makes_room_where_the_chain_goes_on_without_
     let identity = Identity::read(&config).unwrap();
     let terms = EpochTerms { parameters: Parameters::DEFAULT, ..identity.terms.clone() };
     let (identity, access) = (Identity { terms, ..identity }, Arc::default());
-    tokio::time::timeout(FOUNDER_PATIENCE / 2, join(&config, &identity, &access)).await.unwrap().unwrap();
+    let (inspector, mut reloads) = (Inspector::default(), futures::stream::pending().boxed());
+    let joined = join(&config, &identity, (&access, &inspector), &mut reloads);
+    tokio::time::timeout(FOUNDER_PATIENCE / 2, joined).await.unwrap().unwrap();
     assert_eq!(resync::pending(&config.data), None);
     assert!(!parts.exists() && ChainStore::is_there(&config.data).unwrap());
 }

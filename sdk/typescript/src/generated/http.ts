@@ -1414,6 +1414,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/health": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns the node's judgement of its own health.
+         * @description The condition `node` is `ok` exactly if the readiness probe passes. Only an operator is shown addresses and the names of
+         *     credentials.
+         */
+        get: operations["get_health"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/history": {
         parameters: {
             query?: never;
@@ -7939,6 +7960,31 @@ export interface components {
          * @enum {string}
          */
         GiftStatus: "open" | "claimed" | "over";
+        /** @description One aspect of a node's health. */
+        HealthCondition: {
+            /** @description What the node found. */
+            cause: string;
+            /** @description A stable name, such as `seat` or `link`. Later releases add names. */
+            name: string;
+            /** @description What the operator should do; absent if the verdict is `ok`. */
+            next_step?: string;
+            /** @description The institution, machine or listener, if the node has this condition for several. */
+            subject?: string;
+            /** @description The verdict. */
+            verdict: components["schemas"]["HealthVerdict"];
+        };
+        /** @description The health of a node. */
+        HealthReport: {
+            /** @description Everything that the node has judged. A condition that does not apply to this node is absent. */
+            conditions: components["schemas"]["HealthCondition"][];
+            /** @description The worst verdict of the conditions. */
+            verdict: components["schemas"]["HealthVerdict"];
+        };
+        /**
+         * @description The verdict on a condition, from best to worst.
+         * @enum {string}
+         */
+        HealthVerdict: "ok" | "warning" | "unknown" | "failed";
         /** @description A person's decision. The first one counts, and repeating it is safe. */
         HeldDecision: {
             /** @description The held payment's `id`. */
@@ -29274,6 +29320,173 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OutboundPayment"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_health: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The conditions, each with its verdict. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HealthReport"];
                 };
             };
             /** @description `malformed`: the request is invalid. */

@@ -54,13 +54,19 @@ export function LeftOutBadge({ reason }: { reason: Api['LeftOutReason'] }): VNod
   return <Badge tone={reason === 'barred' ? 'danger' : 'warning'}>{reasons[reason]}</Badge>;
 }
 
-export function ElectionVerdict({ election }: { election: Api['TrialElection'] }): VNode {
+interface VerdictProps {
+  election: Api['TrialElection'];
+  /** The tone of an election that succeeds. Beside a proposal, a green tick would look like a recommendation. */
+  tone?: 'success' | 'info';
+}
+
+export function ElectionVerdict({ election, tone = 'success' }: VerdictProps): VNode {
   const { validators, failure, epoch } = election;
   const codes = (some: Api['Elected'][]): string => some.map(({ institution }) => institution).join(', ');
   const away = codes(validators.filter(({ is_heard: isHeard }) => !isHeard));
   return (
     <>
-      <Notice tone={election.sitting_go_on || away !== '' ? 'warning' : 'success'}>
+      <Notice tone={election.sitting_go_on || away !== '' ? 'warning' : tone}>
         <div>{election.sitting_go_on ? t.fails : t.elects(validators.length, count(epoch), codes(validators))}</div>
         {failure !== undefined && (
           <div>

@@ -17,7 +17,6 @@ import { w } from '../words.ts';
 const t = defineMessages(
   {
     genesis: 'Download genesis file',
-    healthy: 'The node reports no problems or warnings.',
     executed: 'Executed height',
     attested: 'Attested height',
     diskUsed: 'Disk used',
@@ -68,7 +67,6 @@ const t = defineMessages(
   },
   {
     genesis: '下载创世文件',
-    healthy: '节点运行正常，没有告警。',
     executed: '已执行高度',
     attested: '已确认高度',
     diskUsed: '磁盘占用',
@@ -215,11 +213,6 @@ export function Node(): VNode {
   const session = useSession();
   const { client, status, credential } = session;
   const { protocol, voting, disk_free_bytes: free } = status;
-  const isHealthy =
-    status.is_synced &&
-    voting.state !== 'not-voting' &&
-    status.lacks === undefined &&
-    (status.warnings ?? []).length + (status.invalid_batches_of ?? []).length === 0;
   const mayAudit = seesEverything(session) && (credential?.role === 'operator' || credential?.role === 'auditor');
   const genesis = <SaveButton label={t.genesis} file="genesis.json" load={() => client.get('/v1/genesis')} />;
   return (
@@ -228,7 +221,7 @@ export function Node(): VNode {
       subtitle={<InstitutionLink code={status.institution} />}
       actions={seesEverything(session) && genesis}
     >
-      {isHealthy ? <Notice tone="success">{t.healthy}</Notice> : <HealthNotices />}
+      <HealthNotices />
       <div class="figures">
         <Stat label={t.executed} value={count(status.height)} detail={<Age time={status.block_time} />} />
         <Stat label={t.attested} value={count(status.attested_height)} />

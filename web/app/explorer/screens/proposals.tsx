@@ -10,6 +10,7 @@ import { useLive } from '../data/live.ts';
 import { ChangeDetails, parameterItems } from '../parts/changes.tsx';
 import { ElectionVerdict } from '../parts/election.tsx';
 import { Answer, Details, Pager, Panel, Screen } from '../parts/layout.tsx';
+import { StakeFindings } from '../parts/stake-findings.tsx';
 import { Table } from '../parts/table.tsx';
 import { InstitutionLink, Moment, NodeText, TransactionLink } from '../parts/values.tsx';
 import { useSession } from '../session.ts';
@@ -190,6 +191,7 @@ export function Proposal({ argument }: { argument: string }): VNode {
       <Answer of={found} missing={t.missing}>
         {([proposal, { institutions }, parameters]) => (
           <>
+            {proposal.status === 'open' && <StakeFindings proposal={proposal} />}
             {proposal.warnings.map((warning) => (
               <Notice key={warning} tone="warning">
                 <strong>{t.warning}</strong> <NodeText>{warning}</NodeText>
@@ -232,7 +234,7 @@ export function Proposal({ argument }: { argument: string }): VNode {
             <Votes proposal={proposal} members={institutions} />
             {proposal.election !== undefined && parameters.epoch_length !== '0' && (
               <Panel title={t.ifEnacted}>
-                <ElectionVerdict election={proposal.election} />
+                <ElectionVerdict election={proposal.election} tone="info" />
               </Panel>
             )}
           </>

@@ -20,7 +20,7 @@ const overrides = defineMessages<Record<string, string>>(
 
 const t = defineMessages({ anyway: 'Go on anyway' }, { anyway: '仍要继续' });
 
-function FindingNotice({ finding }: { finding: Finding }): JSX.Element {
+export function FindingNotice({ finding }: { finding: Finding }): JSX.Element {
   const { translated, original } = findingText(finding);
   const { code, severity } = finding;
   return (

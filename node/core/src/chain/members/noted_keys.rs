@@ -1,32 +1,54 @@
-//! The others' node keys as the chain here names them, noted beside it for when it is replaced with a snapshot, lost, or put back from
+//! The members' node keys as the chain here names them, noted beside it for when it is replaced with a snapshot, lost, or put back from
 //! a backup: after some years nobody uses the keys of the genesis any more, and who knows no others finds nobody.
 //!
 //! - they count as long as the chain here has not come as far as it had when they were noted;
 //! - until then nothing is noted: what there is, is newer.
 
 use super::NamedKeys;
+use super::standbys::Machine;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use syndic_types::genesis::ChainId;
 use syndic_types::numbers::Height;
+use syndic_types::signature::PublicKey;
 
-/// It begins with chain and height; then comes a node a line.
+/// The members' machines, with the keys under which they connect. Internal to Syndic's crates.
+#[doc(hidden)]
+pub type Machines = BTreeSet<(Machine, PublicKey)>;
+
+/// It begins with chain and height; then comes a machine a line.
 fn file(data: &Path) -> PathBuf {
     data.join("known-nodes")
 }
 
 /// Notes the keys that the chain names at a height.
-/// Notes the keys.
 pub fn write(data: &Path, chain: ChainId, height: Height, keys: &NamedKeys) {
+    let first = keys.iter().map(|&(institution, key)| (Machine { institution, is_second: false }, key));
+    if let Err(error) = write_machines(data, chain, height, &first.collect()) {
+        tracing::warn!("{}: {error}", file(data).display());
+    }
+}
+
+/// The same with the second machines. Internal to Syndic's crates.
+///
+/// # Errors
+/// The disk fails.
+#[doc(hidden)]
+pub fn write_machines(data: &Path, chain: ChainId, height: Height, machines: &Machines) -> std::io::Result<()> {
     if !later_than(data, chain, height).is_empty() {
-        return;
+        return Ok(());
     }
-    let lines: Vec<String> = keys.iter().map(|(code, key)| format!("{code}={key}\n")).collect();
-    let (path, text) = (file(data), format!("{chain} {height}\n{}", lines.concat()));
+    let lines: Vec<String> = machines.iter().map(|(machine, key)| format!("{machine}={key}\n")).collect();
     // Whole or not at all.
-    let new = path.with_extension("new");
-    if let Err(error) = std::fs::write(&new, text).and_then(|()| std::fs::rename(&new, &path)) {
-        tracing::warn!("{}: {error}", path.display());
-    }
+    let new = file(data).with_extension("new");
+    std::fs::write(&new, format!("{chain} {height}\n{}", lines.concat()))?;
+    std::fs::rename(&new, file(data))
+}
+
+/// The noted machines, and the height at which the chain named them. Internal to Syndic's crates.
+#[doc(hidden)]
+pub fn read(data: &Path, chain: ChainId) -> Option<(Height, Machines)> {
+    parse_machines(&std::fs::read_to_string(file(data)).ok()?, chain)
 }
 
 /// The noted keys, if the chain was above a height when it named them.
@@ -35,16 +57,19 @@ pub(super) fn later_than(data: &Path, chain: ChainId, height: Height) -> NamedKe
 }
 
 pub fn parse(text: &str, chain: ChainId, height: Height) -> NamedKeys {
+    let machines =
+        parse_machines(text, chain).filter(|(noted, _)| *noted > height).into_iter().flat_map(|(_, all)| all);
+    machines.filter(|(machine, _)| !machine.is_second).map(|(machine, key)| (machine.institution, key)).collect()
+}
+
+fn parse_machines(text: &str, chain: ChainId) -> Option<(Height, Machines)> {
     let mut lines = text.lines();
-    let noted: Option<u64> = lines.next().and_then(|first| first.strip_prefix(&format!("{chain} "))?.parse().ok());
-    if noted.is_none_or(|noted| noted <= height.get()) {
-        return NamedKeys::new();
-    }
-    let node = |line: &str| {
-        let (code, key) = line.split_once('=')?;
-        Some((code.parse().ok()?, key.parse().ok()?))
+    let height = Height::new(lines.next()?.strip_prefix(&format!("{chain} "))?.parse().ok()?);
+    let machine = |line: &str| {
+        let (name, key) = line.split_once('=')?;
+        Some((Machine::named(name)?, key.parse().ok()?))
     };
-    lines.filter_map(node).collect()
+    Some((height, lines.filter_map(machine).collect()))
 }
 
 #[cfg(test)]

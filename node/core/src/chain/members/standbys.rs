@@ -20,7 +20,7 @@ use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 const SECOND: &str = "/2";
 
 /// One of an institution's machines.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Machine {
     /// The institution.
     pub institution: InstitutionCode,

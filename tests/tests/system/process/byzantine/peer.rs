@@ -13,6 +13,7 @@ use syndic_tests::byzantine::liar::{Answers, Echoes, Liar, Link};
 use syndic_tests::byzantine::lies::{digest, false_result, false_results, keep_gossiping, keep_saying, lies};
 use syndic_tests::byzantine::measure::metric;
 use syndic_tests::byzantine::scene::{Attack, LIAR, Scene, peer_of};
+use syndic_tests::network::conditions::wait_for_verdicts;
 use syndic_tests::network::processes::{Node, text, until};
 use syndic_types::account::{AccountId, AccountNumber};
 use syndic_types::block::Proposal;
@@ -343,6 +344,7 @@ fn a_batch_that_breaks_a_rule_is_refused_whole_and_costs_only_its_sender() {
     // Who saw what its author has signed can show it to those who did not. A forged batch is nobody's fault but its sender's.
     let blamed = |node: &Node| node.status().unwrap()["invalid_batches_of"].clone();
     assert_eq!(scene.honest().iter().map(blamed).collect::<Vec<_>>(), [json!(["GH"]), json!(["GH"]), Value::Null]);
+    wait_for_verdicts(&scene.network, &scene.honest()[0], &[("evidence", "warning")]);
     let check = |file: &Path| {
         let (file, node) = (file.display().to_string(), scene.honest()[2].url());
         scene.network.syndic(&["evidence", "check", &file, "--node", &node])

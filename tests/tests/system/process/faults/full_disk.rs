@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::{Duration, Instant};
 use syndic_storage::{BatchStore, SearchIndex, StorageError};
+use syndic_tests::network::conditions::wait_for_verdicts;
 use syndic_tests::network::processes::{Network, text, until};
 use syndic_types::batch::{BatchLabel, seal};
 use syndic_types::genesis::ChainId;
@@ -113,6 +114,7 @@ fn a_node_whose_disk_is_full_rests_serves_reads_and_goes_on_by_itself() {
     create(&network, "DEM");
     network.wait_height(network.height());
     let process = network.nodes[1].process_id();
+    wait_for_verdicts(&network, &network.nodes[1], &[("disk", "warning"), ("node", "ok")]);
 
     let ballast = disk.fill();
     let why = network.wait("the node is not ready", || {
@@ -120,6 +122,7 @@ fn a_node_whose_disk_is_full_rests_serves_reads_and_goes_on_by_itself() {
         (status == 503 && body.contains("disk error at")).then_some(body)
     });
     assert!(!why.contains('\n'), "{why}");
+    wait_for_verdicts(&network, &network.nodes[1], &[("disk", "failed"), ("node", "failed")]);
     // The first search creates the index.
     let (status, body) = network.nodes[1].get("/v1/bookings?end_to_end_id=INV-1").unwrap();
     assert_eq!(status, 503, "{body}");

@@ -3,6 +3,7 @@
 
 use std::io::Write;
 use std::process::{Child, Command, Stdio};
+use syndic_tests::network::conditions::wait_for_verdicts;
 use syndic_tests::network::processes::{Network, Node, Said, number, programs};
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
@@ -69,6 +70,7 @@ fn a_second_process_takes_neither_a_validators_port_nor_its_connections() {
     let _second = Extra(second(0).stdout(Stdio::null()).spawn().unwrap());
     network.wait_log(&network.nodes[0], "a second process that uses this peer's node key");
     network.wait_log(real, "reports a second process with this node's key");
+    wait_for_verdicts(&network, real, &[("duplicate", "warning"), ("node", "ok")]);
     assert_eq!(real.log().matches("disconnected").count(), before, "{}", real.log());
 }
 

@@ -31,13 +31,14 @@ fn four_institutions_found_a_network_and_a_stranger_or_an_impostor_does_not_get_
         syndic found join $invitation $(own GH 3 gh) > gh.log 2>&1
         for id in $host "${members[@]}"; do wait $id; done
         test "$(grep -h '^chain' host.log cd.log ef.log gh.log | uniq -c | awk '{ print $1 }')" = 4
+        test "$(grep -l 'CD could block' host.log cd.log ef.log gh.log | wc -l)" = 4
         test ! -e ab/founding.json
         syndic found join $invitation $(own GH 3 gh) | grep "is ready"
 
         if syndic-node doctor --config ab/node.toml > doctor.log; then exit 1; fi
         grep 'FAILED *link to CD *cannot connect' doctor.log
         for code in ab cd ef gh; do syndic-node run --config $code/node.toml > $code.log 2>&1 & done
-        until_true 'syndic-node doctor --config gh/node.toml > doctor.log 2>&1'
+        until_true 'syndic-node doctor --config gh/node.toml > doctor.log 2>&1 && ! grep -q ^unknown doctor.log'
         cat doctor.log
         syndic asset create EUR --issuer CD --name Euro --key cd.key
     "#;

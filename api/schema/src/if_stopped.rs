@@ -1,29 +1,31 @@
-//! What is left of a quorum if a node stops: said before somebody stops it, by what the node itself hears.
+//! What is left of a quorum if a node stops: said before somebody stops it, by what the node itself hears. Internal to
+//! Syndic's crates.
 //!
 //! - a validator counts as there if it has voted in the last views, and its node is connected and says that it votes, or only
 //!   lacks a link to this one;
 //! - those that are left must all be connected with each other, because nodes of release 0.4.0 and earlier relay no votes;
 //! - the validators that would be elected now need a quorum too, because a stopped node that has declared itself ready is elected.
 
-use serde::Serialize;
-use syndic_client::api::election::TrialElection;
-use syndic_client::api::number::Whole;
-use syndic_client::api::status::{Peer, Status, ViewOutcome, ViewReport, VotingState};
-use syndic_client::api::validator::{Validator, ValidatorList};
+use crate::election::TrialElection;
+use crate::node::NodeRole;
+use crate::number::Whole;
+use crate::status::{Peer, Status, ViewOutcome, ViewReport, VotingState};
+use crate::validator::{Validator, ValidatorList};
+use serde::{Deserialize, Serialize};
 use syndic_types::numbers::Weight;
 
 /// In fewer views a vote may just be late.
 const SILENT_VIEWS_MIN: usize = 4;
 
 /// What the others have without a node.
-#[derive(Debug, PartialEq, Eq, Serialize)]
-pub(crate) struct IfStopped {
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct IfStopped {
     institution: String,
     /// What the votes of the others weigh that are there.
     weight_left: Whole,
     weight_total: Whole,
     /// Whether the chain goes on with them.
-    pub(super) is_quorum: bool,
+    pub is_quorum: bool,
     /// The other validators that are away already.
     away: Vec<String>,
     /// Those that are there, but not counted because they lack a link to another.
@@ -31,9 +33,19 @@ pub(crate) struct IfStopped {
     /// Present if only the validators of the next epoch would lack a quorum.
     #[serde(skip_serializing_if = "Option::is_none")]
     next_epoch: Option<NextEpoch>,
+    /// Whether the node is a validator in this epoch.
+    is_validator: bool,
 }
 
-#[derive(Debug, PartialEq, Eq, Serialize)]
+/// What to say of a machine whose role alone shows that the quorum does not need it: JSON, and the same for people.
+pub fn by_role(institution: &str, role: NodeRole) -> Option<(serde_json::Value, String)> {
+    matches!(role, NodeRole::Replica | NodeRole::Standby).then(|| {
+        let json = serde_json::json!({"institution": institution, "role": role, "affects_quorum": false});
+        (json, format!("this node is a {}: stopping it does not affect the quorum", role.name()))
+    })
+}
+
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct NextEpoch {
     epoch: Whole,
     weight_left: Whole,
@@ -59,7 +71,7 @@ impl NextEpoch {
 
 impl IfStopped {
     /// By a node's status, the validators of its epoch, and its trial election if it holds one.
-    pub(crate) fn of(status: &Status, list: &ValidatorList, election: Option<&TrialElection>) -> Self {
+    pub fn of(status: &Status, list: &ValidatorList, election: Option<&TrialElection>) -> Self {
         let others = list.validators.iter().filter(|validator| validator.institution != status.institution);
         let (mut there, away): (Vec<&Validator>, Vec<&Validator>) =
             others.partition(|validator| is_there(status, &validator.institution));
@@ -82,12 +94,13 @@ impl IfStopped {
             away: away.iter().map(|validator| validator.institution.clone()).collect(),
             unlinked,
             next_epoch,
+            is_validator: status.voting.state != VotingState::Observer,
         }
     }
 
     /// The same for people.
-    pub(crate) fn text(&self) -> String {
-        let Self { institution, weight_left, weight_total, is_quorum, away, unlinked, next_epoch } = self;
+    pub fn text(&self) -> String {
+        let Self { institution, weight_left, weight_total, is_quorum, away, unlinked, next_epoch, is_validator } = self;
         if let Some(NextEpoch { epoch, weight_left, weight_total, away }) = next_epoch {
             let away =
                 if away.is_empty() { String::new() } else { format!("; already unavailable: {}", away.join(", ")) };
@@ -111,6 +124,9 @@ impl IfStopped {
             "without {institution}, the other validators have a weight of {weight_left} of {weight_total}, \
              {end}{away}"
         );
+        if !is_validator {
+            return format!("{left}\nthis node does not vote in the present epoch");
+        }
         format!("{left}\nwhen the node is started again, it catches up and resumes voting automatically")
     }
 }
@@ -151,7 +167,7 @@ fn is_there(status: &Status, code: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use syndic_client::api::status::{ProtocolReport, Voting};
+    use crate::status::{ProtocolReport, Voting};
 
     fn peer(code: &str, is_connected: bool) -> Peer {
         Peer {

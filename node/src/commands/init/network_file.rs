@@ -1,0 +1,288 @@
+//! The network file: the genesis, and what a node has learnt since then that a new one needs to find the members.
+//!
+//! - It holds no secret, so any member can give it to another institution.
+//! - Its fingerprint covers the chain, the keys and the recoveries, and is the same on every member's node. Addresses need no check,
+//!   because a node admits only keys.
+
+use crate::address_book::{AddressBook, Admitted};
+use crate::commands::copying::at;
+use crate::commands::{check_user, configure};
+use crate::output::say;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::path::Path;
+use syndic_api_schema::genesis_file;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::recovery_file::RecoveryFile;
+use syndic_node_core::chain::disaster_recovery::{Recoveries, path_of};
+use syndic_node_core::chain::members::noted_keys::{self, Machines};
+use syndic_node_core::chain::members::standbys::Machine;
+use syndic_node_core::config::Config;
+use syndic_node_core::keys::identity::{Identity, read_chain};
+use syndic_node_core::process::run_error::{RunError, said};
+use syndic_storage::{ChainStore, VoteJournal};
+use syndic_types::genesis::{ChainId, Genesis};
+use syndic_types::institution::InstitutionCode;
+use syndic_types::numbers::Height;
+use syndic_types::recovery::SignedRecovery;
+use syndic_types::signature::PublicKey;
+
+const KIND: &str = "syndic network file";
+const FORMAT: &str = "syndic network file 1";
+
+/// What a node has learnt since the genesis, as files carry it.
+#[derive(Debug, Serialize, Deserialize)]
+pub(in crate::commands) struct Learnt {
+    chain: String,
+    /// The height from which the chain names these keys.
+    height: Whole,
+    /// The key of each machine, by its name, such as `AB` or `AB/2`.
+    machines: BTreeMap<String, String>,
+    /// The machines' own signed records.
+    published_addresses: serde_json::Value,
+    /// The content of each recovery file.
+    recoveries: Vec<serde_json::Value>,
+}
+
+/// The same, checked.
+pub(in crate::commands) struct Knowledge {
+    pub(in crate::commands) chain: ChainId,
+    height: Height,
+    machines: Machines,
+    published_addresses: Vec<u8>,
+    recoveries: Vec<SignedRecovery>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct NetworkFile {
+    format: String,
+    /// Items for the settings `peers` and `standby_peers`: the sender's address, and those that no machine has published.
+    peers: Vec<String>,
+    standby_peers: Vec<String>,
+    learnt: Learnt,
+    /// The text of the genesis file.
+    genesis: String,
+}
+
+/// A genesis file or a network file.
+pub(super) struct Joined {
+    pub(super) genesis_text: String,
+    pub(super) genesis: Genesis,
+    /// Present for a network file.
+    pub(super) knowledge: Option<Knowledge>,
+    addresses: [(&'static str, Vec<String>); 2],
+}
+
+impl Knowledge {
+    /// What a node's data directory says, whether or not the node runs.
+    pub(in crate::commands) fn of(config: &Config, identity: &Identity) -> Result<Self, RunError> {
+        let chain = identity.set.chain();
+        let first = |institution| Machine { institution, is_second: false };
+        let founders =
+            || (Height::ZERO, identity.terms.authors.iter().map(|(code, key)| (first(*code), *key)).collect());
+        let (height, machines) = noted_keys::read(&config.data, chain).unwrap_or_else(founders);
+        let followed = Recoveries::read(&config.data, chain).map_err(said)?;
+        let mut recoveries = Vec::new();
+        for number in 1..=followed.newest().map_or(0, |newest| newest.content.number) {
+            let text = std::fs::read_to_string(path_of(&config.data, number)).unwrap_or_default();
+            recoveries
+                .extend(RecoveryFile::parse(&text).ok().filter(|each| !followed.has_replaced(each.content.epoch())));
+        }
+        let published_addresses = AddressBook::read(&config.data, chain).note(identity.node_key.public());
+        Ok(Self { chain, height, machines, published_addresses, recoveries })
+    }
+
+    pub(in crate::commands) fn parse(learnt: &Learnt) -> Result<Self, String> {
+        let chain = ChainId(learnt.chain.parse().map_err(|error| format!("chain: {error}"))?);
+        let machine = |(name, key): (&String, &String)| {
+            Machine::named(name)
+                .zip(key.parse().ok())
+                .ok_or_else(|| format!("machines: {name:?} or its key is malformed"))
+        };
+        let recovery = |content: &serde_json::Value| {
+            let recovery = RecoveryFile::parse(&content.to_string()).map_err(|error| format!("recoveries: {error}"))?;
+            let is_signed = !recovery.signatures.is_empty() && recovery.signers().is_ok();
+            if is_signed && recovery.content.chain == chain {
+                return Ok(recovery);
+            }
+            Err(format!("recovery {} is not signed for this chain", recovery.content.number))
+        };
+        Ok(Self {
+            chain,
+            height: Height::new(learnt.height.0),
+            machines: learnt.machines.iter().map(machine).collect::<Result<_, _>>()?,
+            published_addresses: learnt.published_addresses.to_string().into_bytes(),
+            recoveries: learnt.recoveries.iter().map(recovery).collect::<Result<_, _>>()?,
+        })
+    }
+
+    pub(in crate::commands) fn learnt(&self) -> Learnt {
+        let json = |bytes: &[u8]| serde_json::from_slice(bytes).unwrap_or_default();
+        Learnt {
+            chain: self.chain.to_string(),
+            height: Whole(self.height.get()),
+            machines: self.machines.iter().map(|(machine, key)| (machine.to_string(), key.to_string())).collect(),
+            published_addresses: json(&self.published_addresses),
+            recoveries: self.recoveries.iter().map(|each| json(RecoveryFile::of(each).to_text().as_bytes())).collect(),
+        }
+    }
+
+    /// The registered node key of an institution, if it takes part.
+    pub(super) fn node_key_of(&self, institution: InstitutionCode) -> Option<PublicKey> {
+        let first = Machine { institution, is_second: false };
+        self.machines.iter().find(|(machine, _)| *machine == first).map(|(_, key)| *key)
+    }
+
+    /// 128 bits in groups that can be read out.
+    fn fingerprint(&self) -> String {
+        let machines = self.machines.iter().map(|(machine, key)| format!("{machine}={key}\n"));
+        let recoveries = self.recoveries.iter().map(|recovery| format!("recovery {}\n", recovery.content.digest()));
+        let text = format!("{}\n", self.chain) + &String::from_iter(machines.chain(recoveries));
+        let hash = blake3::derive_key("syndic 2027 network fingerprint v1", text.as_bytes());
+        Vec::from_iter(hash.chunks(2).take(8).map(hex::encode)).join(" ")
+    }
+
+    /// The lines that two members compare.
+    pub(super) fn summary(&self) -> String {
+        let names = Vec::from_iter(self.machines.iter().map(|(machine, _)| machine.to_string())).join(" ");
+        format!("machines     {names}\nrecoveries   {}\nfingerprint  {}", self.recoveries.len(), self.fingerprint())
+    }
+
+    /// Puts the keys and addresses into a data directory, unless it has newer ones.
+    fn install_contacts(&self, data: &Path) -> Result<(), RunError> {
+        std::fs::create_dir_all(data).map_err(at(data))?;
+        noted_keys::write_machines(data, self.chain, self.height, &self.machines).map_err(at(data))?;
+        let admitted = Admitted::from_iter(self.machines.iter().map(|(machine, key)| (*key, machine.to_string())));
+        let mut book = AddressBook::read(data, self.chain);
+        book.take(&self.published_addresses, &admitted);
+        book.save(data);
+        Ok(())
+    }
+
+    /// Puts everything into the data directory of a node that has no chain and has signed nothing.
+    pub(in crate::commands) fn install(&self, data: &Path) -> Result<(), RunError> {
+        self.install_contacts(data)?;
+        self.recoveries.iter().try_for_each(|recovery| Recoveries::keep(data, recovery).map_err(said))
+    }
+}
+
+/// Writes the network file of a node that is reached at some addresses.
+pub(super) fn write(config: &Config, knowledge: &Knowledge, own: &[String], path: &Path) -> Result<(), RunError> {
+    let (code, is_second) = (config.institution, config.link_key().is_some());
+    let book = AddressBook::read(&config.data, knowledge.chain);
+    let list = |setting: &str, is_second_list: bool| {
+        let is_needed = |(institution, _): &(InstitutionCode, &str)| {
+            let machine = Machine { institution: *institution, is_second: is_second_list };
+            let has_published = book.machines().any(|(_, name, at)| name == machine.to_string() && !at.is_empty());
+            knowledge.machines.iter().any(|(known, _)| *known == machine) && (!has_published || *institution == code)
+        };
+        let configured = config.setting(setting).split(',').filter_map(|item| {
+            let (institution, address) = item.split_once('=')?;
+            Some((institution.trim().parse().ok()?, address.rsplit('@').next()?.trim()))
+        });
+        let own = own.iter().filter(|_| is_second == is_second_list).map(|address| (code, address.as_str()));
+        Vec::from_iter(own.chain(configured.filter(is_needed)).map(|(code, address)| format!("{code}={address}")))
+    };
+    let file = NetworkFile {
+        format: FORMAT.to_owned(),
+        peers: list("peers", false),
+        standby_peers: list("standby_peers", true),
+        learnt: knowledge.learnt(),
+        genesis: std::fs::read_to_string(&config.genesis).map_err(at(&config.genesis))?,
+    };
+    super::write_new(path, &format!("{}\n", serde_json::to_string_pretty(&file).map_err(said)?))
+}
+
+/// Whether a text claims to be a network file.
+pub(super) fn is_network_file(text: &str) -> bool {
+    #[derive(Deserialize)]
+    struct Head {
+        format: String,
+    }
+    serde_json::from_str::<Head>(text.trim_start_matches('\u{feff}')).is_ok_and(|head| head.format.starts_with(KIND))
+}
+
+impl Joined {
+    pub(super) fn read(path: &Path) -> Result<Self, RunError> {
+        let failed = |error: &dyn std::fmt::Display| said(format!("{}: {error}", path.display()));
+        let text = std::fs::read_to_string(path).map_err(|error| failed(&error))?;
+        if !is_network_file(&text) {
+            let genesis = genesis_file::read(text.as_bytes()).map_err(|error| failed(&error))?;
+            return Ok(Self { genesis_text: text, genesis, knowledge: None, addresses: Default::default() });
+        }
+        let damaged =
+            |error: &dyn std::fmt::Display| failed(&format!("{error}; ask the member for a new network file"));
+        let file: NetworkFile =
+            serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(|error| damaged(&error))?;
+        if file.format != FORMAT {
+            return Err(failed(&"a later release wrote this network file: install that release"));
+        }
+        let genesis = genesis_file::read(file.genesis.as_bytes()).map_err(|error| damaged(&error))?;
+        let knowledge = Knowledge::parse(&file.learnt).map_err(|error| damaged(&error))?;
+        if knowledge.chain != genesis.chain() {
+            return Err(damaged(&"its genesis belongs to a different chain"));
+        }
+        let is_plain = |item: &String| {
+            let address = item.split_once('=').map(|(_, address)| address.to_owned());
+            // A key in `peers` would be admitted, although the fingerprint does not cover it.
+            !item.contains(['@', ',']) && address.is_some_and(|address| Config::check_advertised(&[address]).is_ok())
+        };
+        if let Some(item) = file.peers.iter().chain(&file.standby_peers).find(|item| !is_plain(item)) {
+            return Err(damaged(&format!("{item:?} is not CODE=HOST:PORT")));
+        }
+        let addresses = [("peers+", file.peers), ("standby_peers+", file.standby_peers)];
+        Ok(Self { genesis_text: file.genesis, genesis, knowledge: Some(knowledge), addresses })
+    }
+
+    /// The changes that add its addresses to the configuration of a machine.
+    pub(super) fn changes(&self, own: Machine) -> Vec<(String, String)> {
+        let lists = self.addresses.iter().zip([false, true]).map(|((setting, items), is_second)| {
+            let is_other =
+                |item: &&String| is_second != own.is_second || !item.starts_with(&format!("{}=", own.institution));
+            ((*setting).to_owned(), Vec::from_iter(items.iter().filter(is_other).map(String::as_str)).join(","))
+        });
+        lists.filter(|(_, items)| !items.is_empty()).collect()
+    }
+}
+
+/// What to tell the receiver of a network file.
+pub(super) fn check_it(knowledge: &Knowledge) -> String {
+    format!(
+        "{}\nbefore you start the node, have a second member read you the fingerprint that `syndic-node invite --member` prints there",
+        knowledge.summary()
+    )
+}
+
+/// Gives an existing node the keys, addresses and recoveries of a network file.
+pub(super) fn apply(path: &Path, directory: &Path) -> Result<(), RunError> {
+    let (joined, file) = (Joined::read(path)?, directory.join("node.toml"));
+    let Some(knowledge) = joined.knowledge.as_ref().filter(|_| file.exists()) else {
+        return Err(said(format!(
+            "{} has no node: create a new member's with `syndic-node init --join {}`",
+            directory.display(),
+            path.display()
+        )));
+    };
+    let config = crate::commands::load(&file, &[])?;
+    check_user(&config)?;
+    if read_chain(&config)? != knowledge.chain {
+        return Err(said(format!("{} belongs to a different chain; nothing was changed", path.display())));
+    }
+    let changes = joined.changes(Machine { institution: config.institution, is_second: config.link_key().is_some() });
+    if !changes.is_empty() && !config.is_replica() {
+        configure::execute(&file, &changes)?;
+    }
+    // Otherwise `recover` must check that a recovery discards nothing that this node has finalized.
+    if !ChainStore::is_there(&config.data)? && !VoteJournal::is_expected(&config.journal_directory()) {
+        knowledge.install(&config.data)?;
+    } else {
+        knowledge.install_contacts(&config.data)?;
+    }
+    say!("{}", check_it(knowledge).replace("you start", "you start or reload"));
+    for recovery in knowledge.recoveries.iter().filter(|each| !path_of(&config.data, each.content.number).exists()) {
+        let copy = directory.join(format!("recovery-{}.json", recovery.content.number));
+        std::fs::write(&copy, RecoveryFile::of(recovery).to_text()).map_err(at(&copy))?;
+        say!("this node has missed a recovery: stop it, and run `syndic-node recover {}`", copy.display());
+    }
+    Ok(())
+}
