@@ -1,7 +1,7 @@
 //! What a node tells its own operator without a listener: its health, and what its stop would do. Internal to Syndic's crates.
 
 use crate::context::Api;
-use crate::listener::Progress;
+use crate::progress::Progress;
 use crate::routes::conditions::{self, links};
 use crate::routes::{elections, node, status, validators};
 use crate::server::extract::Arguments;

@@ -15,6 +15,7 @@ pub mod dev;
 #[doc(hidden)]
 pub mod inspection;
 mod listener;
+mod progress;
 mod routes;
 
 mod grpc;
@@ -28,7 +29,8 @@ pub mod decoders;
 #[cfg(test)]
 mod tests;
 
-pub use listener::{Listeners, Progress, serve};
+pub use listener::{Listeners, serve};
+pub use progress::Progress;
 #[doc(hidden)]
 pub use routes::conditions::upkeep as conditions;
 pub use routes::{metrics, router};

@@ -5,11 +5,10 @@
 
 mod syncing;
 
-pub use syncing::Progress;
-
 use crate::access::{Access, Listener};
 use crate::context::Api;
 use crate::inspection::Inspector;
+use crate::progress::Progress;
 use crate::routes::{router_for, start};
 use crate::server::connection_limit::{Bounds, ConnectionLimit, HANDLES_MAX};
 use crate::server::guard::Hosts;

@@ -70,7 +70,8 @@ def replace_all_keys(members: Sequence[Machine]) -> None:
     for each in members:
         node_key = re.findall("ed25519:[0-9a-f]{64}", each.run("syndic-node new-node-key"))[0]
         changes += f" --node-key {each.code}={node_key} --operator-key {each.code}={each.new_key('next.key')}"
-    enact(members[:3], PROPOSE + changes)
+    # Without --force, a vote stops because no node is connected under its new key yet.
+    enact(members[:3], PROPOSE + changes, "--force")
     for each in members:
         each.run("mv next.key operator.key")
     await_epochs(members[0], 2)

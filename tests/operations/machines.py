@@ -227,12 +227,13 @@ def found(members: Sequence[Machine], description: str) -> None:
     assert [process.wait(PATIENCE_SECONDS) for process in running] == [0] * len(members), "the founding failed"
 
 
-def enact(voters: Sequence[Machine], proposal: str) -> None:
+def enact(voters: Sequence[Machine], proposal: str, options: str = "") -> None:
     """The first machine runs a command that creates a proposal, and the others approve it."""
     first = voters[0]
-    first.run(proposal)
+    first.run(f"{proposal.strip()} {options}")
     number = first.get("/v1/proposals")[1]["proposals"][0]["number"]
     for voter in voters[1:]:
         height = max(int(each.status()["height"]) for each in voters)
-        voter.run(f"syndic --min-height {height} proposal vote {number} --approve --by {voter.code} --key operator.key")
+        vote = f"proposal vote {number} --approve --by {voter.code} --key operator.key {options}"
+        voter.run(f"syndic --min-height {height} {vote}")
     on_all(voters, "knows the result", lambda each: each.get(f"/v1/proposals/{number}")[1].get("status") == "enacted")

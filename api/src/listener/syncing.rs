@@ -2,6 +2,7 @@
 //!
 //! - no connection outlives its answer: the API of the running node takes the address over.
 
+use crate::progress::Progress;
 use crate::routes::{guarded, health};
 use crate::server::answers::respond;
 use crate::server::guard::Hosts;
@@ -12,41 +13,8 @@ use axum::http::header;
 use axum::response::IntoResponse;
 use axum::routing::get;
 use std::sync::Arc;
-use std::sync::{Mutex, PoisonError};
-use std::time::Duration;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_service::failure::Failure;
-use tokio::time::Instant;
-
-/// What a node that joins does, or waits for.
-pub struct Progress(Mutex<Said>);
-
-struct Said {
-    text: String,
-    logged: Instant,
-}
-
-impl Progress {
-    /// Begins with a text, which is not logged.
-    pub fn new(text: String) -> Self {
-        Self(Mutex::new(Said { text, logged: Instant::now() }))
-    }
-
-    /// What was said last.
-    pub fn text(&self) -> String {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).text.clone()
-    }
-
-    /// Says something new; logs it if nothing was logged for so long.
-    pub fn say(&self, every: Duration, text: String) {
-        let mut said = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if said.logged.elapsed() >= every {
-            tracing::info!("{text}");
-            said.logged = Instant::now();
-        }
-        said.text = text;
-    }
-}
 
 pub(super) fn router(progress: Option<Arc<Progress>>, hosts: Hosts) -> Router {
     // The body is read: who is still sending might not hear the answer.
@@ -99,7 +67,7 @@ mod tests {
     fn what_is_said_last_can_be_asked_for_whether_it_was_logged_or_not() {
         let progress = Progress::new("it begins".to_owned());
         assert_eq!(progress.text(), "it begins");
-        progress.say(Duration::MAX, "it goes on".to_owned());
+        progress.say(std::time::Duration::MAX, "it goes on".to_owned());
         assert_eq!(progress.text(), "it goes on");
     }
 }

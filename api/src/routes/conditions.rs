@@ -95,7 +95,7 @@ fn of_finding(key: &str, text: &str) -> Option<HealthCondition> {
         "oidc" => ("oidc", Warning, "see docs/operate/remote-access.md"),
         other => (other, Warning, TROUBLESHOOTING),
     };
-    let condition = HealthCondition::new(name, verdict, text, next_step);
+    let condition = HealthCondition::new(&name.replace(' ', "-"), verdict, text, next_step);
     Some(match subject {
         Some(subject) => condition.about(subject),
         None => condition,

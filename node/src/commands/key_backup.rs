@@ -179,7 +179,9 @@ pub fn restore(archive: &Path, identity: Option<&Path>, directory: &Path) -> Res
     let mut missing = Vec::new();
     for (name, (mode, content)) in &files {
         let path = directory.join(name);
-        if !path.exists() {
+        if ["journal", "vote-journal.mark"].iter().any(|part| path.starts_with(config.journal_directory().join(part))) {
+            return Err(refused(&"it holds a vote journal, which must never be restored"));
+        } else if !path.exists() {
             missing.push((path, *mode, content));
         } else if std::fs::read(&path).map_err(at(&path))? != *content {
             return Err(refused(&format!(
@@ -203,6 +205,11 @@ pub fn restore(archive: &Path, identity: Option<&Path>, directory: &Path) -> Res
         if let Ok(place) = name.strip_prefix(OUTSIDE) {
             say!("the configuration expects {} at /{}: move it there", directory.join(name).display(), place.display());
         }
+    }
+    // The environment may name another data directory.
+    let config = super::load(&directory.join(&manifest.configuration), &[])?;
+    if !config.node_key.exists() {
+        eprintln!("warning: the configuration expects the node key at {}", config.node_key.display());
     }
     if ChainStore::is_there(&config.data)? || VoteJournal::is_expected(&config.journal_directory()) {
         return Ok(());
@@ -238,9 +245,8 @@ fn decrypted(archive: &Path, identity: Option<&Path>) -> Result<Files, RunError>
     let mut files = Files::new();
     let read = read_entries(plain, |entry| {
         let (name, mode, mut content) = (entry.path()?.into_owned(), entry.header().mode()?, Vec::new());
-        let is_journal = name.iter().any(|part| part == "journal" || part == "vote-journal.mark");
         // A backup of the chain has directories, and is too large for memory.
-        if !is_restorable(&name) || is_journal || !entry.header().entry_type().is_file() {
+        if !is_restorable(&name) || !entry.header().entry_type().is_file() {
             return Ok(false);
         }
         entry.read_to_end(&mut content)?;

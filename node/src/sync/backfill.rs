@@ -48,6 +48,8 @@ const FAILURES_REPORTED: u64 = 3;
 const BACKLOG_MAX: u64 = 8;
 /// Disk space that the backfill leaves to the node, in bytes.
 const FREE_BYTES_MIN: u64 = 1024 * 1024 * 1024;
+/// The same for one that nobody has asked for: the node then warns of its disk.
+const REPAIR_FREE_BYTES_MIN: u64 = 5_000_000_000;
 const LOG_EVERY: Duration = Duration::from_secs(30);
 
 /// Why a step failed.
@@ -163,7 +165,16 @@ impl Task<'_> {
             let times = (self.shared.genesis.created, self.shared.store.head().timestamp);
             let (from, is_limited_by_keep) = start_of(wanted, self.keep, times);
             let begun = Instant::now();
-            let stepped = job.step(from);
+            let is_repair = board.backfill.repair().had_after.is_some();
+            let has_room = || free_bytes(&self.shared.data).is_ok_and(|free| free >= REPAIR_FREE_BYTES_MIN);
+            let is_lacking = || matches!(self.shared.store.origin(), Ok(Some(origin)) if origin.timestamp >= from);
+            let stepped = if is_repair && !has_room() && is_lacking() {
+                let reason =
+                    "less than 5 GB of disk space is free; free some, or set `backfill = \"off\"` to delete the work";
+                Err(StepError::Unavailable(reason.to_owned()))
+            } else {
+                job.step(from)
+            };
             let worked = begun.elapsed().saturating_sub(job.sources.take_waited());
             (report.executed, report.is_limited_by_keep) = (job.executed(), is_limited_by_keep);
             let is_over = matches!(stepped, Ok(Phase::Done) | Err(StepError::Contradiction(_)));

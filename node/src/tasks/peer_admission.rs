@@ -15,6 +15,7 @@ use syndic_node_core::chain::members::{
     Addresses, MemberList, NamedKeys, ThisMachine, forget_known, noted_keys, present, replaced,
 };
 use syndic_node_core::context::NodeContext;
+use syndic_node_core::context::freshness::Stale;
 use syndic_node_core::keys::node_key_rotation::OwnKey;
 use syndic_node_core::process::machines::MachineLink;
 use tokio::sync::watch;
@@ -43,6 +44,7 @@ pub(crate) async fn admit(
     loop {
         let (list, epoch) = (members.borrow_and_update().clone(), epochs.borrow_and_update().clone());
         forget_known(&mut named_keys, &list, &epoch);
+        note_machines(&shared, &list, &mut noted, &mut named_keys);
         let mut allowed = shared.members.standbys().allowed(&list, &epoch, this, &addresses, &named_keys);
         giving_way.look(&shared);
         allowed
@@ -58,14 +60,6 @@ pub(crate) async fn admit(
             shared.network.set_allowed(allowed.clone()).await;
             shared.board.keep_peers(&allowed.iter().map(|peer| shared.present_key_of(peer.key)).collect());
             known = allowed;
-        }
-        let machines = machines(&shared, &list);
-        if machines != noted {
-            let height = shared.store.head().height;
-            if let Err(error) = noted_keys::write_machines(&shared.data, shared.chain, height, &machines) {
-                tracing::warn!("{}: cannot note the members' keys: {error}", shared.data.display());
-            }
-            noted = machines;
         }
         exchange.look(&shared, (this, own.shown()), &known, &advertising);
         let isolation = giving_way.notice().or_else(|| own.refusal());
@@ -87,6 +81,27 @@ pub(crate) async fn admit(
             },
         }
     }
+}
+
+/// Keeps the note of the members' keys equal to the chain's. Once the node is current, no other source knows better.
+fn note_machines(shared: &NodeContext, list: &MemberList, noted: &mut noted_keys::Machines, named: &mut NamedKeys) {
+    let (data, height, machines) = (&shared.data, shared.store.head().height, machines(shared, list));
+    if noted_keys::is_ahead(data, shared.chain, height) {
+        if Stale::of(shared).is_some() {
+            return;
+        }
+        for (machine, key) in noted_keys::read(data, shared.chain).into_iter().flat_map(|(_, earlier)| earlier) {
+            named.remove(&(machine.institution, key));
+        }
+    } else if machines == *noted {
+        return;
+    }
+    if let Err(error) = noted_keys::replace(data, shared.chain, height, &machines)
+        && machines != *noted
+    {
+        tracing::warn!("{}: cannot note the members' keys: {error}", data.display());
+    }
+    *noted = machines;
 }
 
 /// The machines of the members that take part, with their present keys.

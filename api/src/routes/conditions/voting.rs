@@ -99,8 +99,9 @@ fn quorum(shared: &NodeContext, info: &NodeInfo) -> Option<HealthCondition> {
             let cause = format!("the chain can halt if one more validator fails; not voting: {away}");
             HealthCondition::new("quorum", Warning, cause, step)
         }
-        count => {
-            HealthCondition::ok("quorum", format!("the chain continues if any {count} of the voting validators fail"))
-        }
+        count => HealthCondition::ok(
+            "quorum",
+            format!("the chain survives the failure of any {count} of the voting validators"),
+        ),
     })
 }

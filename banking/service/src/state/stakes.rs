@@ -2,6 +2,7 @@
 
 use super::parameters::parameters;
 use crate::failure::Failure;
+use std::collections::BTreeMap;
 use syndic_node_core::chain::members::MemberList;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
@@ -39,11 +40,37 @@ fn stakes_of(members: &MemberList, parameters: &Parameters) -> Stakes {
     Stakes::new(active.map(|(code, member)| (*code, member.stake)), parameters.approval_share)
 }
 
-/// Changes that cannot take effect move nothing.
+/// The stakes that some changes ask for. The ledger refuses them now, but a vote still counts once it no longer does.
+fn as_asked(members: &MemberList, mut approval_share: u16, changes: &[Change]) -> Stakes {
+    let each = members.iter().map(|(code, member)| (*code, (member.stake, member.status == InstitutionStatus::Active)));
+    let mut stakes = BTreeMap::from_iter(each);
+    for change in changes {
+        match change {
+            Change::Admit(admission) => _ = stakes.insert(admission.institution, (admission.stake, true)),
+            Change::SetStake { institution, stake } => stakes.entry(*institution).or_default().0 = *stake,
+            Change::Reinstate { institution } => stakes.entry(*institution).or_default().1 = true,
+            Change::Suspend { institution } | Change::Remove { institution } => {
+                stakes.entry(*institution).or_default().1 = false
+            }
+            Change::SetParameters(to) => approval_share = to.approval_share,
+            Change::UpdateParameters { from, to } if from.approval_share != to.approval_share => {
+                approval_share = to.approval_share
+            }
+            _ => {}
+        }
+    }
+    Stakes::new(
+        stakes.into_iter().filter(|(_, (_, is_active))| *is_active).map(|(code, (stake, _))| (code, stake)),
+        approval_share,
+    )
+}
+
+/// The stakes before and after some changes.
 pub fn change(shared: &NodeContext, changes: &[Change]) -> Result<StakeChange, Failure> {
-    let before = stakes_of(&shared.members.present(), &parameters(shared));
+    let (members, present) = (shared.members.present(), parameters(shared));
     let after = after(shared, changes)?.map(|(members, parameters)| stakes_of(&members, &parameters));
-    Ok(StakeChange { after: after.unwrap_or_else(|_| before.clone()), before })
+    let after = after.unwrap_or_else(|_| as_asked(&members, present.approval_share, changes));
+    Ok(StakeChange { before: stakes_of(&members, &present), after })
 }
 
 /// The same for the proposal that an instruction makes or votes on.

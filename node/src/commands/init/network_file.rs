@@ -12,7 +12,6 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::path::Path;
 use syndic_api_schema::genesis_file;
-use syndic_api_schema::number::Whole;
 use syndic_api_schema::recovery_file::RecoveryFile;
 use syndic_node_core::chain::disaster_recovery::{Recoveries, path_of};
 use syndic_node_core::chain::members::noted_keys::{self, Machines};
@@ -34,8 +33,6 @@ const FORMAT: &str = "syndic network file 1";
 #[derive(Debug, Serialize, Deserialize)]
 pub(in crate::commands) struct Learnt {
     chain: String,
-    /// The height from which the chain names these keys.
-    height: Whole,
     /// The key of each machine, by its name, such as `AB` or `AB/2`.
     machines: BTreeMap<String, String>,
     /// The machines' own signed records.
@@ -47,7 +44,6 @@ pub(in crate::commands) struct Learnt {
 /// The same, checked.
 pub(in crate::commands) struct Knowledge {
     pub(in crate::commands) chain: ChainId,
-    height: Height,
     machines: Machines,
     published_addresses: Vec<u8>,
     recoveries: Vec<SignedRecovery>,
@@ -78,9 +74,8 @@ impl Knowledge {
     pub(in crate::commands) fn of(config: &Config, identity: &Identity) -> Result<Self, RunError> {
         let chain = identity.set.chain();
         let first = |institution| Machine { institution, is_second: false };
-        let founders =
-            || (Height::ZERO, identity.terms.authors.iter().map(|(code, key)| (first(*code), *key)).collect());
-        let (height, machines) = noted_keys::read(&config.data, chain).unwrap_or_else(founders);
+        let founders = || identity.terms.authors.iter().map(|(code, key)| (first(*code), *key)).collect();
+        let machines = noted_keys::read(&config.data, chain).map_or_else(founders, |(_, noted)| noted);
         let followed = Recoveries::read(&config.data, chain).map_err(said)?;
         let mut recoveries = Vec::new();
         for number in 1..=followed.newest().map_or(0, |newest| newest.content.number) {
@@ -89,7 +84,7 @@ impl Knowledge {
                 .extend(RecoveryFile::parse(&text).ok().filter(|each| !followed.has_replaced(each.content.epoch())));
         }
         let published_addresses = AddressBook::read(&config.data, chain).note(identity.node_key.public());
-        Ok(Self { chain, height, machines, published_addresses, recoveries })
+        Ok(Self { chain, machines, published_addresses, recoveries })
     }
 
     pub(in crate::commands) fn parse(learnt: &Learnt) -> Result<Self, String> {
@@ -109,7 +104,6 @@ impl Knowledge {
         };
         Ok(Self {
             chain,
-            height: Height::new(learnt.height.0),
             machines: learnt.machines.iter().map(machine).collect::<Result<_, _>>()?,
             published_addresses: learnt.published_addresses.to_string().into_bytes(),
             recoveries: learnt.recoveries.iter().map(recovery).collect::<Result<_, _>>()?,
@@ -120,7 +114,6 @@ impl Knowledge {
         let json = |bytes: &[u8]| serde_json::from_slice(bytes).unwrap_or_default();
         Learnt {
             chain: self.chain.to_string(),
-            height: Whole(self.height.get()),
             machines: self.machines.iter().map(|(machine, key)| (machine.to_string(), key.to_string())).collect(),
             published_addresses: json(&self.published_addresses),
             recoveries: self.recoveries.iter().map(|each| json(RecoveryFile::of(each).to_text().as_bytes())).collect(),
@@ -148,10 +141,10 @@ impl Knowledge {
         format!("machines     {names}\nrecoveries   {}\nfingerprint  {}", self.recoveries.len(), self.fingerprint())
     }
 
-    /// Puts the keys and addresses into a data directory, unless it has newer ones.
+    /// Puts the keys and addresses into a data directory. The keys count until the node is current.
     fn install_contacts(&self, data: &Path) -> Result<(), RunError> {
         std::fs::create_dir_all(data).map_err(at(data))?;
-        noted_keys::write_machines(data, self.chain, self.height, &self.machines).map_err(at(data))?;
+        noted_keys::replace(data, self.chain, Height::MAX, &self.machines).map_err(at(data))?;
         let admitted = Admitted::from_iter(self.machines.iter().map(|(machine, key)| (*key, machine.to_string())));
         let mut book = AddressBook::read(data, self.chain);
         book.take(&self.published_addresses, &admitted);
@@ -169,6 +162,11 @@ impl Knowledge {
 /// Writes the network file of a node that is reached at some addresses.
 pub(super) fn write(config: &Config, knowledge: &Knowledge, own: &[String], path: &Path) -> Result<(), RunError> {
     let (code, is_second) = (config.institution, config.link_key().is_some());
+    if !knowledge.machines.iter().any(|(known, _)| *known == Machine { institution: code, is_second }) {
+        return Err(said(
+            "this machine is not a member's, as far as it knows: run the command on a node that is synced",
+        ));
+    }
     let book = AddressBook::read(&config.data, knowledge.chain);
     let list = |setting: &str, is_second_list: bool| {
         let is_needed = |(institution, _): &(InstitutionCode, &str)| {
@@ -222,13 +220,19 @@ impl Joined {
         if knowledge.chain != genesis.chain() {
             return Err(damaged(&"its genesis belongs to a different chain"));
         }
-        let is_plain = |item: &String| {
-            let address = item.split_once('=').map(|(_, address)| address.to_owned());
-            // A key in `peers` would be admitted, although the fingerprint does not cover it.
-            !item.contains(['@', ',']) && address.is_some_and(|address| Config::check_advertised(&[address]).is_ok())
+        let is_plain = |item: &str, is_second: bool| {
+            let Some((code, address)) = item.split_once('=') else { return false };
+            let is_listed =
+                |(machine, _): &(Machine, _)| machine.institution.as_str() == code && machine.is_second == is_second;
+            // A key or a former member in `peers` would be admitted, although the fingerprint does not cover it.
+            knowledge.machines.iter().any(is_listed)
+                && !address.contains(['@', ','])
+                && Config::check_advertised(&[address.to_owned()]).is_ok()
         };
-        if let Some(item) = file.peers.iter().chain(&file.standby_peers).find(|item| !is_plain(item)) {
-            return Err(damaged(&format!("{item:?} is not CODE=HOST:PORT")));
+        let mut items =
+            file.peers.iter().map(|item| (item, false)).chain(file.standby_peers.iter().map(|item| (item, true)));
+        if let Some((item, _)) = items.find(|(item, is_second)| !is_plain(item, *is_second)) {
+            return Err(damaged(&format!("{item:?} is not CODE=HOST:PORT of a machine that the file lists")));
         }
         let addresses = [("peers+", file.peers), ("standby_peers+", file.standby_peers)];
         Ok(Self { genesis_text: file.genesis, genesis, knowledge: Some(knowledge), addresses })
@@ -285,4 +289,46 @@ pub(super) fn apply(path: &Path, directory: &Path) -> Result<(), RunError> {
         say!("this node has missed a recovery: stop it, and run `syndic-node recover {}`", copy.display());
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::{Value, json};
+    use syndic_node_core::chain::members::allowed_to_join;
+    use syndic_node_core::testing::{config, found, key};
+
+    #[test]
+    fn a_forged_file_has_another_fingerprint_or_is_refused_and_an_honest_one_undoes_it() {
+        let directory = tempfile::tempdir().unwrap();
+        let path = |name: &str| directory.path().join(name);
+        found(directory.path());
+        let sender = config(directory.path());
+        let identity = Identity::read(&sender).unwrap();
+        let known = Knowledge::of(&sender, &identity).unwrap();
+        write(&sender, &known, &["ab.example:7000".to_owned()], &path("honest.json")).unwrap();
+        let honest = std::fs::read_to_string(path("honest.json")).unwrap();
+        assert!(!honest.contains(&hex::encode(identity.node_key.seed())));
+        let fingerprint = |change: &dyn Fn(&mut Value)| {
+            let mut file: Value = serde_json::from_str(&honest).unwrap();
+            change(&mut file);
+            std::fs::write(path("changed.json"), file.to_string()).unwrap();
+            Joined::read(&path("changed.json")).ok().map(|joined| joined.knowledge.unwrap().fingerprint())
+        };
+        assert_eq!(fingerprint(&|_| {}), Some(known.fingerprint()));
+        let thief = key(77).public();
+        for item in [format!("EF={thief}@ef.example:7000"), "XY=xy.example:7000".to_owned(), "EF=a:1,XY=b:2".to_owned()]
+        {
+            assert_eq!(fingerprint(&|file| file["peers"] = json!([item])), None);
+        }
+        let forged = fingerprint(&|file| file["learnt"]["machines"]["EF"] = json!(thief.to_string()));
+        assert_ne!(forged.unwrap(), known.fingerprint());
+
+        let admits_thief_after = |file: &str| {
+            apply(&path(file), &path("CD")).unwrap();
+            let receiver = Config::load(&path("CD/node.toml"), std::iter::empty(), &[]).unwrap();
+            allowed_to_join(&receiver, &identity.terms).iter().any(|peer| peer.key == thief)
+        };
+        assert_eq!([admits_thief_after("changed.json"), admits_thief_after("honest.json")], [true, false]);
+    }
 }

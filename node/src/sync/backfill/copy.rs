@@ -222,7 +222,10 @@ fn copy_epochs(
     let first = if start.steps.is_empty() { node.first } else { &start.terms };
     let (mut proven, mut after, goal) = (vec![(first.clone(), None)], set.epoch(), known.validators.epoch);
     while after < goal {
-        let advances = |page: &Page<NamedTerms>| page.last().is_some_and(|(terms, _)| terms.epoch() > after);
+        let advances = |page: &Page<NamedTerms>| {
+            let ascend = |last, (terms, _): &NamedTerms| Some(terms.epoch()).filter(|epoch| *epoch > last);
+            !page.is_empty() && page.iter().try_fold(after, ascend).is_some()
+        };
         let page = ask(sources, "past validators", Query::Epochs(after), advances)?;
         for (terms, naming) in page.into_vec() {
             after = terms.epoch();

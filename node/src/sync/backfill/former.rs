@@ -21,6 +21,7 @@ pub(crate) fn write(data: &Path, chain: ChainId, after: Timestamp) {
     let (path, new) = (file(data), file(data).with_extension("new"));
     let written = std::fs::create_dir_all(data)
         .and_then(|()| std::fs::write(&new, format!("{chain} {}\n", after.get())))
+        .and_then(|()| std::fs::File::open(&new)?.sync_all())
         .and_then(|()| std::fs::rename(&new, &path));
     if let Err(error) = written {
         tracing::warn!("{}: {error}", path.display());

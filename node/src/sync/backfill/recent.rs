@@ -9,6 +9,7 @@ use super::copy::HistoryCopy;
 use super::sources::{Link, NetworkLink, Sources};
 use super::witnesses::Witnessed;
 use super::{BACKLOG_MAX, LOG_EVERY, Node, POLL, RETRY_SECONDS_MAX, StepError, batches, check_room};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::thread::JoinHandle;
@@ -20,6 +21,7 @@ use syndic_node_core::process::host;
 use syndic_node_core::process::supervisor::Supervisor;
 use syndic_storage::StorageError;
 use syndic_types::epoch::EpochTerms;
+use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::signature::PublicKey;
 use tokio::time::Instant;
@@ -69,15 +71,24 @@ pub(crate) fn start(
         };
         let link = || NetworkLink::new(shared.network.clone(), runtime.clone());
         let is_own =
-            |key: &PublicKey| shared.network.is_replica() || shared.institution_of(key) == Some(shared.institution);
+            |key: &PublicKey| shared.network.is_replica() || registered_for(shared, key) == Some(shared.institution);
         let suffice = |keys: &[PublicKey]| {
             let set = &shared.epoch().set;
-            let weight = set.weight_of(keys.iter().filter_map(|key| set.index_of(shared.institution_of(key)?)));
+            let weight = set.weight_of(keys.iter().filter_map(|key| set.index_of(registered_for(shared, key)?)));
             u128::from(weight.get()) * 3 > u128::from(set.total().get())
         };
-        let sources = Witnessed { link: link(), is_own: &is_own, asks_members, suffice: &suffice };
+        let sources =
+            Witnessed { link: link(), is_own: &is_own, asks_members, suffice: &suffice, misses: BTreeMap::new() };
         task.run(Work::new(node, link(), sources), stopper);
         shared.board.backfill.continue_repair();
+    })
+}
+
+/// The institution whose machine has a key according to the chain. A key that only a file or a setting names has no say.
+fn registered_for(shared: &NodeContext, key: &PublicKey) -> Option<InstitutionCode> {
+    shared.institution_of(key).filter(|code| {
+        let link_key = shared.members.standbys().of(code).map(|standby| standby.link_key);
+        [shared.members.node_key_of(code), shared.epoch().terms.node_key_of(code), link_key].contains(&Some(*key))
     })
 }
 

@@ -13,7 +13,7 @@ use tokio::time::Instant;
 /// The least time between two requests to one peer, which leaves half of its rate limit to the node's other requests.
 const REQUEST_INTERVAL: Duration = Duration::from_millis(20);
 /// A peer that takes longer for a response is asked after the others.
-const SLOW: Duration = Duration::from_secs(5);
+pub(super) const SLOW: Duration = Duration::from_secs(5);
 
 /// The way to the peers.
 pub(super) trait Link {

@@ -303,7 +303,13 @@ fn copy_from(
     let genesis = || Err::<Genesis, _>("a copy executes nothing".to_owned());
     let node = Node { data: &data, store: &own.store, batches: &own.batches, first: &first, genesis: &genesis };
     let (is_own, suffice) = (|_: &PublicKey| are_own, |keys: &[PublicKey]| keys.len() > 1);
-    let sources = Witnessed { link: Peers(peers.to_vec()), is_own: &is_own, asks_members: !are_own, suffice: &suffice };
+    let sources = Witnessed {
+        link: Peers(peers.to_vec()),
+        is_own: &is_own,
+        asks_members: !are_own,
+        suffice: &suffice,
+        misses: Default::default(),
+    };
     let mut work = Work::new(node, Peers(peers.to_vec()), sources);
     (0..steps).try_fold(Step::Waiting, |_, _| work.step(Some(window))).map_err(|error| error.to_string())
 }

@@ -1,16 +1,18 @@
 //! Whose word a copy of recent history takes for the parts that no certificate covers: account histories, the roots of unattested
-//! blocks, and the terms of the first epoch.
+//! blocks, and the terms of epochs around a recovery.
 //!
 //! - An institution's own machines are believed.
 //! - Another member's answer counts only as far as validators with more than a third of the weight give the same one. At least one
 //!   of them is honest.
 
-use super::sources::Link;
+use super::sources::{Link, SLOW};
+use std::collections::BTreeMap;
 use syndic_types::codec::{self, Decode, Encode, List};
-use syndic_types::history::{self, IndexKey, IndexPage, PROBE, Page, PastBlock, Query, Start};
+use syndic_types::history::{self, IndexKey, IndexPage, NamedTerms, PROBE, Page, PastBlock, Query, Start};
 use syndic_types::message::{ANSWER_BYTES_MAX, Request, Response};
 use syndic_types::numbers::Height;
 use syndic_types::signature::PublicKey;
+use tokio::time::Instant;
 
 /// The way to the machines from which history is copied. One of an older release seems to have none.
 pub(super) struct Witnessed<'a, L> {
@@ -20,6 +22,8 @@ pub(super) struct Witnessed<'a, L> {
     pub(super) asks_members: bool,
     /// Whether these machines belong to validators with more than a third of the weight.
     pub(super) suffice: &'a dyn Fn(&[PublicKey]) -> bool,
+    /// How often each witness was slow, disagreed, or cut an answer to less than half. Those with the fewest are asked first.
+    pub(super) misses: BTreeMap<PublicKey, u64>,
 }
 
 impl<L: Link> Link for Witnessed<'_, L> {
@@ -35,16 +39,20 @@ impl<L: Link> Link for Witnessed<'_, L> {
             return Some(response);
         }
         Some(match query {
-            Query::Start { through, .. } => self.confirmed(peer, response, same_start, |start: &Start| Query::Start {
-                from: start.floor.block.timestamp.saturating_add(1),
-                through,
-            }),
+            Query::Start { from, through } => {
+                self.confirmed(peer, response, same_start, |start: &Start| Query::Start {
+                    // A source may have less than the wanted period, but may not make the node copy more.
+                    from: start.floor.block.timestamp.saturating_add(1).max(from),
+                    through,
+                })
+            }
             Query::Blocks { .. } => self.confirmed(peer, response, common_blocks, |_| query),
             Query::Index { after, from, .. } => {
                 self.confirmed(peer, response, |own, other| common_entries(own, other, after, from), |_| query)
             }
-            // Certificates and confirmed roots prove these.
-            Query::Epochs(_) | Query::Receipts(..) => response,
+            Query::Epochs(_) => self.confirmed(peer, response, common_terms, |_| query),
+            // The confirmed roots prove these.
+            Query::Receipts(..) => response,
         })
     }
 }
@@ -68,9 +76,17 @@ impl<L: Link> Witnessed<'_, L> {
     ) -> Response {
         let Some(mut answer) = decoded::<T>(response) else { return Response::History(None) };
         let (mut agreeing, question) = (vec![*source], question(&answer));
-        for (witness, _) in self.link.peers().into_iter().filter(|(key, _)| key != source) {
-            let other = self.query(&witness, question).and_then(decoded);
-            let Some(shared) = other.and_then(|other| common(&answer, other)) else { continue };
+        let mut witnesses =
+            Vec::from_iter(self.link.peers().into_iter().map(|(key, _)| key).filter(|key| key != source));
+        witnesses.sort_by_key(|key| self.misses.get(key).copied());
+        for witness in witnesses {
+            let begun = Instant::now();
+            let shared = self.query(&witness, question).and_then(decoded).and_then(|other| common(&answer, other));
+            let length = shared.as_ref().map_or(0, codec::encoded_length);
+            if begun.elapsed() > SLOW || length < codec::encoded_length(&answer) / 2 {
+                *self.misses.entry(witness).or_default() += 1;
+            }
+            let Some(shared) = shared else { continue };
             answer = shared;
             agreeing.push(witness);
             if (self.is_own)(&witness) || (self.suffice)(&agreeing) {
@@ -93,6 +109,12 @@ fn is_same(own: &PastBlock, other: &PastBlock) -> bool {
 
 fn same_start(own: &Start, other: Start) -> Option<Start> {
     (is_same(&own.floor, &other.floor) && own.terms == other.terms).then(|| own.clone())
+}
+
+/// A node may also have terms that a recovery kept from coming into force.
+fn common_terms(own: &Page<NamedTerms>, other: Page<NamedTerms>) -> Option<Page<NamedTerms>> {
+    let same = own.iter().zip(other.iter()).take_while(|(own, other)| own.0 == other.0);
+    List::try_from(Vec::from_iter(same.map(|(own, _)| own.clone()))).ok().filter(|page| !page.is_empty())
 }
 
 /// The certificates decide where a page ends, so one can be longer.

@@ -69,6 +69,12 @@ impl Node {
         std::fs::write(&path, lines.join("\n") + "\n").unwrap();
     }
 
+    /// From its next start on, it fetches no blocks that it lacks unless `backfill` is changed.
+    pub fn forgo_history(&self) {
+        self.configure("recent_history_days = 0");
+        self.configure("backfill = \"off\"");
+    }
+
     /// The command that runs it.
     pub fn command(&self) -> Command {
         let mut command = Command::new("env");

@@ -13,11 +13,13 @@ fn a_member_that_would_decide_alone_is_named_at_every_step() {
     let scene = Scene::start("6");
     let propose = |changes: &str| scene.done(&format!("proposal create --by AB --key net/keys/AB.key {changes}"));
     assert_eq!(codes(&propose("--stake GH=1000")), ["stake_shares", "passes_proposals_alone"]);
-    let cases: [(&str, &[&str]); 4] = [
+    let cases: [(&str, &[&str]); 5] = [
         ("--stake EF=110", &["stake_shares"]),
         ("--stake CD=200", &["stake_shares", "blocks_proposals_alone"]),
         ("--set approval_share=7000 --stake CD=150", &["stake_shares", "blocks_proposals_alone"]),
         ("--set idle_interval=5000", &[]),
+        // Three candidates are too few, so it can take effect only after an admission.
+        ("--suspend EF --stake CD=900 --force", &["stake_shares", "passes_proposals_alone"]),
     ];
     for (changes, expected) in cases {
         assert_eq!(codes(&propose(changes)), expected, "{changes}");

@@ -2,11 +2,13 @@
 //! a backup: after some years nobody uses the keys of the genesis any more, and who knows no others finds nobody.
 //!
 //! - they count as long as the chain here has not come as far as it had when they were noted;
-//! - until then nothing is noted: what there is, is newer.
+//! - until then nothing is noted: what there is, is newer;
+//! - keys from a file have no height that could be trusted, so they count until the node is current.
 
 use super::NamedKeys;
 use super::standbys::Machine;
 use std::collections::BTreeSet;
+use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use syndic_types::genesis::ChainId;
 use syndic_types::numbers::Height;
@@ -24,20 +26,26 @@ fn file(data: &Path) -> PathBuf {
 /// Notes the keys that the chain names at a height.
 pub fn write(data: &Path, chain: ChainId, height: Height, keys: &NamedKeys) {
     let first = keys.iter().map(|&(institution, key)| (Machine { institution, is_second: false }, key));
-    if let Err(error) = write_machines(data, chain, height, &first.collect()) {
+    if !is_ahead(data, chain, height)
+        && let Err(error) = replace(data, chain, height, &first.collect())
+    {
         tracing::warn!("{}: {error}", file(data).display());
     }
 }
 
-/// The same with the second machines. Internal to Syndic's crates.
+/// Whether the note is from a file, or from a chain that was above a height. Internal to Syndic's crates.
+#[doc(hidden)]
+pub fn is_ahead(data: &Path, chain: ChainId, height: Height) -> bool {
+    let first = std::fs::File::open(file(data)).ok().and_then(|file| BufReader::new(file).lines().next()?.ok());
+    first.and_then(|line| parse_machines(&line, chain)).is_some_and(|(noted, _)| noted > height)
+}
+
+/// Replaces the note. The height of keys from a file is `Height::MAX`. Internal to Syndic's crates.
 ///
 /// # Errors
 /// The disk fails.
 #[doc(hidden)]
-pub fn write_machines(data: &Path, chain: ChainId, height: Height, machines: &Machines) -> std::io::Result<()> {
-    if !later_than(data, chain, height).is_empty() {
-        return Ok(());
-    }
+pub fn replace(data: &Path, chain: ChainId, height: Height, machines: &Machines) -> std::io::Result<()> {
     let lines: Vec<String> = machines.iter().map(|(machine, key)| format!("{machine}={key}\n")).collect();
     // Whole or not at all.
     let new = file(data).with_extension("new");

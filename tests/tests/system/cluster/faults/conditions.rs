@@ -7,7 +7,7 @@ use std::time::Duration;
 use syndic_tests::faults::links::Links;
 use syndic_tests::faults::wrong_clock::Clock;
 use syndic_tests::network::cluster::Cluster;
-use syndic_tests::network::conditions::wait_for_verdicts;
+use syndic_tests::network::conditions::{doctor, wait_for_verdicts};
 use syndic_tests::network::members::{decide, replace_node_key};
 use syndic_tests::network::processes::{Network, Node};
 use syndic_tests::network::shell::checkout;
@@ -45,7 +45,7 @@ const MISTAKES: &[Step] = &[
         3,
         &[("seat", "failed"), ("node", "ok")],
     ),
-    (|network| decide(network, &["--suspend", "GH", "--force"], &["CD", "EF"]), 3, &[("membership", "failed")]),
+    (|network| decide(network, &["--suspend", "GH"], &["CD", "EF", "IJ"]), 3, &[("membership", "failed")]),
 ];
 
 const ACCESS: &[Step] = &[
@@ -171,7 +171,7 @@ fn while_peers_are_cut_off_or_stop() {
 
 #[test]
 fn after_an_operators_mistakes() {
-    check(Cluster::always_virtual(&CODES, PARAMETERS), MISTAKES);
+    check(Cluster::always_virtual(&["AB", "CD", "EF", "GH", "IJ"], PARAMETERS), MISTAKES);
 }
 
 #[test]
@@ -227,7 +227,7 @@ fn doctor_judges_a_node_with_only_tls_and_answers_for_the_machine_on_which_it_ru
     network.nodes.iter_mut().for_each(Node::start);
     let wait_doctor = |network: &Network, options: &[&str], status: i32, part: &str| {
         network.wait(part, || {
-            let said = network.nodes[0].maintain(&[&["doctor"], options].concat());
+            let said = doctor(&network.nodes[0], options);
             (said.status == status && said.out.contains(part)).then_some(())
         });
     };

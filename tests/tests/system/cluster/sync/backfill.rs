@@ -45,6 +45,7 @@ fn a_state_synced_node_backfills_across_a_restart_and_gives_the_statement_of_an_
     let paid = network.height();
 
     let joined = network.join("JK");
+    network.nodes[joined].forgo_history();
     let key = |code: &str| network.argument(&format!("{code}.key"));
     let file = network.nodes[joined].directory.join("institution.json").display().to_string();
     network.syndic(&["proposal", "new", "--by", "AB", "--admit", &file, "--key", &key("AB")]).done();

@@ -133,8 +133,7 @@ fn prune(network: &mut Network, place: usize) {
     store.prune(&BatchStore::open(&data, genesis.chain()).unwrap(), 2_000, || true).unwrap().unwrap();
     store.close().unwrap();
     drop(store);
-    let config = network.nodes[place].directory.join("node.toml");
-    std::fs::write(&config, std::fs::read_to_string(&config).unwrap() + "\nrecent_history_days = 0\n").unwrap();
+    network.nodes[place].forgo_history();
     network.nodes[place].start();
 }
 

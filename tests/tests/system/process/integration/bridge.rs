@@ -55,6 +55,7 @@ fn a_redirect_is_not_followed_and_a_pruned_cursor_is_an_error_unless_another_nod
     store.prune(&BatchStore::open(&data, genesis.chain()).unwrap(), 2_000, || true).unwrap().unwrap();
     store.close().unwrap();
     drop(store);
+    network.nodes[0].forgo_history();
     network.nodes[0].start();
     network.wait_ready();
 
