@@ -11,7 +11,7 @@ use std::sync::{Arc, Mutex, PoisonError, Weak};
 use syndic_api_schema::election::ElectionQuery;
 use syndic_api_schema::health::{HealthCondition, HealthReport, HealthVerdict};
 use syndic_api_schema::if_stopped::IfStopped;
-use syndic_api_schema::node::NodeRole;
+use syndic_api_schema::node::NodeInfo;
 use syndic_network::NetworkHandle;
 use syndic_service::access::caller::{Caller, Role, Scope};
 
@@ -21,7 +21,7 @@ pub struct Inspection {
     /// Its conditions.
     pub health: HealthReport,
     /// Its role, once it has a chain.
-    pub role: Option<NodeRole>,
+    pub node: Option<NodeInfo>,
     /// What is left of the quorum without it, or why it cannot tell.
     pub if_stopped: Result<IfStopped, String>,
 }
@@ -77,7 +77,7 @@ impl Inspector {
             HealthCondition::new("seat", HealthVerdict::Unknown, "the node does not follow the chain now", wait),
         ];
         all.extend(links);
-        Inspection { health: HealthReport::of(all), role: None, if_stopped: Err(cause) }
+        Inspection { health: HealthReport::of(all), node: None, if_stopped: Err(cause) }
     }
 }
 
@@ -90,7 +90,7 @@ pub fn joining_failures(network: &NetworkHandle) -> String {
 }
 
 async fn running(api: Arc<Api>) -> Inspection {
-    let (health, role) = (conditions::judge(&api, true), node::role(&api.shared));
+    let (health, info) = (conditions::judge(&api, true), node::describe(&api.shared, true));
     let operator = Caller { role: Some(Role::Operator), scope: Scope::All };
     let status = status::get_status(State(api.clone()), operator).await.0;
     let election = elections::hold_election(State(api.clone()), Arguments(ElectionQuery::default())).await;
@@ -98,5 +98,5 @@ async fn running(api: Arc<Api>) -> Inspection {
         Err(failure) if failure.0.status != 404 => Err(failure.0.detail.clone()),
         election => Ok(IfStopped::of(&status, &validators::seats(&api).list, election.ok().as_deref())),
     };
-    Inspection { health, role: Some(role), if_stopped }
+    Inspection { health, node: Some(info), if_stopped }
 }

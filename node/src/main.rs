@@ -89,6 +89,9 @@ enum Command {
         /// the node cannot tell.
         #[arg(long)]
         if_stopped: bool,
+        /// Exit with status 1 unless every check is ok, so also for a warning or a stopped node. Use it in a cron job.
+        #[arg(long, conflicts_with = "if_stopped")]
+        strict: bool,
     },
     /// Back up the keys and the configuration, encrypted with a passphrase or to an age key. Never includes the vote journal.
     BackupKeys {
@@ -301,8 +304,11 @@ fn main() -> ExitCode {
         Command::Configure { config, changes } => configure::execute(&config, &changes),
         Command::Dev(options) => dev::execute(&options),
         Command::TakeOver(place) => load_for_stores(&place).and_then(|config| take_over::execute(&config)),
-        Command::Doctor { place, json, if_stopped: true } => {
+        Command::Doctor { place, json, if_stopped: true, .. } => {
             load(&place).and_then(|config| doctor::if_stopped(&config, json))
+        }
+        Command::Doctor { place, json, strict: true, .. } => {
+            load(&place).and_then(|config| doctor::execute_strictly(&config, json))
         }
         Command::Doctor { place, json, .. } => load(&place).and_then(|config| doctor::execute(&config, json)),
         Command::BackupKeys { place, file, encrypt_to } => {

@@ -41,7 +41,9 @@ def await_history(bank: Machine, order: int) -> None:
     assert "state sync complete" in bank.read("node.log"), "the node has executed the chain instead"
     since = time.strftime("%F", time.gmtime(time.time() - 2 * aged.AGE_SECONDS))
     assert "12.34" in bank.run(f"syndic statement {ALICE} --from {since}")
-    bank.run(f"syndic transfer {order} EUR --from {ALICE} --to {BOB} --key ../office/alice.key --run rent --order {order}")
+    bank.run(
+        f"syndic transfer {order} EUR --from {ALICE} --to {BOB} --key ../office/alice.key --run rent --order {order}"
+    )
     eventually("doctor is content", lambda: is_ok(bank, "node", "seat", "history"))
 
 
@@ -78,7 +80,7 @@ def await_full_membership(members: list[Machine], newcomer: Machine) -> None:
 
 
 def admit(members: list[Machine], newcomer: Machine) -> str:
-    """The newcomer has CD's address and dials no published one, so its other links prove that the members dialled it."""
+    """The newcomer dials only CD, so its other links prove that the members dialled it."""
     ab, cd, ef, _ = members
     printed = aged.initialise(newcomer, cd)
     assert fingerprint(printed) == fingerprint(ef.run("syndic-node invite --member"))
@@ -86,7 +88,9 @@ def admit(members: list[Machine], newcomer: Machine) -> str:
     newcomer.start()
 
     def await_cause(code: str, cause: str) -> None:
-        eventually(f"doctor says {cause}", lambda: cause in newcomer.checks().get(f"link to {code}", {}).get("detail", ""))
+        eventually(
+            f"doctor says {cause}", lambda: cause in newcomer.checks().get(f"link to {code}", {}).get("detail", "")
+        )
         eventually(f"the status says {cause}", lambda: cause in newcomer.attempt("syndic status").stderr)
 
     await_cause("CD", "refused")

@@ -7,7 +7,7 @@
 //! - the validators that would be elected now need a quorum too, because a stopped node that has declared itself ready is elected.
 
 use crate::election::TrialElection;
-use crate::node::NodeRole;
+use crate::node::{Membership, NodeInfo, NodeRole};
 use crate::number::Whole;
 use crate::status::{Peer, Status, ViewOutcome, ViewReport, VotingState};
 use crate::validator::{Validator, ValidatorList};
@@ -37,12 +37,17 @@ pub struct IfStopped {
     is_validator: bool,
 }
 
-/// What to say of a machine whose role alone shows that the quorum does not need it: JSON, and the same for people.
-pub fn by_role(institution: &str, role: NodeRole) -> Option<(serde_json::Value, String)> {
-    matches!(role, NodeRole::Replica | NodeRole::Standby).then(|| {
-        let json = serde_json::json!({"institution": institution, "role": role, "affects_quorum": false});
-        (json, format!("this node is a {}: stopping it does not affect the quorum", role.name()))
-    })
+/// What to say of a machine that the quorum cannot need, whomever it hears: JSON, and the same for people.
+pub fn by_role(institution: &str, node: &NodeInfo) -> Option<(serde_json::Value, String)> {
+    let reason = match (node.role, node.membership) {
+        (NodeRole::Replica | NodeRole::Standby, _) => format!("this node is a {}", node.role.name()),
+        (NodeRole::Observer, Membership::Removed | Membership::Suspended) => {
+            format!("{institution} has no seat any more")
+        }
+        _ => return None,
+    };
+    let json = serde_json::json!({"institution": institution, "role": node.role, "affects_quorum": false});
+    Some((json, format!("{reason}: stopping it does not affect the quorum")))
 }
 
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]

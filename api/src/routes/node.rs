@@ -26,7 +26,7 @@ pub(crate) async fn get_node(State(api): State<Arc<Api>>, caller: Caller) -> Jso
     Json(describe(&api.shared, caller.role == Some(Role::Operator)))
 }
 
-pub(super) fn describe(shared: &NodeContext, shows_addresses: bool) -> NodeInfo {
+pub(crate) fn describe(shared: &NodeContext, shows_addresses: bool) -> NodeInfo {
     let (machines, final_height) = (shared.board.machines(), Standing::of(shared, clock::now()).final_height);
     let linked = |link: &MachineLink| LinkedMachine {
         key: link.key.to_string(),
@@ -46,7 +46,7 @@ pub(super) fn describe(shared: &NodeContext, shows_addresses: bool) -> NodeInfo 
 }
 
 /// After a takeover, the old machine remains the validator until the epoch ends.
-pub(crate) fn role(shared: &NodeContext) -> NodeRole {
+pub(super) fn role(shared: &NodeContext) -> NodeRole {
     let machines = shared.board.machines();
     if !machines.upstreams.is_empty() {
         NodeRole::Replica

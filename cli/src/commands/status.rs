@@ -50,7 +50,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StatusCommand) -> Re
     let status = client.status().await?;
     let node: Option<NodeInfo> = optional(&client, &status, NODE).await?;
     if command.if_stopped {
-        if let Some((mut answer, text)) = node.and_then(|node| by_role(&status.institution, node.role)) {
+        if let Some((mut answer, text)) = node.and_then(|node| by_role(&status.institution, &node)) {
             // A load balancer or a list of nodes may have led to another machine than the one that is meant.
             let warning = format!(
                 "this answer is about the machine that answered at {}, and says nothing about the validator of {}: run \

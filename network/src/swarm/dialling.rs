@@ -127,7 +127,7 @@ fn causes(error: &dyn std::error::Error) -> String {
     while let Some(cause) = source {
         let said = cause.to_string();
         if !text.contains(&said) {
-            text = format!("{text}: {said}");
+            text = if text.is_empty() { said } else { format!("{text}: {said}") };
         }
         source = cause.source();
     }

@@ -48,7 +48,9 @@ impl<'a> Source<'a> {
         }
         let Some(identity) = identity else {
             let what = if is_stream { "a streamed backup".to_owned() } else { archive.display().to_string() };
-            return Err(said(format!("{what} is encrypted: add --identity FILE, with the age key")));
+            return Err(said(format!(
+                "{what} is encrypted: add --identity FILE, with the age key; for a key backup, use `syndic-node restore-keys`"
+            )));
         };
         if is_stream && std::io::stdin().is_terminal() {
             return Err(said("standard input is a terminal: pipe the backup into this command"));

@@ -5,6 +5,7 @@ mod bank_store;
 mod key_files;
 mod stopped;
 
+use super::init::network_file::lacked_node_key;
 use crate::output::say;
 use serde::Serialize;
 use std::io::Write;
@@ -55,9 +56,27 @@ struct Doctor<'a> {
 /// # Errors
 /// A check failed. A warning is no error, and neither is a check that a stopped node does not allow.
 pub fn execute(config: &Config, is_json: bool) -> Result<(), RunError> {
+    examine(config).report(is_json)
+}
+
+/// The same, but every check must be `ok`. Internal to Syndic's crates.
+///
+/// # Errors
+/// One is not.
+#[doc(hidden)]
+pub fn execute_strictly(config: &Config, is_json: bool) -> Result<(), RunError> {
+    let doctor = examine(config);
+    doctor.report(is_json)?;
+    match doctor.findings.iter().filter(|finding| finding.result != Verdict::Ok).count() {
+        0 => Ok(()),
+        count => Err(said(format!("{count} check(s) are not ok"))),
+    }
+}
+
+fn examine(config: &Config) -> Doctor<'_> {
     let answer = asking::ask(&config.data);
     let is_running = answer.is_some() || ChainStore::is_in_use(&config.data);
-    let role = answer.as_ref().and_then(|answer| answer.as_ref().ok()?.role);
+    let role = answer.as_ref().and_then(|answer| answer.as_ref().ok()?.node.as_ref()).map(|node| node.role);
     let mut doctor = Doctor { config, is_running, role, findings: Vec::new() };
     let identity = Identity::read(config);
     doctor.note("configuration", identity.as_ref().map(|identity| format!("chain {}", identity.set.chain())));
@@ -65,6 +84,9 @@ pub fn execute(config: &Config, is_json: bool) -> Result<(), RunError> {
         && let Err(error) = check_present(config, identity)
     {
         doctor.add("vote journal", Verdict::Failed, error.to_string());
+    }
+    if let Some(lack) = identity.as_ref().ok().and_then(|identity| lacked_node_key(config, identity)) {
+        doctor.add("node key", Verdict::Warning, lack);
     }
     role.inspect(|role| doctor.add("role", Verdict::Ok, role.name()));
     let node = |verdict, cause: &str, step: &str| vec![HealthCondition::new("node", verdict, cause, step)];
@@ -75,9 +97,11 @@ pub fn execute(config: &Config, is_json: bool) -> Result<(), RunError> {
         None if is_running => {
             node(Verdict::Unknown, NOT_ANSWERING, "use `syndic status`, and restart the node after an upgrade")
         }
-        None => {
-            node(Verdict::Unknown, "not running, so this machine does not vote", "start it, and run this command again")
-        }
+        None => node(
+            Verdict::Unknown,
+            "not running, so this machine does not vote",
+            "start it, and run this command again; if it has stopped by itself, its log says why",
+        ),
     };
     conditions.into_iter().for_each(|condition| doctor.show(condition));
     doctor.ports();
@@ -94,7 +118,7 @@ pub fn execute(config: &Config, is_json: bool) -> Result<(), RunError> {
         let detail = format!("{}, which each upstream must list in `replicas`", identity.node_key.public());
         doctor.add("replica key", Verdict::Ok, detail);
     }
-    doctor.report(is_json)
+    doctor
 }
 
 /// Says whether the other validators keep a quorum without this machine. Internal to Syndic's crates.
@@ -111,8 +135,7 @@ pub fn if_stopped(config: &Config, is_json: bool) -> Result<(), RunError> {
         })
     });
     let answer = answer.map_err(|reason| cannot_tell(&reason))?;
-    let role = answer.role.or(config.is_replica().then_some(NodeRole::Replica));
-    let (json, text, is_safe) = match role.and_then(|role| by_role(config.institution.as_str(), role)) {
+    let (json, text, is_safe) = match answer.node.and_then(|node| by_role(config.institution.as_str(), &node)) {
         Some((json, text)) => (json, text, true),
         None => {
             let left = answer.if_stopped.map_err(|reason| cannot_tell(&reason))?;

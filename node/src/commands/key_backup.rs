@@ -71,6 +71,12 @@ pub fn back_up(config: &Config, out: &Path, recipients: &[Recipient]) -> Result<
     files.insert(MANIFEST.into(), (0o600, serde_json::to_vec_pretty(&manifest).map_err(said)?));
     write_file(out, 0o600, &encrypted(&files, recipients)?)?;
     say!("created {} with {names}", out.display());
+    if !files.contains_key(Path::new("operator.key")) {
+        say!(
+            "it has no operator key, because there is no operator.key beside {}: back that up separately",
+            file.display()
+        );
+    }
     say!("it has no vote key: after a lost disk, `syndic-node new-vote-key` creates one");
     let overridden =
         config.effective.iter().filter(|(.., source)| matches!(source, Source::Environment | Source::Flag));

@@ -65,7 +65,7 @@ pub fn execute(config: &Config, is_running: bool) -> Result<(), RunError> {
         say!("the old vote journal was moved to {}: delete it, because it must never be used again", retired.display());
     }
     say!("created the vote key {vote_key}");
-    let role = asking::ask(&config.data).and_then(|answer| answer.ok()?.role);
+    let role = asking::ask(&config.data).and_then(|answer| answer.ok()?.node).map(|node| node.role);
     say!("{}", next_steps(&format!("{} --file {} --key FILE", config.institution, file.display()), is_running, role));
     if !is_running {
         say!(

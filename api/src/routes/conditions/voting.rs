@@ -30,15 +30,20 @@ fn seat(shared: &NodeContext, info: &NodeInfo, voting: &Voting, neighbours: &Nei
     let (code, epoch) = (shared.institution, shared.epoch());
     let judged = |verdict, cause: String, step: &str| Some(HealthCondition::new("seat", verdict, cause, step));
     let ok = |cause: String| Some(HealthCondition::ok("seat", cause));
-    if epoch.set.index_of(code).is_none() {
-        if info.partner.is_none() && shared.board.machines().has_other_vote_key {
-            let cause = format!("{code} cannot be elected, because this node's vote key is not the registered one");
-            let step = format!("run `syndic institution stand {code} --file institution.json --key FILE`");
-            return judged(Warning, cause, &step);
-        }
+    let (has_seat, is_voting) = (epoch.set.index_of(code).is_some(), voting.state == VotingState::Voting);
+    if (is_voting || !has_seat) && info.partner.is_none() && shared.board.machines().has_other_vote_key {
+        let cause = format!(
+            "this node does not have the vote key that {code} has registered, so {code} cannot be elected, and elections fail \
+             if too few others can"
+        );
+        let step =
+            format!("run `syndic institution stand {code} --file institution.json --key FILE` with this node's file");
+        return judged(Warning, cause, &step);
+    }
+    if !has_seat {
         return ok(format!("{code} has no seat in epoch {}", epoch.terms.epoch()));
     }
-    if voting.state == VotingState::Voting {
+    if is_voting {
         return ok(format!("this machine votes for {code}"));
     }
     let turns = shared.board.turns(epoch.terms.epoch());

@@ -161,6 +161,9 @@ impl Knowledge {
 
 /// Writes the network file of a node that is reached at some addresses.
 pub(super) fn write(config: &Config, knowledge: &Knowledge, own: &[String], path: &Path) -> Result<(), RunError> {
+    if path.exists() {
+        return Err(said(format!("{} exists: delete it, or choose another name", path.display())));
+    }
     let (code, is_second) = (config.institution, config.link_key().is_some());
     if !knowledge.machines.iter().any(|(known, _)| *known == Machine { institution: code, is_second }) {
         return Err(said(
@@ -249,6 +252,19 @@ impl Joined {
     }
 }
 
+/// Says so if the key file lacks the institution's node key, as the node last learnt it. An old key backup has that effect.
+pub(in crate::commands) fn lacked_node_key(config: &Config, identity: &Identity) -> Option<String> {
+    let own = Machine { institution: config.institution, is_second: false };
+    let (_, machines) = noted_keys::read(&config.data, identity.set.chain()).filter(|_| !config.is_replica())?;
+    let (_, key) =
+        machines.into_iter().find(|(machine, key)| *machine == own && identity.node_keys.secret_of(*key).is_none())?;
+    Some(format!(
+        "{} lacks {key}, the registered node key of {own}: restore a newer key backup, or replace the key as \"Rotate the node \
+         key\" in docs/operate/keys.md describes for a lost one",
+        config.node_key.display()
+    ))
+}
+
 /// What to tell the receiver of a network file.
 pub(super) fn check_it(knowledge: &Knowledge) -> String {
     format!(
@@ -283,6 +299,9 @@ pub(super) fn apply(path: &Path, directory: &Path) -> Result<(), RunError> {
         knowledge.install_contacts(&config.data)?;
     }
     say!("{}", check_it(knowledge).replace("you start", "you start or reload"));
+    if let Some(lack) = Identity::read(&config).ok().and_then(|identity| lacked_node_key(&config, &identity)) {
+        eprintln!("warning: {lack}");
+    }
     for recovery in knowledge.recoveries.iter().filter(|each| !path_of(&config.data, each.content.number).exists()) {
         let copy = directory.join(format!("recovery-{}.json", recovery.content.number));
         std::fs::write(&copy, RecoveryFile::of(recovery).to_text()).map_err(at(&copy))?;
@@ -330,5 +349,10 @@ mod tests {
             allowed_to_join(&receiver, &identity.terms).iter().any(|peer| peer.key == thief)
         };
         assert_eq!([admits_thief_after("changed.json"), admits_thief_after("honest.json")], [true, false]);
+
+        fingerprint(&|file| file["learnt"]["machines"]["AB"] = json!(thief.to_string()));
+        assert_eq!(lacked_node_key(&sender, &identity), None);
+        apply(&path("changed.json"), &path("AB")).unwrap();
+        assert!(lacked_node_key(&sender, &identity).unwrap().contains(&thief.to_string()));
     }
 }

@@ -39,6 +39,7 @@ const MISTAKES: &[Step] = &[
     (|network| Clock::distrusted(&mut network.nodes[1]).set_ahead(2), 1, &[("clock", "failed")]),
     (|network| Clock::distrusted(&mut network.nodes[1]).set_ahead(0), 1, &[("clock", "ok")]),
     (|network| reload(&network.nodes[0], "ready_late = 6"), 0, &[("restart", "warning")]),
+    (register_a_key_that_no_machine_has, 2, &[("seat", "warning"), ("node", "ok")]),
     (reload_a_broken_file, 0, &[("reload", "warning")]),
     (
         |network| restart(network, 3, |node| drop(node.maintain(&["new-vote-key"]).done())),
@@ -130,6 +131,14 @@ fn reload_a_broken_file(network: &mut Network) {
     std::fs::write(file, valid).unwrap();
 }
 
+fn register_a_key_that_no_machine_has(network: &mut Network) {
+    let (directory, key) = (network.argument("elsewhere"), network.new_key("elsewhere.key"));
+    let init = ["init", "--institution", "EF", "--dir", &directory, "--operator-key", &key, "--reveal-links", "1024"];
+    network.nodes[2].maintain(&init).done();
+    let (file, operator) = (network.argument("elsewhere/institution.json"), network.argument("EF.key"));
+    network.syndic(&["institution", "stand", "EF", "--file", &file, "--key", &operator, "--force"]).done();
+}
+
 fn serve_tls_briefly(network: &mut Network) {
     restart(network, 0, |node| {
         node.configure(&format!("api = \"127.0.0.1:{},https://127.0.0.1:{}\"", node.api, ports::lease()));
@@ -154,6 +163,12 @@ fn lose_batches_without_an_upstream(network: &mut Network) {
     network.nodes[0].kill();
     std::fs::remove_dir_all(network.nodes[OTHER].directory.join("data/batches")).unwrap();
     network.nodes[OTHER].start();
+}
+
+/// The exit status of `doctor` on the stopped node of CD, while something listens at its peers' addresses.
+fn status_while_stopped(network: &Network, options: &[&str]) -> i32 {
+    let _peers = [0, 2, 3].map(|place| std::net::TcpListener::bind(("127.0.0.1", network.nodes[place].listen)));
+    network.nodes[1].maintain(&[&["doctor"], options].concat()).status
 }
 
 fn check(mut network: Network, steps: &[Step]) {
@@ -233,6 +248,9 @@ fn doctor_judges_a_node_with_only_tls_and_answers_for_the_machine_on_which_it_ru
     };
     wait_doctor(&network, &["--json"], 0, "\"is_healthy\":true");
     wait_doctor(&network, &["--if-stopped"], 0, "3 of 4");
+    assert!(network.nodes[1].stop().success());
+    assert_eq!([&[][..], &["--strict"]].map(|options| status_while_stopped(&network, options)), [0, 1]);
+    network.nodes[1].start();
     network.nodes[3].kill();
     wait_doctor(&network, &["--if-stopped"], 1, "already unavailable: GH");
     network.nodes[2].kill();

@@ -63,6 +63,7 @@ fn an_institution_joins_votes_gets_a_new_key_and_leaves_while_payments_go_on() {
         let peers = removed.status()?["peers"].as_array()?.clone();
         peers.iter().all(|peer| peer["is_connected"] == false).then_some(())
     });
+    removed.maintain(&["doctor", "--if-stopped"]).done();
     network.nodes.push(removed);
     assert!(network.nodes[joined].stop().success());
     network.nodes.remove(joined);
