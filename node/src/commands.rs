@@ -55,6 +55,11 @@ pub fn load(file: &std::path::Path, set: &[(String, String)]) -> Result<Config, 
     Config::load(file, environment, set).map_err(|error| RunError::Said(error.to_string()))
 }
 
+/// The configuration file, for a hint. The default name might lead to another node in the working directory.
+fn file_of(config: &Config) -> &std::path::Path {
+    config.file.as_deref().unwrap_or(std::path::Path::new("node.toml"))
+}
+
 /// Refuses to write as root into the stores of a node that another user runs: it could not read them any more.
 ///
 /// # Errors

@@ -76,7 +76,7 @@ fn of_finding(key: &str, text: &str) -> Option<HealthCondition> {
         "stalled" | "no upstream" | "no peers" | "chain time" | "halt" | "no quorum" | "clock" | "history" => {
             return None;
         }
-        "damage" => ("damage", Failed, "see \"Restore the chain\" in docs/operate/backup-and-restore.md"),
+        "damage" => ("damage", Failed, upkeep::RESTORE),
         "failover" => ("failover", Failed, "see docs/operate/standby.md"),
         "node key" => ("node-key", Failed, "see \"Rotate the node key\" in docs/operate/keys.md"),
         "bank store" => ("bank-store", Failed, "see docs/operate/bank-store.md"),

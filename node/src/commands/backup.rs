@@ -21,6 +21,9 @@ use syndic_node_core::process::run_error::said;
 use syndic_storage::{BatchStore, ChainStart, ChainStore, record_backup, set_unrecorded_backup, unrecorded_backup};
 use syndic_types::numbers::Timestamp;
 
+/// How the error for damaged data begins.
+const DAMAGED: &str = "no backup was made, because the data in";
+
 /// Makes and verifies a backup in a directory that is new or empty.
 ///
 /// # Errors
@@ -73,6 +76,28 @@ pub fn execute_for_chain(config: &Config, directory: &Path, recipients: &[Recipi
 
 /// Returns the time of the backup's last block.
 fn make(config: &Config, directory: &Path, recipients: &[Recipient], has_records: bool) -> Result<Timestamp, RunError> {
+    noting_damage(&config.data, copy_and_check(config, directory, recipients, has_records))
+}
+
+/// Lets the node's health show damage that a backup has found, until a repair or a sound backup.
+pub(super) fn noting_damage<T>(data: &Path, made: Result<T, RunError>) -> Result<T, RunError> {
+    for note in syndic_api::conditions::damage_notes(data) {
+        // The backup's own result says the same, if the disk does not take the note.
+        let _ = match made.as_ref().map_err(ToString::to_string) {
+            Ok(_) => std::fs::remove_file(note),
+            Err(error) if error.starts_with(DAMAGED) => std::fs::write(note, error),
+            Err(_) => Ok(()),
+        };
+    }
+    made
+}
+
+fn copy_and_check(
+    config: &Config,
+    directory: &Path,
+    recipients: &[Recipient],
+    has_records: bool,
+) -> Result<Timestamp, RunError> {
     let (data, is_stream) = (&config.data, encrypted_backup::is_stream(directory));
     check_chain(data)?;
     if directory.to_string_lossy().starts_with(super::incremental::RCLONE) {
@@ -113,7 +138,7 @@ fn make(config: &Config, directory: &Path, recipients: &[Recipient], has_records
             copying::copy(data, directory, &[RECOVERIES])?;
         }
         manifest.write(directory).map_err(at(directory))?;
-        report(data, directory, &manifest, is_moved, "");
+        report(config, directory, &manifest, is_moved, "");
         return Ok(manifest.time());
     }
     std::fs::remove_file(copy.join(manifest::NAME)).and_then(|()| manifest.write(&copy)).map_err(at(&copy))?;
@@ -133,7 +158,7 @@ fn make(config: &Config, directory: &Path, recipients: &[Recipient], has_records
     } else {
         encrypted_backup::write(directory, &parts, recipients, || request.check_standing())?;
         let disk = |path: &Path| std::fs::metadata(path).map(|found| found.dev()).ok();
-        report(data, directory, &manifest, disk(directory) == disk(data), " --identity FILE");
+        report(config, directory, &manifest, disk(directory) == disk(data), " --identity FILE");
     }
     Ok(manifest.time())
 }
@@ -179,13 +204,13 @@ fn check_stream(recipients: &[Recipient]) -> Result<(), RunError> {
 /// The copy shares its table files with the node, so damage to it is damage to the node's data.
 pub(super) fn data_is_damaged(data: &Path, cause: &str) -> RunError {
     said(format!(
-        "no backup was made, because the data in {} is damaged: {cause}; check the disk, then stop the node, move chain \
+        "{DAMAGED} {} is damaged: {cause}; check the disk, then stop the node, move chain \
          and batches aside, and either restore an earlier backup or let the node fetch the chain from its peers",
         data.display()
     ))
 }
 
-fn report(data: &Path, directory: &Path, manifest: &Manifest, is_on_same_disk: bool, restore_options: &str) {
+fn report(config: &Config, directory: &Path, manifest: &Manifest, is_on_same_disk: bool, restore_options: &str) {
     let place = directory.display();
     say!("backed up the chain and its batches up to block {} to {place}", manifest.height);
     say!("last block: {}", manifest.made);
@@ -196,8 +221,9 @@ fn report(data: &Path, directory: &Path, manifest: &Manifest, is_on_same_disk: b
     say!("the backup contains neither the keys nor the vote journal; an old vote journal must never be restored");
     say!(
         "to restore the backup, stop the node, move {0}/chain and {0}/batches aside, and run\n  syndic-node restore \
-         {place}{restore_options} --config node.toml",
-        data.display()
+         {place}{restore_options} --config {1}",
+        config.data.display(),
+        super::file_of(config).display()
     );
 }
 

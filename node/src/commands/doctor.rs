@@ -112,6 +112,7 @@ fn examine(config: &Config) -> Doctor<'_> {
     doctor.key_files();
     doctor.bank_store();
     if !has_answered {
+        conditions::noted_damage(&config.data).into_iter().for_each(|damage| doctor.show(damage));
         doctor.probe_links(identity.as_ref().ok());
     }
     if let Some(identity) = identity.as_ref().ok().filter(|_| config.is_replica()) {

@@ -226,7 +226,10 @@ pub fn restore(archive: &Path, identity: Option<&Path>, directory: &Path) -> Res
         say!("tokens that were revoked after the backup work again: check `syndic-node token list`");
     }
     if !config.observe && !config.is_replica() {
-        say!("if the old machine is off for good, create a vote key with `syndic-node new-vote-key`");
+        say!(
+            "if the old machine is off for good, create a vote key with `syndic-node new-vote-key --config {}`",
+            super::file_of(&config).display()
+        );
     }
     Ok(())
 }

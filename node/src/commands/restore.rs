@@ -97,7 +97,8 @@ pub fn execute_with(config: &Config, directory: &Path, identity: Option<&Path>) 
     } else if !config.observe {
         say!(
             "there is no vote journal, because backups never include it; to vote, create a new vote key before you \
-             start the node:\n  syndic-node new-vote-key --config node.toml"
+             start the node:\n  syndic-node new-vote-key --config {}",
+            super::file_of(config).display()
         );
     }
     Ok(())

@@ -3,6 +3,7 @@
 
 use crate::access::{Access, real_time};
 use crate::context::Api;
+use std::path::{Path, PathBuf};
 use syndic_api_schema::health::HealthCondition;
 use syndic_api_schema::health::HealthVerdict::{self, Failed, Unknown, Warning};
 use syndic_api_schema::node::NodeRole;
@@ -22,6 +23,7 @@ const AUTHORITY_NOTICE: u64 = 90 * DAY;
 pub(crate) const EXPIRED_SHOWN_FOR: u64 = DAY;
 const GIGABYTE: u64 = 1_000_000_000;
 
+pub(super) const RESTORE: &str = "see \"Restore the chain\" in docs/operate/backup-and-restore.md";
 pub(super) const RENEW: &str = "renew it, and reload the node";
 pub(super) const WRONG_CLOCK: &str = "see \"A wrong clock\" in docs/operate/troubleshooting.md";
 
@@ -32,6 +34,7 @@ pub(super) fn of_running_node(api: &Api, shows_names: bool) -> Vec<HealthConditi
         Ok(free) => disk(free),
         Err(error) => HealthCondition::new("disk", Unknown, format!("cannot read its size: {error}"), "check the disk"),
     });
+    all.extend(noted_damage(&shared.data));
     all.extend(history(shared));
     all.extend(expiries(&api.access, shows_names));
     all
@@ -70,6 +73,18 @@ pub fn disk(free: u64) -> HealthCondition {
         _ => (HealthVerdict::Ok, ""),
     };
     HealthCondition::new("disk", verdict, format!("{:.1} GB free", free as f64 / 1e9), step)
+}
+
+/// Where a backup notes the damage that it has found. A repair moves one of the stores aside, and a note with it.
+pub fn damage_notes(data: &Path) -> [PathBuf; 2] {
+    ["chain", "batches"].map(|store| data.join(store).join("damage-found"))
+}
+
+/// The damage that the last backup has found, in files that the node itself may not have read since.
+pub fn noted_damage(data: &Path) -> Option<HealthCondition> {
+    let [first, second] = damage_notes(data);
+    let cause = std::fs::read_to_string(first).ok().filter(|_| second.exists())?;
+    Some(HealthCondition::new("damage", Failed, cause, RESTORE).about("backup"))
 }
 
 fn history(shared: &NodeContext) -> Vec<HealthCondition> {

@@ -33,6 +33,10 @@ pub fn execute(
     recipients: &[Recipient],
     has_records: bool,
 ) -> Result<(), RunError> {
+    crate::commands::backup::noting_damage(&config.data, add_backup(config, repository, recipients, has_records))
+}
+
+fn add_backup(config: &Config, repository: &Path, recipients: &[Recipient], has_records: bool) -> Result<(), RunError> {
     let (data, place) = (&config.data, Place::of(repository));
     check_place(repository, &place)?;
     let request = backup::request_copy(config)?;

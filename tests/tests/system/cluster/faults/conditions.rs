@@ -68,6 +68,11 @@ const ACCESS: &[Step] = &[
     ),
 ];
 
+const DAMAGE: &[Step] = &[
+    (damage_a_table_that_only_a_backup_reads, 3, &[("damage", "failed")]),
+    (move_the_stores_aside, 3, &[("node", "ok"), ("history", "ok")]),
+];
+
 const TIME: &[Step] = &[
     (|_| {}, 0, &[("reveal-chain", "warning")]),
     (|network| Clock::distrusted(&mut network.nodes[1]).set_ahead(86_400), 1, &[("clock-jump", "warning")]),
@@ -104,7 +109,7 @@ const REPLICA: &[Step] = &[
 /// The conditions that need real processes or other servers. Their tests call `wait_for_verdicts`.
 const ELSEWHERE: [&str; 3] = ["duplicate", "evidence", "disk"];
 /// No system test brings these about.
-const UNTESTED: [&str; 4] = ["damage", "signature-backend", "gateway", "oidc"];
+const UNTESTED: [&str; 3] = ["signature-backend", "gateway", "oidc"];
 
 fn cut(network: &Network, one: usize, other: usize) {
     let links = Links::between(network);
@@ -145,6 +150,35 @@ fn serve_tls_briefly(network: &mut Network) {
         node.maintain(&["certificate", "new", "--host", "localhost", "--expires", "2d"]).done();
         node.token("brief", &["--role", "reader", "--expires", "10d"]);
     });
+}
+
+fn damage_a_table_that_only_a_backup_reads(network: &mut Network) {
+    network.open("AB", 1, &network.new_key("holder.key"));
+    network.wait_height(network.height());
+    // The first start checks the batches, and later ones trust that.
+    restart(network, 3, |_| {});
+    network.wait_ready();
+    time::sleep(Duration::from_secs(2));
+    restart(network, 3, |node| {
+        let files = std::fs::read_dir(node.directory.join("data/batches")).unwrap().map(|file| file.unwrap().path());
+        let tables = files.filter(|path| path.extension().is_some_and(|ending| ending == "sst"));
+        let largest = tables.max_by_key(|path| path.metadata().unwrap().len()).unwrap();
+        let mut bytes = std::fs::read(&largest).unwrap();
+        bytes[2] ^= 1;
+        std::fs::write(largest, bytes).unwrap();
+        let refused = node.maintain(&["backup", "refused"]);
+        assert!(refused.err.contains("is damaged"), "{refused:?}");
+    });
+}
+
+fn move_the_stores_aside(network: &mut Network) {
+    restart(network, 3, |node| {
+        for store in ["chain", "batches"] {
+            std::fs::rename(node.directory.join("data").join(store), node.directory.join(store)).unwrap();
+        }
+    });
+    network.wait_ready();
+    assert!(!network.nodes[3].get("/v1/health").unwrap().1.contains("damage"));
 }
 
 fn follow_chain_time(network: &mut Network) {
@@ -200,6 +234,11 @@ fn while_time_or_reveal_chains_run_out() {
 }
 
 #[test]
+fn after_a_backup_has_found_damage() {
+    check(Cluster::always_virtual(&CODES, PARAMETERS), DAMAGE);
+}
+
+#[test]
 fn on_a_standby() {
     check(Cluster::always_virtual(&CODES, PARAMETERS), TWO_MACHINES);
 }
@@ -216,7 +255,7 @@ fn the_tables_the_reference_and_the_node_have_the_same_conditions() {
     let tables = page.split("\n## ").filter(|section| section.starts_with("Conditions"));
     let listed =
         BTreeSet::from_iter(tables.flat_map(str::lines).filter_map(|line| line.strip_prefix("| `")?.split('`').next()));
-    let steps = [STOPPED_PEERS, MISTAKES, ACCESS, TIME, TWO_MACHINES, REPLICA].concat();
+    let steps = [STOPPED_PEERS, MISTAKES, ACCESS, DAMAGE, TIME, TWO_MACHINES, REPLICA].concat();
     let tested = steps.iter().flat_map(|(.., expected)| expected.iter().map(|(name, _)| *name));
     assert_eq!(BTreeSet::from_iter(tested.chain(ELSEWHERE).chain(UNTESTED)), listed);
     let files =
