@@ -13,7 +13,7 @@ const commonJs = join(output, 'cjs');
 if (basename(output) !== 'dist') throw new Error(`${output} would be replaced, so it must be named dist`);
 
 rmSync(output, { recursive: true, force: true });
-const compiler = join(sdk, 'node_modules/typescript/bin/tsc');
+const compiler = join(sdk, 'node_modules/@typescript/native/bin/tsc');
 execFileSync(process.execPath, [compiler, '-p', join(sdk, 'tsconfig.build.json'), '--outDir', output], {
   stdio: 'inherit',
 });
