@@ -37,6 +37,6 @@ def matches(pattern: object, value: object) -> bool:
         case dict() as wanted, dict() as found:
             return all(matches(each, found.get(name)) for name, each in ({"error": None} | wanted).items())
         case list() as items, list() as values:
-            return len(items) == len(values) and all(map(matches, items, values))
+            return len(items) == len(values) and all(map(matches, items, values, strict=True))
         case _:
             return type(pattern) is type(value) and pattern == value

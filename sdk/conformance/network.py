@@ -36,7 +36,7 @@ class Api:
     def cli(self, *arguments: str) -> str:
         return run(self.binaries / "syndic", f"--node={self.open_url}", *arguments)
 
-    def _connect(self) -> "closing[http.client.HTTPConnection]":
+    def _connect(self) -> closing[http.client.HTTPConnection]:
         return closing(http.client.HTTPConnection("127.0.0.1", self.open_port, timeout=PATIENCE_SECONDS))
 
     def request(self, path: str, body: Json | None = None) -> Json:

@@ -70,6 +70,6 @@ class Runner:
             try:
                 observation = json.loads(line)
                 observed[observation["name"]] = observation
-            except (ValueError, KeyError, TypeError):
+            except ValueError, KeyError, TypeError:
                 raise StepError(f"the runner printed a line that is no observation: {line!r}") from None
         return observed

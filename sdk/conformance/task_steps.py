@@ -27,10 +27,10 @@ class Task:
         fields = {"name": self.name, "op": "task", "client": {"nodes": [url]}, "task": self.task, "args": self.args}
         return fields | ({"key_files": self.key_files} if self.key_files else {})
 
-    def again(self, name: str, **args: object) -> "Task":
+    def again(self, name: str, **args: object) -> Task:
         return replace(self, name=f"{self.name}-{name}", args=self.args | args)
 
-    def ends(self, outcome: str) -> "tuple[Task, Json]":
+    def ends(self, outcome: str) -> tuple[Task, Json]:
         """The task with the observation of a success."""
         result = {"outcome": outcome, "transaction": Present(), "details_known": True}
         if self.task == "pay_out":

@@ -33,7 +33,7 @@ class Call:
     """Brackets around arguments, each of which has a prefix such as `name=`."""
 
     opening: str
-    arguments: Sequence[tuple[str, "Call | str"]]
+    arguments: Sequence[tuple[str, Call | str]]
     closing: str = ")"
 
 
@@ -119,7 +119,8 @@ def _struct_codec(name: str, fields: Sequence[Field]) -> Call:
 
 
 def _union(name: str, members: Sequence[str]) -> list[str]:
-    start, union = f"{name}: TypeAlias = ", " | ".join(members) or "NoReturn"
+    """A plain assignment. Programs call these names and pass them to `isinstance`, which a `type` alias forbids."""
+    start, union = f"{name} = ", " | ".join(members) or "NoReturn"
     if len(start + union) <= WIDTH:
         return [start + union]
     lines = [union] if len(INDENT + union) <= WIDTH else [members[0], *(f"| {each}" for each in members[1:])]
@@ -211,7 +212,7 @@ def _module(schema: Schema, doc: str, names: Sequence[str]) -> str:
         "import enum",
         "from collections.abc import Sequence",
         "from dataclasses import dataclass",
-        f"from typing import {'NoReturn, ' * ('= NoReturn' in body)}TypeAlias",
+        *["from typing import NoReturn"] * ("= NoReturn" in body),
         "",
         "from syndic import codec",
         *_import("syndic._identifiers", sorted(foreign.intersection(HANDWRITTEN))),

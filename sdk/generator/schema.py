@@ -17,7 +17,7 @@ class Type:
     #: The definition that `named` refers to.
     name: str = ""
     #: The element of `list` and `option`, or the members of `tuple`.
-    items: tuple["Type", ...] = ()
+    items: tuple[Type, ...] = ()
 
 
 @dataclass(frozen=True)

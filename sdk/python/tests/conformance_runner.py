@@ -3,7 +3,7 @@
 import json
 import sys
 from collections.abc import Callable, Iterable
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from itertools import islice
 from pathlib import Path
 from typing import Any
@@ -116,7 +116,7 @@ def task_arguments(step: Json) -> Json:
     for name in arguments.keys() & {"valid_for", "hold_for", "timeout"}:
         arguments[name] = timedelta(milliseconds=arguments[name])
     for name in arguments.keys() & {"since", "until"}:
-        arguments[name] = datetime.fromtimestamp(0, timezone.utc) + timedelta(milliseconds=int(arguments[name]))
+        arguments[name] = datetime.fromtimestamp(0, UTC) + timedelta(milliseconds=int(arguments[name]))
     if "lines" in arguments:
         arguments["lines"] = [syndic.PayoutLine(**line) for line in arguments["lines"]]
     if "parts" in arguments:

@@ -9,6 +9,6 @@ ROOT = Path(__file__).resolve().parents[3]
 DATA = Path(__file__).parent / "data"
 
 
-def syndic_command(*arguments: str | Path) -> "subprocess.CompletedProcess[str]":
+def syndic_command(*arguments: str | Path) -> subprocess.CompletedProcess[str]:
     command = [Path(os.environ["SYNDIC_BIN"], "syndic"), *arguments]
     return subprocess.run(command, capture_output=True, text=True, check=False)

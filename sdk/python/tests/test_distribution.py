@@ -18,7 +18,7 @@ EXAMPLES = {
 }
 
 
-def run(*command: str | Path, directory: Path) -> "subprocess.CompletedProcess[str]":
+def run(*command: str | Path, directory: Path) -> subprocess.CompletedProcess[str]:
     return subprocess.run(command, cwd=directory, capture_output=True, text=True, check=False)
 
 

@@ -117,7 +117,7 @@ def test_an_asyncio_stream_resumes_after_a_cancellation_and_ends_when_closed(url
     async def scenario() -> None:
         async with AsyncClient(url) as client, client.events(after="0:0") as stream:
             assert (await anext(stream)).height == 1
-            with pytest.raises(asyncio.TimeoutError):
+            with pytest.raises(TimeoutError):
                 await asyncio.wait_for(anext(stream), 0.01)
             assert (await anext(stream)).height == 2
             reader = asyncio.ensure_future(anext(stream, None))

@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from syndic import _json, codec, wire
 from syndic._identifiers import AccountId, PublicKey
@@ -16,13 +16,11 @@ from syndic.errors import ApiError
 from syndic.keys import Signer
 from syndic.reviews import ExceptionList, Finding, PayeeLocation, PlannedPayment, Review
 
-T = TypeVar("T")
-
 #: The most payments or payees of one request.
 ITEMS_PER_REQUEST = 1000
 
 
-def _listed(name: str, items: Iterable[T]) -> list[T]:
+def _listed[T](name: str, items: Iterable[T]) -> list[T]:
     if isinstance(items, str | AccountId):
         raise TypeError(f"{name} must be a list")
     return list(items)
@@ -71,7 +69,7 @@ def _read_locations(payees: list[str], answer: Any) -> list[PayeeLocation]:
 
 
 class Banking(Session):
-    async def _query_if_served(self, path: str, body: object, convert: Callable[[Any], T]) -> T | None:
+    async def _query_if_served[T](self, path: str, body: object, convert: Callable[[Any], T]) -> T | None:
         try:
             # A stale answer is the last resort, and a task must still be able to submit through that node.
             return await self._transport.read(path, {}, convert, body, allow_stale=True)

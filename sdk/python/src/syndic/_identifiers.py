@@ -20,7 +20,7 @@ class AccountId:
         ACCOUNT_ID.encode(self)
 
     @classmethod
-    def parse(cls, text: "str | AccountId") -> "AccountId":
+    def parse(cls, text: str | AccountId) -> AccountId:
         """Parses an account, and raises `ValueError` unless its check digits are correct."""
         if isinstance(text, AccountId):
             return text
@@ -51,7 +51,7 @@ class PublicKey:
         PUBLIC_KEY.encode(self)
 
     @classmethod
-    def parse(cls, text: str) -> "PublicKey":
+    def parse(cls, text: str) -> PublicKey:
         """Also takes a `p256:` or `sm2:` key, and returns its fingerprint."""
         if parts := _PUBLIC_KEY.fullmatch(text):
             return cls(bytes.fromhex(parts[1]))

@@ -12,18 +12,17 @@ import time
 from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Callable, Coroutine
 from contextlib import suppress
-from typing import Any, TypeVar
+from typing import Any
 
 import httpx
 
-T = TypeVar("T")
 FilePath = str | os.PathLike[str]
 BasicAuth = tuple[str, str] | None
 #: Returns the next part of a body, or `None` at its end.
 ReadChunk = Callable[[], Awaitable[bytes | None]]
 
 
-def complete(coroutine: Coroutine[Any, Any, T]) -> T:
+def complete[T](coroutine: Coroutine[Any, Any, T]) -> T:
     """Runs a coroutine that waits only through `BlockingIo`."""
     try:
         coroutine.send(None)
@@ -63,7 +62,7 @@ class Io(ABC):
     def __reduce__(self) -> tuple[Any, ...]:
         return type(self), self._files
 
-    def _pool(self, cls: Callable[..., T], loop: asyncio.AbstractEventLoop | None) -> T:
+    def _pool[T](self, cls: Callable[..., T], loop: asyncio.AbstractEventLoop | None) -> T:
         if self._is_closed:
             raise RuntimeError("the client is closed")
         owner = (os.getpid(), loop)
@@ -92,7 +91,7 @@ class Io(ABC):
     async def sleep(self, seconds: float) -> None: ...
 
     @abstractmethod
-    async def offload(self, function: Callable[[], T]) -> T:
+    async def offload[T](self, function: Callable[[], T]) -> T:
         """Calls code of the application that may block, such as a signer."""
 
     @abstractmethod
@@ -117,7 +116,7 @@ class BlockingIo(Io):
     async def sleep(self, seconds: float) -> None:
         time.sleep(seconds)
 
-    async def offload(self, function: Callable[[], T]) -> T:
+    async def offload[T](self, function: Callable[[], T]) -> T:
         return function()
 
     async def close(self) -> None:
@@ -144,7 +143,7 @@ class AsyncIo(Io):
     async def sleep(self, seconds: float) -> None:
         await asyncio.sleep(seconds)
 
-    async def offload(self, function: Callable[[], T]) -> T:
+    async def offload[T](self, function: Callable[[], T]) -> T:
         return await asyncio.to_thread(function)
 
     async def close(self) -> None:

@@ -5,11 +5,9 @@ import functools
 import types
 import typing
 from collections.abc import Callable
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal
 
 from syndic._identifiers import AccountId
-
-T = TypeVar("T")
 
 _annotations: Callable[[Any], dict[str, Any]] = functools.cache(typing.get_type_hints)
 
@@ -21,7 +19,7 @@ def whole_number(value: object) -> int:
     raise ValueError(f"expected a whole number, got {value!r}")
 
 
-def parse(cls: type[T], data: object) -> T:
+def parse[T](cls: type[T], data: object) -> T:
     """Raises `ValueError` if a field is missing or has another type. Ignores fields that a newer node adds."""
     if not isinstance(data, dict):
         raise ValueError(f"expected an object for {cls.__name__}")

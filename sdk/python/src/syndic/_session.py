@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator, Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from syndic import _json, _key_dates, codec, wire
 from syndic._identifiers import AccountId
@@ -18,8 +18,6 @@ from syndic.keys import Signer
 from syndic.models import Asset, Balance, Booking, Event, KeyWindow, Status
 from syndic.outcomes import Applied, Expired, Outcome, Refused, parse_outcome
 from syndic.transactions import DEFAULT_VALIDITY_MS, build_transaction, sign_transaction
-
-T = TypeVar("T")
 
 #: For how many seconds `sign` uses one reading of a node's clock.
 CLOCK_AGE_MAX = 10.0
@@ -37,7 +35,7 @@ class Moment:
     protocol: int
 
 
-class Pages(AsyncIterator[T]):
+class Pages[T](AsyncIterator[T]):
     """The items of a paged route. Unlike an asynchronous generator, it needs no event loop to finalise it."""
 
     def __init__(
@@ -139,7 +137,7 @@ class Session:
         if time.monotonic() >= self._clock.fresh_until:
             try:
                 await self._moment()
-            except (NodeError, ApiError):
+            except NodeError, ApiError:
                 # An application can sign during an outage, and submit afterwards.
                 if self._chain is None:
                     raise

@@ -38,7 +38,7 @@ class SigningCommand:
             self._command, self._timeout = fields["command"], fields["timeout_seconds"]
             is_valid = isinstance(self._command, list) and {type(each) for each in self._command} == {str}
             is_valid &= type(self._timeout) is int and 1 <= self._timeout <= TIMEOUT_SECONDS_MAX
-        except (ValueError, KeyError, TypeError):
+        except ValueError, KeyError, TypeError:
             is_valid = False
         if not is_valid:
             raise KeyFileError(f"the signing command in {path} is damaged: write it with `syndic keys import`")

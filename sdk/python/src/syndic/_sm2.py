@@ -55,7 +55,7 @@ def _library() -> ctypes.CDLL:
             for function, (result, parameters) in _FUNCTIONS.items():
                 getattr(library, function).restype = result
                 getattr(library, function).argtypes = parameters
-        except (OSError, AttributeError):
+        except OSError, AttributeError:
             continue
         return library
     raise SigningError(_ADVICE)

@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 import httpx
 
@@ -18,7 +18,6 @@ from syndic._staleness import OnStale, Policy, StaleError, is_timeless, reports_
 from syndic.errors import ApiError, NodeError
 from syndic.models import Problem
 
-T = TypeVar("T")
 Query = Mapping[str, object]
 
 CONNECT_TIMEOUT = 5.0
@@ -170,7 +169,7 @@ class Transport:
             content = await self._body(response, PROBLEM_BYTES_MAX, timeout)
         try:
             problem = _json.parse(Problem, json.loads(content))
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             raise NodeError(
                 node.url, f"unexpected response with status {response.status_code}", was_sent=True
             ) from None
@@ -203,7 +202,7 @@ class Transport:
             await self.io.release(response)
         return content
 
-    async def call(
+    async def call[T](
         self,
         node: Node,
         path: str,
@@ -229,7 +228,7 @@ class Transport:
             except (KeyError, TypeError, AttributeError) as error:
                 raise ValueError(repr(error)) from error
 
-    async def read(
+    async def read[T](
         self,
         path: str,
         query: Query,

@@ -14,6 +14,7 @@ from syndic._transport import Transport
 from syndic.events import EventStream, Stream
 from syndic.tasks import AccountEvent
 
+# Unused here, but released as public names.
 T = TypeVar("T")
 P = ParamSpec("P")
 
@@ -50,26 +51,26 @@ class AsyncClient(Tasks):
             _transport(nodes, token, AsyncIo(ca, client_certificate, client_key), read_timeout, on_stale), chain
         )
 
-    async def __aenter__(self) -> "AsyncClient":
+    async def __aenter__(self) -> AsyncClient:
         return self
 
     async def __aexit__(self, *exception: object) -> None:
         await self.close()
 
 
-def _blocking(
+def _blocking[**P, T](
     method: Callable[Concatenate[Tasks, P], Coroutine[Any, Any, T]],
-) -> Callable[Concatenate["Client", P], T]:
+) -> Callable[Concatenate[Client, P], T]:
     @functools.wraps(method)
-    def call(self: "Client", /, *arguments: P.args, **options: P.kwargs) -> T:
+    def call(self: Client, /, *arguments: P.args, **options: P.kwargs) -> T:
         return complete(method(self._session, *arguments, **options))
 
     return call
 
 
-def _iterating(
+def _iterating[**P, T](
     method: Callable[Concatenate[Tasks, P], AsyncIterator[T]],
-) -> Callable[Concatenate["Client", P], Iterator[T]]:
+) -> Callable[Concatenate[Client, P], Iterator[T]]:
     async def following(items: AsyncIterator[T]) -> T:
         return await anext(items)
 
@@ -79,7 +80,7 @@ def _iterating(
                 yield complete(following(items))
 
     @functools.wraps(method)
-    def call(self: "Client", /, *arguments: P.args, **options: P.kwargs) -> Iterator[T]:
+    def call(self: Client, /, *arguments: P.args, **options: P.kwargs) -> Iterator[T]:
         return iterate(method(self._session, *arguments, **options))
 
     return call
@@ -109,7 +110,7 @@ class Client:
         io = BlockingIo(ca, client_certificate, client_key)
         self._session = Tasks(_transport(nodes, token, io, read_timeout, on_stale), chain)
 
-    def __enter__(self) -> "Client":
+    def __enter__(self) -> Client:
         return self
 
     def __exit__(self, *exception: object) -> None:

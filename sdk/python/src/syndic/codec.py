@@ -4,8 +4,9 @@ import enum
 import re
 from abc import ABC, abstractmethod
 from collections.abc import Mapping, Sequence
-from typing import Any, Generic, TypeVar
+from typing import Any, TypeVar
 
+# Unused here, but released as public names.
 T = TypeVar("T")
 E = TypeVar("E", bound=enum.Enum)
 
@@ -73,7 +74,7 @@ def _require_range(value: int, minimum: int, maximum: int, what: str = "a number
         raise EncodeError(f"expected {what} from {minimum} to {maximum}, got {value}")
 
 
-class Codec(ABC, Generic[T]):
+class Codec[T](ABC):
     """Converts between values of one type and their only valid encoding."""
 
     @abstractmethod
@@ -221,7 +222,7 @@ class _Code(Text):
         return None if self._pattern.fullmatch(text) else f"expected {self._description}, got {text!r}"
 
 
-class List(Codec[Sequence[T]]):
+class List[T](Codec[Sequence[T]]):
     """Encodes any sequence, and decodes to a tuple."""
 
     def __init__(self, limit: int, item: Codec[T], least: int = 0) -> None:
@@ -246,7 +247,7 @@ class List(Codec[Sequence[T]]):
         return tuple(self._item.read(reader) for _ in range(count))
 
 
-class Option(Codec[T | None]):
+class Option[T](Codec[T | None]):
     def __init__(self, item: Codec[T]) -> None:
         self._item = item
 
@@ -273,7 +274,7 @@ class Tuple(Codec[Any]):
         return tuple(codec.read(reader) for codec in self._items)
 
 
-class Struct(Codec[T]):
+class Struct[T](Codec[T]):
     """A dataclass, with the codecs of its fields in wire order."""
 
     def __init__(self, cls: type[T], /, **fields: Codec[Any]) -> None:
@@ -294,7 +295,7 @@ class Struct(Codec[T]):
         return self.cls(**{name: value for name, value in values.items() if name not in self._versions})
 
 
-class Enum(Codec[E]):
+class Enum[E: enum.Enum](Codec[E]):
     """An enumeration whose values are its tags."""
 
     def __init__(self, cls: type[E]) -> None:

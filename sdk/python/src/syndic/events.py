@@ -6,7 +6,7 @@ import threading
 import time
 from collections import deque
 from collections.abc import Awaitable, Callable
-from typing import Any, Generic, TypeVar
+from typing import Any, Self, TypeVar
 
 import httpx
 
@@ -17,6 +17,7 @@ from syndic._transport import TRANSIENT_CODES, Node, Query, Transport, node_erro
 from syndic.errors import ApiError, CursorUnavailableError, NodeError
 from syndic.models import BlockEvent, Event, TransactionEvent
 
+# Unused here, but released as public names.
 T = TypeVar("T")
 S = TypeVar("S", bound="Stream[Any]")
 
@@ -88,7 +89,7 @@ async def _unchanged(event: Event) -> Event:
     return event
 
 
-class AsyncStream(Generic[T]):
+class AsyncStream[T]:
     """Yields every event once and in order. It connects on `async with`, or else on the first read.
 
     Cancelling a read loses no event: the next read resumes at `cursor`. Any task can call `close`, which ends the
@@ -118,7 +119,7 @@ class AsyncStream(Generic[T]):
         self._busy = threading.Lock()
         self._note_progress()
 
-    def __aiter__(self) -> "AsyncStream[T]":
+    def __aiter__(self) -> AsyncStream[T]:
         return self
 
     async def __anext__(self) -> T:
@@ -137,7 +138,7 @@ class AsyncStream(Generic[T]):
             self._busy.release()
             await self._disconnect_if_closed()
 
-    async def __aenter__(self) -> "AsyncStream[T]":
+    async def __aenter__(self) -> AsyncStream[T]:
         await self._connect()
         return self
 
@@ -237,7 +238,7 @@ class AsyncStream(Generic[T]):
                 return item
 
 
-class Stream(Generic[T]):
+class Stream[T]:
     """Yields every event once and in order, to one reader. Any thread can end its loop with `close`."""
 
     def __init__(self, source: AsyncStream[T]) -> None:
@@ -262,7 +263,7 @@ class Stream(Generic[T]):
     def chain(self, chain: str | None) -> None:
         self._source.chain = chain
 
-    def __iter__(self: S) -> S:
+    def __iter__(self) -> Self:
         return self
 
     def __next__(self) -> T:
@@ -271,7 +272,7 @@ class Stream(Generic[T]):
         except StopAsyncIteration:
             raise StopIteration from None
 
-    def __enter__(self: S) -> S:
+    def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *exception: object) -> None:

@@ -67,7 +67,7 @@ class Key:
         self._full_key, self._sign = _open_secret(scheme, seed)
 
     @classmethod
-    def load(cls, path: str | os.PathLike[str], passphrase: str | None = None) -> "Key":
+    def load(cls, path: str | os.PathLike[str], passphrase: str | None = None) -> Key:
         """Reads a file that `syndic keys new` or `syndic keys import` wrote.
 
         A passphrase needs the extra `syndic[passphrase]`. The file can name a program that `sign` runs, so load only
@@ -77,7 +77,7 @@ class Key:
             header, *lines = Path(path).read_text(encoding="utf-8-sig").strip().splitlines()
             fields = dict(line.split(": ", 1) for line in lines)
             public, protection = FullKey.parse(fields["public"]), fields["protection"]
-        except (ValueError, KeyError):
+        except ValueError, KeyError:
             # The cause could quote the secret.
             raise KeyFileError(f"{path} is not a key file") from None
         if header != _FORMAT:
@@ -98,7 +98,7 @@ class Key:
             key = cls(secret if public.scheme == "ed25519" else secret[:-32], scheme=public.scheme)
             if public.scheme != "ed25519":
                 key._derivation_secret = lambda: secret[-32:]
-        except (ValueError, KeyError):
+        except ValueError, KeyError:
             raise KeyFileError(f"the secret in {path} is damaged") from None
         if key.full_key != public:
             raise KeyFileError(f"the secret in {path} does not belong to its public key")
@@ -121,10 +121,10 @@ class Key:
     def __reduce__(self) -> NoReturn:
         raise TypeError("pickling a key would copy its secret into a queue: pass the path, and load it in the worker")
 
-    def __copy__(self) -> "Key":
+    def __copy__(self) -> Key:
         return self
 
-    def __deepcopy__(self, memo: object) -> "Key":
+    def __deepcopy__(self, memo: object) -> Key:
         return self
 
 

@@ -4,7 +4,7 @@
 import enum
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import NoReturn, TypeAlias
+from typing import NoReturn
 
 from syndic import codec
 from syndic._identifiers import ACCOUNT_ID, PUBLIC_KEY, AccountId, PublicKey
@@ -165,7 +165,7 @@ class AccountStatusClosed:
 
 
 #: Whether an account can act.
-AccountStatus: TypeAlias = AccountStatusActive | AccountStatusFrozen | AccountStatusClosed
+AccountStatus = AccountStatusActive | AccountStatusFrozen | AccountStatusClosed
 ACCOUNT_STATUS: codec.Codec[AccountStatus] = codec.Union(
     "AccountStatus",
     {
@@ -494,7 +494,7 @@ class MandateRefusalLimitsWithCollection:
 
 
 #: Why an instruction about a mandate is refused.
-MandateRefusal: TypeAlias = (
+MandateRefusal = (
     MandateRefusalMalformed
     | MandateRefusalExists
     | MandateRefusalUnknown
@@ -622,7 +622,7 @@ class FailureMandate:
 
 #: Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a standing
 #: order.
-Failure: TypeAlias = (
+Failure = (
     FailureNoAccount
     | FailureClosed
     | FailureFrozen
@@ -672,7 +672,7 @@ class AgreementEventDecided:
 
 
 #: An event. `accounts` are the parties and payees.
-AgreementEvent: TypeAlias = AgreementEventChanged | AgreementEventDecided
+AgreementEvent = AgreementEventChanged | AgreementEventDecided
 AGREEMENT_EVENT: codec.Codec[AgreementEvent] = codec.Union(
     "AgreementEvent",
     {
@@ -778,7 +778,7 @@ class AgreementKeyHeldRefunds:
 
 
 #: A state key.
-AgreementKey: TypeAlias = (
+AgreementKey = (
     AgreementKeyAgreement
     | AgreementKeyExpected
     | AgreementKeyCounted
@@ -887,7 +887,7 @@ class AgreementRefusalParty:
 
 
 #: Why an instruction about an agreement is refused.
-AgreementRefusal: TypeAlias = (
+AgreementRefusal = (
     AgreementRefusalMalformed
     | AgreementRefusalUnknown
     | AgreementRefusalNoRole
@@ -1000,7 +1000,7 @@ class AgreementStateNoLongerAwaited:
 
 
 #: A state entry.
-AgreementState: TypeAlias = (
+AgreementState = (
     AgreementStateAgreement
     | AgreementStateExpected
     | AgreementStateCounted
@@ -1024,7 +1024,7 @@ AGREEMENT_STATE: codec.Codec[AgreementState] = codec.Union(
 
 
 #: There are none.
-AliasEvent: TypeAlias = NoReturn
+AliasEvent = NoReturn
 ALIAS_EVENT: codec.Codec[AliasEvent] = codec.Union("AliasEvent", {})
 
 
@@ -1051,7 +1051,7 @@ class AliasKeyBankCode:
 
 
 #: The state keys.
-AliasKey: TypeAlias = AliasKeyAlias | AliasKeyOwner | AliasKeyBankCode
+AliasKey = AliasKeyAlias | AliasKeyOwner | AliasKeyBankCode
 ALIAS_KEY: codec.Codec[AliasKey] = codec.Union(
     "AliasKey",
     {
@@ -1092,7 +1092,7 @@ class AliasRefusalForeignBankCode:
 
 
 #: Why an instruction about an alias is refused.
-AliasRefusal: TypeAlias = (
+AliasRefusal = (
     AliasRefusalMalformed | AliasRefusalTaken | AliasRefusalTooMany | AliasRefusalUnknown | AliasRefusalForeignBankCode
 )
 ALIAS_REFUSAL: codec.Codec[AliasRefusal] = codec.Union(
@@ -1129,7 +1129,7 @@ class AliasStateBankCode:
 
 
 #: The state values. A later format is a further variant.
-AliasState: TypeAlias = AliasStateAlias | AliasStateOwner | AliasStateBankCode
+AliasState = AliasStateAlias | AliasStateOwner | AliasStateBankCode
 ALIAS_STATE: codec.Codec[AliasState] = codec.Union(
     "AliasState",
     {
@@ -1141,7 +1141,7 @@ ALIAS_STATE: codec.Codec[AliasState] = codec.Union(
 
 
 #: There are none.
-ApprovalsEvent: TypeAlias = NoReturn
+ApprovalsEvent = NoReturn
 APPROVALS_EVENT: codec.Codec[ApprovalsEvent] = codec.Union("ApprovalsEvent", {})
 
 
@@ -1224,7 +1224,7 @@ class ApprovalsRefusalNotAsApproved:
 
 
 #: Why an instruction is refused.
-ApprovalsRefusal: TypeAlias = (
+ApprovalsRefusal = (
     ApprovalsRefusalMalformed
     | ApprovalsRefusalUnknown
     | ApprovalsRefusalRepeated
@@ -1287,7 +1287,7 @@ class ApprovalsStatusExpired:
 
 
 #: How far a request has come. A pending or approved one may have expired or become void since.
-ApprovalsStatus: TypeAlias = (
+ApprovalsStatus = (
     ApprovalsStatusPending
     | ApprovalsStatusApproved
     | ApprovalsStatusExecuted
@@ -1466,7 +1466,7 @@ class AttestationEventPublished:
 
 
 #: An event.
-AttestationEvent: TypeAlias = AttestationEventPublished
+AttestationEvent = AttestationEventPublished
 ATTESTATION_EVENT: codec.Codec[AttestationEvent] = codec.Union(
     "AttestationEvent",
     {0: codec.Struct(AttestationEventPublished, by=codec.INSTITUTION, topic=codec.Text(70), value=codec.U64)},
@@ -1501,7 +1501,7 @@ class AttestationRefusalExists:
 
 
 #: Why an attestation is refused.
-AttestationRefusal: TypeAlias = AttestationRefusalNoTopic | AttestationRefusalExists
+AttestationRefusal = AttestationRefusalNoTopic | AttestationRefusalExists
 ATTESTATION_REFUSAL: codec.Codec[AttestationRefusal] = codec.Union(
     "AttestationRefusal",
     {0: codec.Struct(AttestationRefusalNoTopic), 1: codec.Struct(AttestationRefusalExists, value=codec.U64)},
@@ -1601,7 +1601,7 @@ AUCTION_STATE: codec.Codec[AuctionState] = codec.Struct(
 
 
 #: There are none.
-AuthorityEvent: TypeAlias = NoReturn
+AuthorityEvent = NoReturn
 AUTHORITY_EVENT: codec.Codec[AuthorityEvent] = codec.Union("AuthorityEvent", {})
 
 
@@ -1635,9 +1635,7 @@ class AuthorityKeySuccessor:
 
 
 #: A state key.
-AuthorityKey: TypeAlias = (
-    AuthorityKeyKeyChanges | AuthorityKeySuspensions | AuthorityKeyConfirmed | AuthorityKeySuccessor
-)
+AuthorityKey = AuthorityKeyKeyChanges | AuthorityKeySuspensions | AuthorityKeyConfirmed | AuthorityKeySuccessor
 AUTHORITY_KEY: codec.Codec[AuthorityKey] = codec.Union(
     "AuthorityKey",
     {
@@ -1664,7 +1662,7 @@ class AuthorityRefusalNotRemoved:
 
 
 #: Why an instruction is refused.
-AuthorityRefusal: TypeAlias = AuthorityRefusalSuspended | AuthorityRefusalNotRemoved
+AuthorityRefusal = AuthorityRefusalSuspended | AuthorityRefusalNotRemoved
 AUTHORITY_REFUSAL: codec.Codec[AuthorityRefusal] = codec.Union(
     "AuthorityRefusal",
     {
@@ -1689,7 +1687,7 @@ class AuthorityStateSuccessor:
 
 
 #: A state entry.
-AuthorityState: TypeAlias = AuthorityStateCount | AuthorityStateSuccessor
+AuthorityState = AuthorityStateCount | AuthorityStateSuccessor
 AUTHORITY_STATE: codec.Codec[AuthorityState] = codec.Union(
     "AuthorityState",
     {
@@ -1716,7 +1714,7 @@ class CampaignEventResumed:
 
 
 #: An event.
-CampaignEvent: TypeAlias = CampaignEventPaused | CampaignEventResumed
+CampaignEvent = CampaignEventPaused | CampaignEventResumed
 CAMPAIGN_EVENT: codec.Codec[CampaignEvent] = codec.Union(
     "CampaignEvent",
     {
@@ -1750,7 +1748,7 @@ class CampaignRefusalNotPaused:
 
 
 #: Why a claim, a pause or a resumption is refused.
-CampaignRefusal: TypeAlias = CampaignRefusalPaused | CampaignRefusalNotPaused
+CampaignRefusal = CampaignRefusalPaused | CampaignRefusalNotPaused
 CAMPAIGN_REFUSAL: codec.Codec[CampaignRefusal] = codec.Union(
     "CampaignRefusal",
     {0: codec.Struct(CampaignRefusalPaused, value=TIMESTAMP), 1: codec.Struct(CampaignRefusalNotPaused)},
@@ -1793,7 +1791,7 @@ class CardEndingExpired:
 
 
 #: What became of a card's balance.
-CardEnding: TypeAlias = CardEndingMoved | CardEndingCancelled | CardEndingReplaced | CardEndingExpired
+CardEnding = CardEndingMoved | CardEndingCancelled | CardEndingReplaced | CardEndingExpired
 CARD_ENDING: codec.Codec[CardEnding] = codec.Union(
     "CardEnding",
     {
@@ -1806,7 +1804,7 @@ CARD_ENDING: codec.Codec[CardEnding] = codec.Union(
 
 
 #: There are none.
-CardEvent: TypeAlias = NoReturn
+CardEvent = NoReturn
 CARD_EVENT: codec.Codec[CardEvent] = codec.Union("CardEvent", {})
 
 
@@ -1836,7 +1834,7 @@ class CardKeyPurchase:
 
 
 #: A state key.
-CardKey: TypeAlias = CardKeyCard | CardKeyListed | CardKeyPurchase
+CardKey = CardKeyCard | CardKeyListed | CardKeyPurchase
 CARD_KEY: codec.Codec[CardKey] = codec.Union(
     "CardKey",
     {
@@ -1926,7 +1924,7 @@ class CardRefusalRefundExceeded:
 
 
 #: Why an instruction is refused.
-CardRefusal: TypeAlias = (
+CardRefusal = (
     CardRefusalUnknown
     | CardRefusalUnsuitable
     | CardRefusalEnded
@@ -1968,7 +1966,7 @@ class CardStatePurchase:
 
 
 #: A state entry, of the key with the same name.
-CardState: TypeAlias = CardStateCard | CardStateListed | CardStatePurchase
+CardState = CardStateCard | CardStateListed | CardStatePurchase
 CARD_STATE: codec.Codec[CardState] = codec.Union(
     "CardState",
     {
@@ -2025,7 +2023,7 @@ class ChangeDebit:
 
 
 #: Added or taken.
-Change: TypeAlias = ChangeCredit | ChangeDebit
+Change = ChangeCredit | ChangeDebit
 CHANGE: codec.Codec[Change] = codec.Union(
     "Change",
     {0: codec.Struct(ChangeCredit, value=AMOUNT), 1: codec.Struct(ChangeDebit, value=AMOUNT)},
@@ -2053,12 +2051,12 @@ CHECKOUT_COMPLETION: codec.Codec[CheckoutCompletion] = codec.Struct(
 
 
 #: There are none.
-CheckoutEvent: TypeAlias = NoReturn
+CheckoutEvent = NoReturn
 CHECKOUT_EVENT: codec.Codec[CheckoutEvent] = codec.Union("CheckoutEvent", {})
 
 
 #: The state key of a checkout: the id of its request.
-CheckoutKey: TypeAlias = PaymentId
+CheckoutKey = PaymentId
 CHECKOUT_KEY: codec.Codec[CheckoutKey] = PAYMENT_ID
 
 
@@ -2255,7 +2253,7 @@ class ContractFailurePayment:
 
 
 #: Why a run failed.
-ContractFailure: TypeAlias = (
+ContractFailure = (
     ContractFailureRejected
     | ContractFailureOutOfFuel
     | ContractFailureOutOfSpace
@@ -2309,7 +2307,7 @@ class ContractEventRan:
 
 
 #: An event. `accounts` are the parties.
-ContractEvent: TypeAlias = ContractEventUploaded | ContractEventChanged | ContractEventRan
+ContractEvent = ContractEventUploaded | ContractEventChanged | ContractEventRan
 CONTRACT_EVENT: codec.Codec[ContractEvent] = codec.Union(
     "ContractEvent",
     {
@@ -2357,7 +2355,7 @@ class ContractKeyRecord:
 
 
 #: A state key.
-ContractKey: TypeAlias = ContractKeyContract | ContractKeyCode | ContractKeyRecord
+ContractKey = ContractKeyContract | ContractKeyCode | ContractKeyRecord
 CONTRACT_KEY: codec.Codec[ContractKey] = codec.Union(
     "ContractKey",
     {
@@ -2437,7 +2435,7 @@ class ContractRefusalFailed:
 
 
 #: Why an instruction is refused.
-ContractRefusal: TypeAlias = (
+ContractRefusal = (
     ContractRefusalInvalidCode
     | ContractRefusalCodeExists
     | ContractRefusalNoCode
@@ -2496,7 +2494,7 @@ class ContractStateRecord:
 
 
 #: A state entry.
-ContractState: TypeAlias = ContractStateContract | ContractStateCode | ContractStateRecord
+ContractState = ContractStateContract | ContractStateCode | ContractStateRecord
 CONTRACT_STATE: codec.Codec[ContractState] = codec.Union(
     "ContractState",
     {
@@ -2676,7 +2674,7 @@ class DirectEventDelivered:
 
 
 #: An event.
-DirectEvent: TypeAlias = DirectEventCredited | DirectEventOpened | DirectEventClosed | DirectEventDelivered
+DirectEvent = DirectEventCredited | DirectEventOpened | DirectEventClosed | DirectEventDelivered
 DIRECT_EVENT: codec.Codec[DirectEvent] = codec.Union(
     "DirectEvent",
     {
@@ -2759,7 +2757,7 @@ class DirectKeyUsed:
 
 
 #: A state key.
-DirectKey: TypeAlias = (
+DirectKey = (
     DirectKeyDeposit | DirectKeyOpen | DirectKeyDepositor | DirectKeyDeliveries | DirectKeyCredit | DirectKeyUsed
 )
 DIRECT_KEY: codec.Codec[DirectKey] = codec.Union(
@@ -2831,7 +2829,7 @@ class DirectRefusalNoRecall:
 
 
 #: Why an instruction is refused.
-DirectRefusal: TypeAlias = (
+DirectRefusal = (
     DirectRefusalMalformed
     | DirectRefusalNotSettlementAccount
     | DirectRefusalWrongReaders
@@ -2892,7 +2890,7 @@ class DirectStateUsed:
 
 
 #: A state entry.
-DirectState: TypeAlias = DirectStateDeposit | DirectStateOpen | DirectStateCount | DirectStateCredit | DirectStateUsed
+DirectState = DirectStateDeposit | DirectStateOpen | DirectStateCount | DirectStateCredit | DirectStateUsed
 DIRECT_STATE: codec.Codec[DirectState] = codec.Union(
     "DirectState",
     {
@@ -2906,7 +2904,7 @@ DIRECT_STATE: codec.Codec[DirectState] = codec.Union(
 
 
 #: There are none.
-DirectoryEvent: TypeAlias = NoReturn
+DirectoryEvent = NoReturn
 DIRECTORY_EVENT: codec.Codec[DirectoryEvent] = codec.Union("DirectoryEvent", {})
 
 
@@ -2929,7 +2927,7 @@ DIRECTORY_HOME: codec.Codec[DirectoryHome] = codec.Struct(
 
 
 #: The state key of a bank's entry.
-DirectoryKey: TypeAlias = str
+DirectoryKey = str
 DIRECTORY_KEY: codec.Codec[DirectoryKey] = codec.INSTITUTION
 
 
@@ -2975,7 +2973,7 @@ class DirectoryRefusalSharedNumber:
 
 
 #: Why an instruction is refused.
-DirectoryRefusal: TypeAlias = (
+DirectoryRefusal = (
     DirectoryRefusalLineVersion
     | DirectoryRefusalNumbers
     | DirectoryRefusalName
@@ -3068,7 +3066,7 @@ class DistributionEventCancelled:
 
 
 #: An event.
-DistributionEvent: TypeAlias = (
+DistributionEvent = (
     DistributionEventAnnounced
     | DistributionEventUnfunded
     | DistributionEventUnpaid
@@ -3105,7 +3103,7 @@ DISTRIBUTION_EVENT: codec.Codec[DistributionEvent] = codec.Union(
 
 
 #: A security has one distribution at a time.
-DistributionKey: TypeAlias = str
+DistributionKey = str
 DISTRIBUTION_KEY: codec.Codec[DistributionKey] = codec.ASSET
 
 
@@ -3201,7 +3199,7 @@ class DistributionRefusalBadDelay:
 
 
 #: Why an instruction is refused.
-DistributionRefusal: TypeAlias = (
+DistributionRefusal = (
     DistributionRefusalMalformed
     | DistributionRefusalNoSecurity
     | DistributionRefusalExists
@@ -3322,7 +3320,7 @@ class SettingKeyWindow:
 
 
 #: Something that proposals change, other than the parameters.
-Setting: TypeAlias = (
+Setting = (
     SettingStatus
     | SettingStake
     | SettingNodeKey
@@ -3350,7 +3348,7 @@ SETTING: codec.Codec[Setting] = codec.Union(
 
 
 #: The state key of an idempotency key: the hash of its owner and its text.
-IdempotencyKey: TypeAlias = Digest
+IdempotencyKey = Digest
 IDEMPOTENCY_KEY: codec.Codec[IdempotencyKey] = DIGEST
 
 
@@ -3378,7 +3376,7 @@ class HoldKeyDeferred:
 
 
 #: The state keys.
-HoldKey: TypeAlias = HoldKeyHold | HoldKeyIncoming | HoldKeyDeferred
+HoldKey = HoldKeyHold | HoldKeyIncoming | HoldKeyDeferred
 HOLD_KEY: codec.Codec[HoldKey] = codec.Union(
     "HoldKey",
     {
@@ -3390,7 +3388,7 @@ HOLD_KEY: codec.Codec[HoldKey] = codec.Union(
 
 
 #: An account has at most one recovery.
-KeyRecoveryKey: TypeAlias = AccountId
+KeyRecoveryKey = AccountId
 KEY_RECOVERY_KEY: codec.Codec[KeyRecoveryKey] = ACCOUNT_ID
 
 
@@ -3448,7 +3446,7 @@ class PayoutKeyIdentities:
 
 
 #: The state keys.
-PayoutKey: TypeAlias = (
+PayoutKey = (
     PayoutKeyPayout
     | PayoutKeyChunk
     | PayoutKeyClaim
@@ -3473,7 +3471,7 @@ PAYOUT_KEY: codec.Codec[PayoutKey] = codec.Union(
 
 #: The state key of a payment's returns. One instruction can make several payments, so it covers the parties and the
 #: asset.
-PaymentReturnKey: TypeAlias = Digest
+PaymentReturnKey = Digest
 PAYMENT_RETURN_KEY: codec.Codec[PaymentReturnKey] = DIGEST
 
 
@@ -3517,9 +3515,7 @@ class MandateKeyArrears:
 
 
 #: The state keys.
-MandateKey: TypeAlias = (
-    MandateKeyMandate | MandateKeyCollection | MandateKeyCeiling | MandateKeyGuarantee | MandateKeyArrears
-)
+MandateKey = MandateKeyMandate | MandateKeyCollection | MandateKeyCeiling | MandateKeyGuarantee | MandateKeyArrears
 MANDATE_KEY: codec.Codec[MandateKey] = codec.Union(
     "MandateKey",
     {
@@ -3599,7 +3595,7 @@ class SettlementKeyProposedTariff:
 
 
 #: A state key. The first asset is the currency, except for the last three.
-SettlementKey: TypeAlias = (
+SettlementKey = (
     SettlementKeyClearing
     | SettlementKeyMember
     | SettlementKeyPage
@@ -3665,7 +3661,7 @@ class PolicyKeyAttesters:
 
 
 #: A state key.
-PolicyKey: TypeAlias = PolicyKeyPolicy | PolicyKeyHolder | PolicyKeyPage | PolicyKeyAttesters
+PolicyKey = PolicyKeyPolicy | PolicyKeyHolder | PolicyKeyPage | PolicyKeyAttesters
 POLICY_KEY: codec.Codec[PolicyKey] = codec.Union(
     "PolicyKey",
     {
@@ -3693,7 +3689,7 @@ class KycKeyConsent:
 
 
 #: A state key.
-KycKey: TypeAlias = KycKeyCheck | KycKeyConsent
+KycKey = KycKeyCheck | KycKeyConsent
 KYC_KEY: codec.Codec[KycKey] = codec.Union(
     "KycKey",
     {
@@ -3704,7 +3700,7 @@ KYC_KEY: codec.Codec[KycKey] = codec.Union(
 
 
 #: The state key of an institution's keys.
-SealedKey: TypeAlias = str
+SealedKey = str
 SEALED_KEY: codec.Codec[SealedKey] = codec.INSTITUTION
 
 
@@ -3738,7 +3734,7 @@ class EntitlementKeyClaim:
 
 
 #: A state key.
-EntitlementKey: TypeAlias = EntitlementKeyLimits | EntitlementKeyDelay | EntitlementKeyPrincipal | EntitlementKeyClaim
+EntitlementKey = EntitlementKeyLimits | EntitlementKeyDelay | EntitlementKeyPrincipal | EntitlementKeyClaim
 ENTITLEMENT_KEY: codec.Codec[EntitlementKey] = codec.Union(
     "EntitlementKey",
     {
@@ -3818,7 +3814,7 @@ class PaymentOrderKeyWindow:
 
 
 #: The state keys.
-PaymentOrderKey: TypeAlias = (
+PaymentOrderKey = (
     PaymentOrderKeyEnded
     | PaymentOrderKeyPaid
     | PaymentOrderKeyClaimed
@@ -3842,7 +3838,7 @@ PAYMENT_ORDER_KEY: codec.Codec[PaymentOrderKey] = codec.Union(
 
 
 #: The state key of an institution's standby.
-StandbyKey: TypeAlias = str
+StandbyKey = str
 STANDBY_KEY: codec.Codec[StandbyKey] = codec.INSTITUTION
 
 
@@ -3886,9 +3882,7 @@ class InterbankKeySpender:
 
 
 #: A state key.
-InterbankKey: TypeAlias = (
-    InterbankKeyChannel | InterbankKeyBundle | InterbankKeySender | InterbankKeyCharge | InterbankKeySpender
-)
+InterbankKey = InterbankKeyChannel | InterbankKeyBundle | InterbankKeySender | InterbankKeyCharge | InterbankKeySpender
 INTERBANK_KEY: codec.Codec[InterbankKey] = codec.Union(
     "InterbankKey",
     {
@@ -3946,9 +3940,7 @@ class RightsKeyQuota:
 
 
 #: A state key.
-RightsKey: TypeAlias = (
-    RightsKeyShop | RightsKeyPrefix | RightsKeyConsent | RightsKeyRecovery | RightsKeySettles | RightsKeyQuota
-)
+RightsKey = RightsKeyShop | RightsKeyPrefix | RightsKeyConsent | RightsKeyRecovery | RightsKeySettles | RightsKeyQuota
 RIGHTS_KEY: codec.Codec[RightsKey] = codec.Union(
     "RightsKey",
     {
@@ -3963,7 +3955,7 @@ RIGHTS_KEY: codec.Codec[RightsKey] = codec.Union(
 
 
 #: There are none: only the history has notices.
-NoticeKey: TypeAlias = NoReturn
+NoticeKey = NoReturn
 NOTICE_KEY: codec.Codec[NoticeKey] = codec.Union("NoticeKey", {})
 
 
@@ -4393,7 +4385,7 @@ class StateKeyDirect:
 
 
 #: What a value of the state is about. The tags are part of the format.
-StateKey: TypeAlias = (
+StateKey = (
     StateKeyParameters
     | StateKeyChain
     | StateKeyInstitution
@@ -4605,7 +4597,7 @@ class EndingKeyEntry:
 
 
 #: What can end.
-EndingKey: TypeAlias = (
+EndingKey = (
     EndingKeyOrder
     | EndingKeyPayment
     | EndingKeyProposal
@@ -4688,7 +4680,7 @@ ENTITLEMENT_CLAIM: codec.Codec[EntitlementClaim] = codec.Struct(
 
 
 #: There are none.
-EntitlementEvent: TypeAlias = NoReturn
+EntitlementEvent = NoReturn
 ENTITLEMENT_EVENT: codec.Codec[EntitlementEvent] = codec.Union("EntitlementEvent", {})
 
 
@@ -4752,9 +4744,7 @@ class EntitlementRefusalPrincipalDue:
 
 
 #: Why a claim is refused.
-EntitlementRefusal: TypeAlias = (
-    EntitlementRefusalUnknown | EntitlementRefusalUnitsNotFree | EntitlementRefusalPrincipalDue
-)
+EntitlementRefusal = EntitlementRefusalUnknown | EntitlementRefusalUnitsNotFree | EntitlementRefusalPrincipalDue
 ENTITLEMENT_REFUSAL: codec.Codec[EntitlementRefusal] = codec.Union(
     "EntitlementRefusal",
     {
@@ -4794,9 +4784,7 @@ class EntitlementStateClaim:
 
 
 #: A state entry.
-EntitlementState: TypeAlias = (
-    EntitlementStateLimits | EntitlementStateDelay | EntitlementStatePrincipal | EntitlementStateClaim
-)
+EntitlementState = EntitlementStateLimits | EntitlementStateDelay | EntitlementStatePrincipal | EntitlementStateClaim
 ENTITLEMENT_STATE: codec.Codec[EntitlementState] = codec.Union(
     "EntitlementState",
     {
@@ -4876,7 +4864,7 @@ EPOCH_STEP: codec.Codec[EpochStep] = codec.Struct(
 
 
 #: There are none, so a key never keeps a receipt from being proved in proof format 1.
-IdempotencyEvent: TypeAlias = NoReturn
+IdempotencyEvent = NoReturn
 IDEMPOTENCY_EVENT: codec.Codec[IdempotencyEvent] = codec.Union("IdempotencyEvent", {})
 
 
@@ -4928,7 +4916,7 @@ class HoldChangeFenced:
 
 
 #: What happened to a hold, with the asset and the amount concerned.
-HoldChange: TypeAlias = (
+HoldChange = (
     HoldChangeReserved
     | HoldChangeIncreased
     | HoldChangeCaptured
@@ -4963,12 +4951,12 @@ HOLD_EVENT: codec.Codec[HoldEvent] = codec.Struct(HoldEvent, hold=HOLD_ID, chang
 
 
 #: There are none.
-RestrictedKeyEvent: TypeAlias = NoReturn
+RestrictedKeyEvent = NoReturn
 RESTRICTED_KEY_EVENT: codec.Codec[RestrictedKeyEvent] = codec.Union("RestrictedKeyEvent", {})
 
 
 #: There are none.
-KeyRecoveryEvent: TypeAlias = NoReturn
+KeyRecoveryEvent = NoReturn
 KEY_RECOVERY_EVENT: codec.Codec[KeyRecoveryEvent] = codec.Union("KeyRecoveryEvent", {})
 
 
@@ -5008,7 +4996,7 @@ class PayoutChangeDiscarded:
 
 
 #: What happened. A line that is paid has postings, and no event.
-PayoutChange: TypeAlias = PayoutChangeStatus | PayoutChangeLineRefused | PayoutChangeDiscarded
+PayoutChange = PayoutChangeStatus | PayoutChangeLineRefused | PayoutChangeDiscarded
 PAYOUT_CHANGE: codec.Codec[PayoutChange] = codec.Union(
     "PayoutChange",
     {
@@ -5122,7 +5110,7 @@ class MandateChangeGuaranteed:
 
 
 #: What happened.
-MandateChange: TypeAlias = (
+MandateChange = (
     MandateChangeGranted
     | MandateChangeAmended
     | MandateChangeAnnounced
@@ -5196,7 +5184,7 @@ class StandingOrderChangeEnded:
 
 
 #: What happened.
-StandingOrderChange: TypeAlias = (
+StandingOrderChange = (
     StandingOrderChangeCreated | StandingOrderChangePaid | StandingOrderChangeFailed | StandingOrderChangeEnded
 )
 STANDING_ORDER_CHANGE: codec.Codec[StandingOrderChange] = codec.Union(
@@ -5316,9 +5304,7 @@ class SettlementEventClosed:
 
 
 #: An event.
-SettlementEvent: TypeAlias = (
-    SettlementEventMembership | SettlementEventQueued | SettlementEventAmended | SettlementEventClosed
-)
+SettlementEvent = SettlementEventMembership | SettlementEventQueued | SettlementEventAmended | SettlementEventClosed
 SETTLEMENT_EVENT: codec.Codec[SettlementEvent] = codec.Union(
     "SettlementEvent",
     {
@@ -5377,7 +5363,7 @@ class FxEventPaid:
 
 
 #: An event.
-FxEvent: TypeAlias = FxEventQuoted | FxEventPaid
+FxEvent = FxEventQuoted | FxEventPaid
 FX_EVENT: codec.Codec[FxEvent] = codec.Union(
     "FxEvent",
     {
@@ -5447,9 +5433,7 @@ class PolicyEventExpired:
 
 
 #: An event.
-PolicyEvent: TypeAlias = (
-    PolicyEventSet | PolicyEventAllowed | PolicyEventPaused | PolicyEventClawedBack | PolicyEventExpired
-)
+PolicyEvent = PolicyEventSet | PolicyEventAllowed | PolicyEventPaused | PolicyEventClawedBack | PolicyEventExpired
 POLICY_EVENT: codec.Codec[PolicyEvent] = codec.Union(
     "PolicyEvent",
     {
@@ -5489,7 +5473,7 @@ class KycEventConsented:
 
 
 #: An event.
-KycEvent: TypeAlias = KycEventChecked | KycEventRevoked | KycEventConsented
+KycEvent = KycEventChecked | KycEventRevoked | KycEventConsented
 KYC_EVENT: codec.Codec[KycEvent] = codec.Union(
     "KycEvent",
     {
@@ -5514,7 +5498,7 @@ class SealedEventRegistered:
 
 
 #: An event.
-SealedEvent: TypeAlias = SealedEventRegistered
+SealedEvent = SealedEventRegistered
 SEALED_EVENT: codec.Codec[SealedEvent] = codec.Union(
     "SealedEvent",
     {0: codec.Struct(SealedEventRegistered, institution=codec.INSTITUTION)},
@@ -5522,17 +5506,17 @@ SEALED_EVENT: codec.Codec[SealedEvent] = codec.Union(
 
 
 #: There are none.
-FirmQuoteEvent: TypeAlias = NoReturn
+FirmQuoteEvent = NoReturn
 FIRM_QUOTE_EVENT: codec.Codec[FirmQuoteEvent] = codec.Union("FirmQuoteEvent", {})
 
 
 #: There are none: a dated standing order has the events of any other.
-PaymentOrderEvent: TypeAlias = NoReturn
+PaymentOrderEvent = NoReturn
 PAYMENT_ORDER_EVENT: codec.Codec[PaymentOrderEvent] = codec.Union("PaymentOrderEvent", {})
 
 
 #: There are none.
-StandbyEvent: TypeAlias = NoReturn
+StandbyEvent = NoReturn
 STANDBY_EVENT: codec.Codec[StandbyEvent] = codec.Union("StandbyEvent", {})
 
 
@@ -5597,7 +5581,7 @@ class InterbankEventClosed:
 
 
 #: An event. Every bundle has exactly one of each, an empty one both in the same instruction.
-InterbankEvent: TypeAlias = InterbankEventSent | InterbankEventClosed
+InterbankEvent = InterbankEventSent | InterbankEventClosed
 INTERBANK_EVENT: codec.Codec[InterbankEvent] = codec.Union(
     "InterbankEvent",
     {
@@ -5636,12 +5620,12 @@ INTERBANK_EVENT: codec.Codec[InterbankEvent] = codec.Union(
 
 
 #: There are none.
-RightsEvent: TypeAlias = NoReturn
+RightsEvent = NoReturn
 RIGHTS_EVENT: codec.Codec[RightsEvent] = codec.Union("RightsEvent", {})
 
 
 #: There are none.
-NoticeEvent: TypeAlias = NoReturn
+NoticeEvent = NoReturn
 NOTICE_EVENT: codec.Codec[NoticeEvent] = codec.Union("NoticeEvent", {})
 
 
@@ -5870,7 +5854,7 @@ class EventKindDirect:
 
 
 #: An event, by its family.
-EventKind: TypeAlias = (
+EventKind = (
     EventKindIdempotency
     | EventKindHold
     | EventKindRestrictedKey
@@ -5969,7 +5953,7 @@ class FirmQuoteRefusalFirm:
 
 
 #: Why an instruction is refused.
-FirmQuoteRefusal: TypeAlias = FirmQuoteRefusalUnknown | FirmQuoteRefusalFirm
+FirmQuoteRefusal = FirmQuoteRefusalUnknown | FirmQuoteRefusalFirm
 FIRM_QUOTE_REFUSAL: codec.Codec[FirmQuoteRefusal] = codec.Union(
     "FirmQuoteRefusal",
     {0: codec.Struct(FirmQuoteRefusalUnknown), 1: codec.Struct(FirmQuoteRefusalFirm, value=TIMESTAMP)},
@@ -6056,9 +6040,7 @@ class FxRefusalRateWorse:
 
 
 #: Why an instruction is refused.
-FxRefusal: TypeAlias = (
-    FxRefusalMalformed | FxRefusalNoQuote | FxRefusalOverLimit | FxRefusalNoAmount | FxRefusalRateWorse
-)
+FxRefusal = FxRefusalMalformed | FxRefusalNoQuote | FxRefusalOverLimit | FxRefusalNoAmount | FxRefusalRateWorse
 FX_REFUSAL: codec.Codec[FxRefusal] = codec.Union(
     "FxRefusal",
     {
@@ -6420,7 +6402,7 @@ class HoldRefusalCaptureDeferred:
 
 
 #: Why an instruction about a hold is refused.
-HoldRefusal: TypeAlias = (
+HoldRefusal = (
     HoldRefusalNoReference
     | HoldRefusalUnknown
     | HoldRefusalExists
@@ -6494,7 +6476,7 @@ class HoldStateDeferred:
 
 
 #: The state values. A later format is a further variant.
-HoldState: TypeAlias = HoldStateHold | HoldStateFence | HoldStateIncoming | HoldStateDeferred
+HoldState = HoldStateHold | HoldStateFence | HoldStateIncoming | HoldStateDeferred
 HOLD_STATE: codec.Codec[HoldState] = codec.Union(
     "HoldState",
     {
@@ -6578,7 +6560,7 @@ class IdempotencyRefusalDatedKeyCannotWait:
 
 
 #: Why a key can't be claimed.
-IdempotencyRefusal: TypeAlias = (
+IdempotencyRefusal = (
     IdempotencyRefusalRepeated
     | IdempotencyRefusalConflict
     | IdempotencyRefusalMalformed
@@ -6849,7 +6831,7 @@ class InterbankRefusalRejectedAboveTotal:
 
 
 #: Why an instruction is refused.
-InterbankRefusal: TypeAlias = (
+InterbankRefusal = (
     InterbankRefusalMalformed
     | InterbankRefusalWrongSequence
     | InterbankRefusalChannelFull
@@ -6940,7 +6922,7 @@ class InterbankStateSpender:
 
 
 #: A state entry.
-InterbankState: TypeAlias = (
+InterbankState = (
     InterbankStateChannel | InterbankStateBundle | InterbankStateSender | InterbankStateCharge | InterbankStateSpender
 )
 INTERBANK_STATE: codec.Codec[InterbankState] = codec.Union(
@@ -7044,7 +7026,7 @@ class KeyRecoveryRefusalNewKeysMissing:
 
 
 #: Why a step is refused.
-KeyRecoveryRefusal: TypeAlias = (
+KeyRecoveryRefusal = (
     KeyRecoveryRefusalUnknown
     | KeyRecoveryRefusalPending
     | KeyRecoveryRefusalDelay
@@ -7152,7 +7134,7 @@ class KycRefusalLevelTooLow:
 
 
 #: Why an instruction is refused.
-KycRefusal: TypeAlias = (
+KycRefusal = (
     KycRefusalMalformed | KycRefusalNoCheck | KycRefusalNoConsent | KycRefusalOtherDocuments | KycRefusalLevelTooLow
 )
 KYC_REFUSAL: codec.Codec[KycRefusal] = codec.Union(
@@ -7182,7 +7164,7 @@ class KycStateConsent:
 
 
 #: A state entry.
-KycState: TypeAlias = KycStateCheck | KycStateConsent
+KycState = KycStateCheck | KycStateConsent
 KYC_STATE: codec.Codec[KycState] = codec.Union(
     "KycState",
     {0: codec.Struct(KycStateCheck, value=KYC_CHECK), 1: codec.Struct(KycStateConsent, value=TIMESTAMP)},
@@ -7317,7 +7299,7 @@ class MandateStatusRevoked:
 
 
 #: Whether a mandate can be used.
-MandateStatus: TypeAlias = MandateStatusActive | MandateStatusPaused | MandateStatusRevoked
+MandateStatus = MandateStatusActive | MandateStatusPaused | MandateStatusRevoked
 MANDATE_STATUS: codec.Codec[MandateStatus] = codec.Union(
     "MandateStatus",
     {
@@ -7423,7 +7405,7 @@ class MandateStateArrears:
 
 
 #: The state values. A later format is a further variant.
-MandateState: TypeAlias = (
+MandateState = (
     MandateStateMandate | MandateStateCollection | MandateStateCeiling | MandateStateGuarantee | MandateStateArrears
 )
 MANDATE_STATE: codec.Codec[MandateState] = codec.Union(
@@ -7449,7 +7431,7 @@ NOTICE_REFUSAL: codec.Codec[NoticeRefusal] = codec.Enum(NoticeRefusal)
 
 
 #: There are none.
-NoticeState: TypeAlias = NoReturn
+NoticeState = NoReturn
 NOTICE_STATE: codec.Codec[NoticeState] = codec.Union("NoticeState", {})
 
 
@@ -7508,7 +7490,7 @@ class PlaceIssue:
 
 
 #: Where units come from or go to.
-Place: TypeAlias = PlaceAccount | PlaceIssue
+Place = PlaceAccount | PlaceIssue
 PLACE: codec.Codec[Place] = codec.Union(
     "Place",
     {0: codec.Struct(PlaceAccount, value=ACCOUNT_ID), 1: codec.Struct(PlaceIssue)},
@@ -7591,7 +7573,7 @@ class RestrictedKeyRefusalCodeLimit:
 
 
 #: Why a restricted key can't be used, granted or revoked.
-RestrictedKeyRefusal: TypeAlias = (
+RestrictedKeyRefusal = (
     RestrictedKeyRefusalNotPermitted
     | RestrictedKeyRefusalExpired
     | RestrictedKeyRefusalDailyLimit
@@ -7729,7 +7711,7 @@ class PayoutRefusalNotDue:
 
 
 #: Why an instruction about a payout is refused.
-PayoutRefusal: TypeAlias = (
+PayoutRefusal = (
     PayoutRefusalHeaderMalformed
     | PayoutRefusalUnknown
     | PayoutRefusalChunkMalformed
@@ -7818,7 +7800,7 @@ class PaymentReturnRefusalRepeated:
 
 
 #: Why a return or a recall is refused.
-PaymentReturnRefusal: TypeAlias = (
+PaymentReturnRefusal = (
     PaymentReturnRefusalTooLate
     | PaymentReturnRefusalDiffers
     | PaymentReturnRefusalReturned
@@ -7865,7 +7847,7 @@ class StandingOrderRefusalNotDue:
 
 
 #: Why an instruction about a standing order is refused.
-StandingOrderRefusal: TypeAlias = (
+StandingOrderRefusal = (
     StandingOrderRefusalMalformed
     | StandingOrderRefusalExists
     | StandingOrderRefusalUnknown
@@ -7968,7 +7950,7 @@ class SettlementRefusalNotProposed:
 
 
 #: Why an instruction is refused.
-SettlementRefusal: TypeAlias = (
+SettlementRefusal = (
     SettlementRefusalMalformed
     | SettlementRefusalNoClearing
     | SettlementRefusalNoMember
@@ -8101,7 +8083,7 @@ class PolicyRefusalDeliveryUnusable:
 
 
 #: Why an instruction is refused.
-PolicyRefusal: TypeAlias = (
+PolicyRefusal = (
     PolicyRefusalMalformed
     | PolicyRefusalNoPower
     | PolicyRefusalNotAllowed
@@ -8168,9 +8150,7 @@ class PaymentOrderRefusalConflict:
 
 
 #: Why a standing order is not created.
-PaymentOrderRefusal: TypeAlias = (
-    PaymentOrderRefusalDatesMalformed | PaymentOrderRefusalRepeated | PaymentOrderRefusalConflict
-)
+PaymentOrderRefusal = PaymentOrderRefusalDatesMalformed | PaymentOrderRefusalRepeated | PaymentOrderRefusalConflict
 PAYMENT_ORDER_REFUSAL: codec.Codec[PaymentOrderRefusal] = codec.Union(
     "PaymentOrderRefusal",
     {
@@ -8208,7 +8188,7 @@ class StandbyRefusalRepeated:
 
 
 #: Why an instruction is refused.
-StandbyRefusal: TypeAlias = (
+StandbyRefusal = (
     StandbyRefusalNoStandby | StandbyRefusalLinkKeyNotProved | StandbyRefusalWrongEpoch | StandbyRefusalRepeated
 )
 STANDBY_REFUSAL: codec.Codec[StandbyRefusal] = codec.Union(
@@ -8262,7 +8242,7 @@ class RightsRefusalCashAccount:
 
 
 #: Why an instruction is refused.
-RightsRefusal: TypeAlias = (
+RightsRefusal = (
     RightsRefusalMalformed
     | RightsRefusalPrefixTaken
     | RightsRefusalNoGrant
@@ -9304,7 +9284,7 @@ class RefusalReasonDirect:
 
 
 #: Why the ledger refused an instruction. The tags are part of the format: new ones are added at the end.
-RefusalReason: TypeAlias = (
+RefusalReason = (
     RefusalReasonUnauthorised
     | RefusalReasonNoInstitution
     | RefusalReasonNoAccount
@@ -9626,7 +9606,7 @@ class OutcomeRefused:
 
 
 #: What became of a transaction.
-Outcome: TypeAlias = OutcomeApplied | OutcomeRefused
+Outcome = OutcomeApplied | OutcomeRefused
 OUTCOME: codec.Codec[Outcome] = codec.Union(
     "Outcome",
     {
@@ -9841,7 +9821,7 @@ class PaymentOrderStateWindow:
 
 
 #: The state values. A later format is a further variant.
-PaymentOrderState: TypeAlias = (
+PaymentOrderState = (
     PaymentOrderStatePaid
     | PaymentOrderStateDated
     | PaymentOrderStateEnded
@@ -10095,7 +10075,7 @@ class PayoutProgressRan:
 
 
 #: Whether a stored chunk waits, is due, or has run.
-PayoutProgress: TypeAlias = PayoutProgressWaiting | PayoutProgressDue | PayoutProgressRan
+PayoutProgress = PayoutProgressWaiting | PayoutProgressDue | PayoutProgressRan
 PAYOUT_PROGRESS: codec.Codec[PayoutProgress] = codec.Union(
     "PayoutProgress",
     {
@@ -10219,7 +10199,7 @@ class PayoutStateStoredDebits:
 
 
 #: The state values. A later format is a further variant.
-PayoutState: TypeAlias = (
+PayoutState = (
     PayoutStatePayout
     | PayoutStateStaged
     | PayoutStateDone
@@ -10355,7 +10335,7 @@ class PolicyStateAttesters:
 
 
 #: A state entry.
-PolicyState: TypeAlias = PolicyStatePolicy | PolicyStateHolder | PolicyStatePage | PolicyStateAttesters
+PolicyState = PolicyStatePolicy | PolicyStateHolder | PolicyStatePage | PolicyStateAttesters
 POLICY_STATE: codec.Codec[PolicyState] = codec.Union(
     "PolicyState",
     {
@@ -10390,7 +10370,7 @@ class ReceiptVersion2:
 
 
 #: A receipt.
-Receipt: TypeAlias = ReceiptVersion1 | ReceiptVersion2
+Receipt = ReceiptVersion1 | ReceiptVersion2
 RECEIPT: codec.Codec[Receipt] = codec.Union(
     "Receipt",
     {
@@ -10432,7 +10412,7 @@ class StatementLine:
 
 
 #: What a proof is about.
-Statement: TypeAlias = StatementState | StatementReceipt | StatementLine
+Statement = StatementState | StatementReceipt | StatementLine
 STATEMENT: codec.Codec[Statement] = codec.Union(
     "Statement",
     {
@@ -10491,9 +10471,7 @@ class ProposalOutcomeVoid:
 
 
 #: What became of a proposal.
-ProposalOutcome: TypeAlias = (
-    ProposalOutcomeOpen | ProposalOutcomeEnacted | ProposalOutcomeRejected | ProposalOutcomeVoid
-)
+ProposalOutcome = ProposalOutcomeOpen | ProposalOutcomeEnacted | ProposalOutcomeRejected | ProposalOutcomeVoid
 PROPOSAL_OUTCOME: codec.Codec[ProposalOutcome] = codec.Union(
     "ProposalOutcome",
     {
@@ -10696,7 +10674,7 @@ class RightsStageCompleted:
 
 
 #: How far a recovery has come. A started or disputed one may have lapsed since.
-RightsStage: TypeAlias = (
+RightsStage = (
     RightsStageStarted | RightsStageDisputed | RightsStageStopped | RightsStageWithdrawn | RightsStageCompleted
 )
 RIGHTS_STAGE: codec.Codec[RightsStage] = codec.Union(
@@ -10803,7 +10781,7 @@ class RightsStateQuota:
 
 
 #: A state entry, of the key with the same name.
-RightsState: TypeAlias = (
+RightsState = (
     RightsStateShop
     | RightsStatePrefix
     | RightsStateConsent
@@ -11069,7 +11047,7 @@ class SettlementStateProposedTariff:
 
 
 #: A state entry.
-SettlementState: TypeAlias = (
+SettlementState = (
     SettlementStateClearing
     | SettlementStateMember
     | SettlementStatePage
@@ -11117,7 +11095,7 @@ class ShownWithdrawn:
 
 
 #: What became of a voucher that was shown.
-Shown: TypeAlias = ShownOpen | ShownRedeemed | ShownReversed | ShownWithdrawn
+Shown = ShownOpen | ShownRedeemed | ShownReversed | ShownWithdrawn
 SHOWN: codec.Codec[Shown] = codec.Union(
     "Shown",
     {
@@ -11683,7 +11661,7 @@ class StateValueDirect:
 
 
 #: A value of the state.
-StateValue: TypeAlias = (
+StateValue = (
     StateValueParameters
     | StateValueChain
     | StateValueInstitution

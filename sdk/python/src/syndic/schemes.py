@@ -32,7 +32,7 @@ class FullKey:
             raise ValueError(f"{self} is only a fingerprint: pass the key's `{scheme}:` text")
 
     @classmethod
-    def parse(cls, text: str) -> "FullKey":
+    def parse(cls, text: str) -> FullKey:
         if text.startswith("ed25519:"):
             return cls("ed25519", PublicKey.parse(text).value)
         return cls(*parse_full_key(text))
@@ -66,5 +66,5 @@ def signature_from_der(der: bytes) -> bytes:
     """Converts a P-256 or SM2 signature from DER, as most key services return it, to the 64 bytes of r and s."""
     try:
         return b"".join(number.to_bytes(32, "big") for number in decode_dss_signature(der))
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise ValueError("the signature is not a DER sequence of two 256-bit integers") from None

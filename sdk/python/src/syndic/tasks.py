@@ -13,7 +13,7 @@ from syndic.models import AccountAction, UnsealedLine
 from syndic.reviews import Finding
 
 
-class TaskOutcome(str, enum.Enum):
+class TaskOutcome(enum.StrEnum):
     #: This call did it.
     DONE = "done"
     #: An earlier call with this idempotency key did it.
@@ -29,9 +29,6 @@ class TaskOutcome(str, enum.Enum):
     PENDING = "pending"
     #: The payment to another bank was returned. The key stays used.
     RETURNED = "returned"
-
-    def __str__(self) -> str:
-        return str(self.value)
 
 
 _DONE = (TaskOutcome.DONE, TaskOutcome.ALREADY_DONE)
@@ -69,7 +66,7 @@ class TaskResult:
     def is_done(self) -> bool:
         return self.outcome in _DONE
 
-    def require_done(self) -> "TaskResult":
+    def require_done(self) -> TaskResult:
         """Returns this result, or raises `TaskError` unless it is `done` or `already_done`."""
         if not self.is_done:
             raise TaskError(f"{self.outcome}: {self.message}", self)
@@ -87,7 +84,7 @@ class RequestResult(TaskResult):
     #: The status of that request. A repeated call that names no order can give a link that is no longer `open`.
     status: str | None = None
 
-    def require_done(self) -> "RequestResult":
+    def require_done(self) -> RequestResult:
         super().require_done()
         return self
 
@@ -190,7 +187,7 @@ class PayoutResult:
     def is_done(self) -> bool:
         return self.outcome in _DONE
 
-    def require_done(self) -> "PayoutResult":
+    def require_done(self) -> PayoutResult:
         """Returns this result, or raises `TaskError` unless every line is `done` or `already_done`."""
         if (outcome := self.outcome) not in _DONE:
             first = next(line for line in self.lines if line.outcome is outcome)

@@ -75,7 +75,7 @@ class TestNetwork:
         finally:
             watchdog.cancel()
 
-    def __enter__(self) -> "TestNetwork":
+    def __enter__(self) -> TestNetwork:
         return self
 
     def __exit__(self, *exception: object) -> None:

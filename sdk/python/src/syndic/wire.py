@@ -4,23 +4,22 @@
 import enum
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import TypeAlias
 
 from syndic import codec
 from syndic._identifiers import ACCOUNT_ID, PUBLIC_KEY, AccountId, PublicKey
 
 #: A BLAKE3 hash of 32 bytes.
-Digest: TypeAlias = bytes
+Digest = bytes
 DIGEST: codec.Codec[Digest] = codec.Fixed(32)
 
 
 #: The hash of the canonical genesis.
-ChainId: TypeAlias = Digest
+ChainId = Digest
 CHAIN_ID: codec.Codec[ChainId] = DIGEST
 
 
 #: Milliseconds since 1970-01-01T00:00:00Z, without leap seconds.
-Timestamp: TypeAlias = int
+Timestamp = int
 TIMESTAMP: codec.Codec[Timestamp] = codec.U64
 
 
@@ -77,7 +76,7 @@ ASSET_KIND: codec.Codec[AssetKind] = codec.Enum(AssetKind)
 
 
 #: A quantity of an asset in its minor unit.
-Amount: TypeAlias = int
+Amount = int
 AMOUNT: codec.Codec[Amount] = codec.U64
 
 
@@ -129,7 +128,7 @@ class TransferAmountAllBut:
 
 
 #: How much a transfer moves.
-TransferAmount: TypeAlias = TransferAmountExact | TransferAmountUpTo | TransferAmountAllBut
+TransferAmount = TransferAmountExact | TransferAmountUpTo | TransferAmountAllBut
 TRANSFER_AMOUNT: codec.Codec[TransferAmount] = codec.Union(
     "TransferAmount",
     {
@@ -212,7 +211,7 @@ class ShareRest:
 
 
 #: What a part of a split receives.
-Share: TypeAlias = ShareExact | ShareBasisPoints | ShareRest
+Share = ShareExact | ShareBasisPoints | ShareRest
 SHARE: codec.Codec[Share] = codec.Union(
     "Share",
     {
@@ -237,7 +236,7 @@ SPLIT_PART: codec.Codec[SplitPart] = codec.Struct(SplitPart, to=ACCOUNT_ID, shar
 
 
 #: The id of a transaction: the hash of its unsigned content.
-TransactionId: TypeAlias = Digest
+TransactionId = Digest
 TRANSACTION_ID: codec.Codec[TransactionId] = DIGEST
 
 
@@ -307,7 +306,7 @@ class RequirementTime:
 
 
 #: A fact of the state that a transaction asserts: if it does not hold, the transaction is refused.
-Requirement: TypeAlias = (
+Requirement = (
     RequirementBalanceAtLeast
     | RequirementBalanceAtMost
     | RequirementAccountActive
@@ -341,7 +340,7 @@ class ActorInstitution:
 
 
 #: Who acts: an account by its keys, or an institution by its operator keys.
-Actor: TypeAlias = ActorAccount | ActorInstitution
+Actor = ActorAccount | ActorInstitution
 ACTOR: codec.Codec[Actor] = codec.Union(
     "Actor",
     {0: codec.Struct(ActorAccount, value=ACCOUNT_ID), 1: codec.Struct(ActorInstitution, value=codec.INSTITUTION)},
@@ -363,7 +362,7 @@ class DocumentHashBlake3:
 
 
 #: The algorithm of a notarised document's hash.
-DocumentHash: TypeAlias = DocumentHashSha256 | DocumentHashBlake3
+DocumentHash = DocumentHashSha256 | DocumentHashBlake3
 DOCUMENT_HASH: codec.Codec[DocumentHash] = codec.Union(
     "DocumentHash",
     {
@@ -374,7 +373,7 @@ DOCUMENT_HASH: codec.Codec[DocumentHash] = codec.Union(
 
 
 #: A term of one validator set; the genesis gives epoch 0 its set.
-Epoch: TypeAlias = int
+Epoch = int
 EPOCH: codec.Codec[Epoch] = codec.U64
 
 
@@ -407,7 +406,7 @@ CANDIDATE: codec.Codec[Candidate] = codec.Struct(Candidate, vote_key=PUBLIC_KEY,
 
 
 #: Voting weight or stake.
-Weight: TypeAlias = int
+Weight = int
 WEIGHT: codec.Codec[Weight] = codec.U64
 
 
@@ -650,7 +649,7 @@ class GovernanceChangeSetKeyWindow:
 
 
 #: One thing that a proposal changes. The tags are part of the format: new kinds are added at the end.
-GovernanceChange: TypeAlias = (
+GovernanceChange = (
     GovernanceChangeAdmit
     | GovernanceChangeSuspend
     | GovernanceChangeReinstate
@@ -686,17 +685,17 @@ GOVERNANCE_CHANGE: codec.Codec[GovernanceChange] = codec.Union(
 
 
 #: The number of a proposal: they are counted from 1.
-ProposalNumber: TypeAlias = int
+ProposalNumber = int
 PROPOSAL_NUMBER: codec.Codec[ProposalNumber] = codec.U64
 
 
 #: A round of agreement within an epoch; the first is 1.
-View: TypeAlias = int
+View = int
 VIEW: codec.Codec[View] = codec.U64
 
 
 #: How many blocks lie below a block; the genesis is height 0, the first block height 1.
-Height: TypeAlias = int
+Height = int
 HEIGHT: codec.Codec[Height] = codec.U64
 
 
@@ -744,7 +743,7 @@ class SignatureEd25519:
 
 
 #: An entry in a list of signatures.
-Signature: TypeAlias = SignatureEd25519
+Signature = SignatureEd25519
 SIGNATURE: codec.Codec[Signature] = codec.Union("Signature", {0: codec.Struct(SignatureEd25519, value=codec.Fixed(64))})
 
 
@@ -768,7 +767,7 @@ class SubjectFinalize:
 
 
 #: What a vote says about a view.
-Subject: TypeAlias = SubjectNotarize | SubjectNullify | SubjectFinalize
+Subject = SubjectNotarize | SubjectNullify | SubjectFinalize
 SUBJECT: codec.Codec[Subject] = codec.Union(
     "Subject",
     {
@@ -800,7 +799,7 @@ class TestimonyVote:
 
 
 #: One of two messages that contradict each other.
-Testimony: TypeAlias = TestimonyProposal | TestimonyVote
+Testimony = TestimonyProposal | TestimonyVote
 TESTIMONY: codec.Codec[Testimony] = codec.Union(
     "Testimony",
     {
@@ -903,7 +902,7 @@ class ReceiverNew:
 
 
 #: Where a share goes.
-Receiver: TypeAlias = ReceiverAccount | ReceiverNew
+Receiver = ReceiverAccount | ReceiverNew
 RECEIVER: codec.Codec[Receiver] = codec.Union(
     "Receiver",
     {
@@ -981,7 +980,7 @@ class WorthBalance:
 
 
 #: What a voucher is worth.
-Worth: TypeAlias = WorthFace | WorthShare | WorthBalance
+Worth = WorthFace | WorthShare | WorthBalance
 WORTH: codec.Codec[Worth] = codec.Union(
     "Worth",
     {
@@ -1075,7 +1074,7 @@ class AuctionKindSealed:
 
 
 #: How bids are made, and what the winner pays.
-AuctionKind: TypeAlias = AuctionKindEnglish | AuctionKindDutch | AuctionKindSealed
+AuctionKind = AuctionKindEnglish | AuctionKindDutch | AuctionKindSealed
 AUCTION_KIND: codec.Codec[AuctionKind] = codec.Union(
     "AuctionKind",
     {
@@ -1151,7 +1150,7 @@ PAYMENT_REQUEST: codec.Codec[PaymentRequest] = codec.Struct(
 
 
 #: The date of a key, in days since 1970 (UTC). It is written as `2027-01-05`.
-KeyDate: TypeAlias = int
+KeyDate = int
 KEY_DATE: codec.Codec[KeyDate] = codec.U16
 
 
@@ -1178,9 +1177,9 @@ class IdempotencyInstructionClaimDated:
 
 
 #: The instructions.
-AnyIdempotencyInstruction: TypeAlias = IdempotencyInstructionClaim | IdempotencyInstructionClaimDated
+AnyIdempotencyInstruction = IdempotencyInstructionClaim | IdempotencyInstructionClaimDated
 #: The first variant. `AnyIdempotencyInstruction` has all of them.
-IdempotencyInstruction: TypeAlias = IdempotencyInstructionClaim
+IdempotencyInstruction = IdempotencyInstructionClaim
 IDEMPOTENCY_INSTRUCTION: codec.Codec[AnyIdempotencyInstruction] = codec.Union(
     "IdempotencyInstruction",
     {
@@ -1304,7 +1303,7 @@ class HoldActionDefer:
 
 
 #: What to do with a hold.
-HoldAction: TypeAlias = (
+HoldAction = (
     HoldActionReserve | HoldActionIncrease | HoldActionCapture | HoldActionRelease | HoldActionExpire | HoldActionDefer
 )
 HOLD_ACTION: codec.Codec[HoldAction] = codec.Union(
@@ -1455,7 +1454,7 @@ class RestrictedKeyInstructionRevoke:
 
 
 #: The instructions. The owner's own keys sign both.
-RestrictedKeyInstruction: TypeAlias = RestrictedKeyInstructionGrant | RestrictedKeyInstructionRevoke
+RestrictedKeyInstruction = RestrictedKeyInstructionGrant | RestrictedKeyInstructionRevoke
 RESTRICTED_KEY_INSTRUCTION: codec.Codec[RestrictedKeyInstruction] = codec.Union(
     "RestrictedKeyInstruction",
     {
@@ -1491,7 +1490,7 @@ class KeyRecoveryActionComplete:
 
 
 #: The steps of a recovery.
-KeyRecoveryAction: TypeAlias = (
+KeyRecoveryAction = (
     KeyRecoveryActionStart | KeyRecoveryActionObject | KeyRecoveryActionWithdraw | KeyRecoveryActionComplete
 )
 KEY_RECOVERY_ACTION: codec.Codec[KeyRecoveryAction] = codec.Union(
@@ -1854,7 +1853,7 @@ class PayoutInstructionDebit:
 
 
 #: The instructions.
-PayoutInstruction: TypeAlias = (
+PayoutInstruction = (
     PayoutInstructionOpen
     | PayoutInstructionChunk
     | PayoutInstructionLine
@@ -1952,7 +1951,7 @@ class PaymentReturnActionReturnPart:
 
 
 #: What to do with a payment.
-PaymentReturnAction: TypeAlias = PaymentReturnActionReturn | PaymentReturnActionRecall | PaymentReturnActionReturnPart
+PaymentReturnAction = PaymentReturnActionReturn | PaymentReturnActionRecall | PaymentReturnActionReturnPart
 PAYMENT_RETURN_ACTION: codec.Codec[PaymentReturnAction] = codec.Union(
     "PaymentReturnAction",
     {
@@ -2222,7 +2221,7 @@ class MandateActionRefund:
 
 
 #: What to do with a mandate.
-MandateAction: TypeAlias = (
+MandateAction = (
     MandateActionGrant
     | MandateActionAmend
     | MandateActionAnnounce
@@ -2288,7 +2287,7 @@ class MandateInstructionGuarantee:
 
 
 #: The instructions.
-MandateInstruction: TypeAlias = MandateInstructionMandate | MandateInstructionCeiling | MandateInstructionGuarantee
+MandateInstruction = MandateInstructionMandate | MandateInstructionCeiling | MandateInstructionGuarantee
 MANDATE_INSTRUCTION: codec.Codec[MandateInstruction] = codec.Union(
     "MandateInstruction",
     {
@@ -2391,7 +2390,7 @@ class StandingOrderActionResume:
 
 
 #: What to do with a standing order.
-StandingOrderAction: TypeAlias = (
+StandingOrderAction = (
     StandingOrderActionCreate | StandingOrderActionCancel | StandingOrderActionRun | StandingOrderActionResume
 )
 STANDING_ORDER_ACTION: codec.Codec[StandingOrderAction] = codec.Union(
@@ -2432,7 +2431,7 @@ class AttestationInstructionPublish:
 
 
 #: An instruction.
-AttestationInstruction: TypeAlias = AttestationInstructionPublish
+AttestationInstruction = AttestationInstructionPublish
 ATTESTATION_INSTRUCTION: codec.Codec[AttestationInstruction] = codec.Union(
     "AttestationInstruction",
     {0: codec.Struct(AttestationInstructionPublish, by=codec.INSTITUTION, topic=codec.Text(70), value=codec.U64)},
@@ -2512,7 +2511,7 @@ class AgreementConditionPerformed:
 
 
 #: Something that becomes true at a time, and stays true.
-AgreementCondition: TypeAlias = (
+AgreementCondition = (
     AgreementConditionAfter
     | AgreementConditionPreimage
     | AgreementConditionApproved
@@ -2659,7 +2658,7 @@ class AgreementInstructionRefund:
 
 
 #: An instruction. Clauses are numbered from 1.
-AgreementInstruction: TypeAlias = (
+AgreementInstruction = (
     AgreementInstructionSign
     | AgreementInstructionWithdraw
     | AgreementInstructionApprove
@@ -2899,7 +2898,7 @@ class SettlementInstructionCreditLine:
 
 
 #: An instruction about the clearing of a currency. A member's settlement account signs for it, except where noted.
-SettlementInstruction: TypeAlias = (
+SettlementInstruction = (
     SettlementInstructionOpen
     | SettlementInstructionJoin
     | SettlementInstructionLeave
@@ -3090,7 +3089,7 @@ class FxInstructionPay:
 
 
 #: An instruction.
-FxInstruction: TypeAlias = FxInstructionQuote | FxInstructionWithdraw | FxInstructionPay
+FxInstruction = FxInstructionQuote | FxInstructionWithdraw | FxInstructionPay
 FX_INSTRUCTION: codec.Codec[FxInstruction] = codec.Union(
     "FxInstruction",
     {
@@ -3288,7 +3287,7 @@ class PolicyInstructionTrust:
 
 
 #: An instruction. The issuer's operator keys sign, except where noted.
-PolicyInstruction: TypeAlias = (
+PolicyInstruction = (
     PolicyInstructionDeclare
     | PolicyInstructionAllow
     | PolicyInstructionPause
@@ -3403,7 +3402,7 @@ class DistributionInstructionDefer:
 
 
 #: An instruction.
-DistributionInstruction: TypeAlias = (
+DistributionInstruction = (
     DistributionInstructionAnnounce
     | DistributionInstructionCancel
     | DistributionInstructionPay
@@ -3466,7 +3465,7 @@ class KycInstructionWithdraw:
 
 
 #: An instruction.
-KycInstruction: TypeAlias = (
+KycInstruction = (
     KycInstructionAttest | KycInstructionRely | KycInstructionRevoke | KycInstructionConsent | KycInstructionWithdraw
 )
 KYC_INSTRUCTION: codec.Codec[KycInstruction] = codec.Union(
@@ -3534,7 +3533,7 @@ class SealedInstructionAttach:
 
 
 #: An instruction.
-SealedInstruction: TypeAlias = SealedInstructionRegister | SealedInstructionAttach
+SealedInstruction = SealedInstructionRegister | SealedInstructionAttach
 SEALED_INSTRUCTION: codec.Codec[SealedInstruction] = codec.Union(
     "SealedInstruction",
     {
@@ -3583,9 +3582,7 @@ class ContractParameterTime:
 
 
 #: A value that the parties fix for the code. Its type lets signers read it.
-ContractParameter: TypeAlias = (
-    ContractParameterNumber | ContractParameterMoney | ContractParameterAccount | ContractParameterTime
-)
+ContractParameter = ContractParameterNumber | ContractParameterMoney | ContractParameterAccount | ContractParameterTime
 CONTRACT_PARAMETER: codec.Codec[ContractParameter] = codec.Union(
     "ContractParameter",
     {
@@ -3643,7 +3640,7 @@ class ContractInputAttestation:
 
 
 #: A value of the ledger that the code reads. The contract runs when it changes.
-ContractInput: TypeAlias = ContractInputBalance | ContractInputAttestation
+ContractInput = ContractInputBalance | ContractInputAttestation
 CONTRACT_INPUT: codec.Codec[ContractInput] = codec.Union(
     "ContractInput",
     {
@@ -3798,7 +3795,7 @@ class ContractInstructionRun:
 
 
 #: An instruction.
-ContractInstruction: TypeAlias = (
+ContractInstruction = (
     ContractInstructionUpload
     | ContractInstructionSign
     | ContractInstructionWithdraw
@@ -3843,7 +3840,7 @@ class CampaignInstructionResume:
 
 
 #: An instruction. The account's keys sign.
-CampaignInstruction: TypeAlias = CampaignInstructionPause | CampaignInstructionResume
+CampaignInstruction = CampaignInstructionPause | CampaignInstructionResume
 CAMPAIGN_INSTRUCTION: codec.Codec[CampaignInstruction] = codec.Union(
     "CampaignInstruction",
     {
@@ -3863,7 +3860,7 @@ class AuthorityInstructionSuspend:
 
 
 #: An instruction.
-AuthorityInstruction: TypeAlias = AuthorityInstructionSuspend
+AuthorityInstruction = AuthorityInstructionSuspend
 AUTHORITY_INSTRUCTION: codec.Codec[AuthorityInstruction] = codec.Union(
     "AuthorityInstruction",
     {0: codec.Struct(AuthorityInstructionSuspend, account=ACCOUNT_ID)},
@@ -3904,7 +3901,7 @@ class EntitlementInstructionClaim:
 
 
 #: An instruction.
-EntitlementInstruction: TypeAlias = EntitlementInstructionClaim
+EntitlementInstruction = EntitlementInstructionClaim
 ENTITLEMENT_INSTRUCTION: codec.Codec[EntitlementInstruction] = codec.Union(
     "EntitlementInstruction",
     {0: codec.Struct(EntitlementInstructionClaim, claim=ENTITLEMENT_CLAIM_ID, to=codec.Option(ACCOUNT_ID))},
@@ -3931,7 +3928,7 @@ class FirmQuoteInstructionExpire:
 
 
 #: An instruction.
-FirmQuoteInstruction: TypeAlias = FirmQuoteInstructionPublish | FirmQuoteInstructionExpire
+FirmQuoteInstruction = FirmQuoteInstructionPublish | FirmQuoteInstructionExpire
 FIRM_QUOTE_INSTRUCTION: codec.Codec[FirmQuoteInstruction] = codec.Union(
     "FirmQuoteInstruction",
     {
@@ -4007,7 +4004,7 @@ class ApprovalsInstructionExecute:
 
 
 #: An instruction.
-ApprovalsInstruction: TypeAlias = (
+ApprovalsInstruction = (
     ApprovalsInstructionSubmit | ApprovalsInstructionApprove | ApprovalsInstructionReject | ApprovalsInstructionExecute
 )
 APPROVALS_INSTRUCTION: codec.Codec[ApprovalsInstruction] = codec.Union(
@@ -4034,7 +4031,7 @@ class PaymentOrderInstructionCreateDated:
 
 
 #: An instruction.
-PaymentOrderInstruction: TypeAlias = PaymentOrderInstructionCreateDated
+PaymentOrderInstruction = PaymentOrderInstructionCreateDated
 PAYMENT_ORDER_INSTRUCTION: codec.Codec[PaymentOrderInstruction] = codec.Union(
     "PaymentOrderInstruction",
     {
@@ -4087,7 +4084,7 @@ class StandbyInstructionTakeOver:
 
 
 #: An instruction.
-StandbyInstruction: TypeAlias = StandbyInstructionSet | StandbyInstructionTakeOver
+StandbyInstruction = StandbyInstructionSet | StandbyInstructionTakeOver
 STANDBY_INSTRUCTION: codec.Codec[StandbyInstruction] = codec.Union(
     "StandbyInstruction",
     {
@@ -4202,7 +4199,7 @@ class InterbankInstructionExpire:
 
 
 #: An instruction.
-InterbankInstruction: TypeAlias = (
+InterbankInstruction = (
     InterbankInstructionSend | InterbankInstructionAccept | InterbankInstructionReject | InterbankInstructionExpire
 )
 INTERBANK_INSTRUCTION: codec.Codec[InterbankInstruction] = codec.Union(
@@ -4263,7 +4260,7 @@ class RightsInstructionConsent:
 
 
 #: An instruction.
-RightsInstruction: TypeAlias = RightsInstructionGrant | RightsInstructionRevoke | RightsInstructionConsent
+RightsInstruction = RightsInstructionGrant | RightsInstructionRevoke | RightsInstructionConsent
 RIGHTS_INSTRUCTION: codec.Codec[RightsInstruction] = codec.Union(
     "RightsInstruction",
     {
@@ -4321,7 +4318,7 @@ class CheckoutKindWithVouchers:
 
 
 #: What a checkout asks for.
-CheckoutKind: TypeAlias = (
+CheckoutKind = (
     CheckoutKindPayment | CheckoutKindHold | CheckoutKindMandate | CheckoutKindSubscription | CheckoutKindWithVouchers
 )
 CHECKOUT_KIND: codec.Codec[CheckoutKind] = codec.Union(
@@ -4359,7 +4356,7 @@ class CheckoutInstructionAccept:
 
 
 #: An instruction.
-CheckoutInstruction: TypeAlias = CheckoutInstructionOffer | CheckoutInstructionAccept
+CheckoutInstruction = CheckoutInstructionOffer | CheckoutInstructionAccept
 CHECKOUT_INSTRUCTION: codec.Codec[CheckoutInstruction] = codec.Union(
     "CheckoutInstruction",
     {
@@ -4430,7 +4427,7 @@ class CardInstructionConvert:
 
 
 #: An instruction. A card is also claimed, and returned after its expiry, by the instructions of gifts.
-CardInstruction: TypeAlias = (
+CardInstruction = (
     CardInstructionIssue
     | CardInstructionPay
     | CardInstructionRefund
@@ -4570,7 +4567,7 @@ class DirectoryInstructionOpenProxy:
 
 
 #: An instruction.
-DirectoryInstruction: TypeAlias = (
+DirectoryInstruction = (
     DirectoryInstructionPublish
     | DirectoryInstructionAnnounce
     | DirectoryInstructionAdopt
@@ -4663,7 +4660,7 @@ class NoticeInstructionRefuse:
 
 
 #: An instruction. The keys of `from` sign.
-NoticeInstruction: TypeAlias = NoticeInstructionPullCode | NoticeInstructionPullMandate | NoticeInstructionRefuse
+NoticeInstruction = NoticeInstructionPullCode | NoticeInstructionPullMandate | NoticeInstructionRefuse
 NOTICE_INSTRUCTION: codec.Codec[NoticeInstruction] = codec.Union(
     "NoticeInstruction",
     {
@@ -4821,7 +4818,7 @@ class DirectInstructionRefuse:
 
 
 #: An instruction.
-DirectInstruction: TypeAlias = (
+DirectInstruction = (
     DirectInstructionCredit
     | DirectInstructionDeposit
     | DirectInstructionMessage
@@ -5565,7 +5562,7 @@ class InstructionDirect:
 
 
 #: What a transaction asks for. The order of the variants is part of the wire format.
-Instruction: TypeAlias = (
+Instruction = (
     InstructionAccountOpen
     | InstructionAccountSetKeys
     | InstructionAccountFreeze

@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial, wraps
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from syndic import _deadline, _key_dates, instructions, wire
 from syndic._banking import Banking
@@ -21,8 +21,6 @@ from syndic.reviews import Finding, PlannedPayment
 from syndic.tasks import TaskOutcome, TaskResult
 from syndic.transactions import DEFAULT_VALIDITY_MS
 
-T = TypeVar("T")
-P = ParamSpec("P")
 Build = Callable[[Moment], Sequence[wire.Instruction]]
 
 TIMEOUT = timedelta(seconds=30)
@@ -32,7 +30,7 @@ CALL_AGAIN = "call again with the same idempotency key and arguments"
 NOT_CHANGED = "; nothing was changed"
 
 
-def timed(task: Callable[P, Coroutine[Any, Any, T]]) -> Callable[P, Coroutine[Any, Any, T]]:
+def timed[**P, T](task: Callable[P, Coroutine[Any, Any, T]]) -> Callable[P, Coroutine[Any, Any, T]]:
     """Makes all steps of a task share its argument `timeout`."""
 
     @wraps(task)

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Sequence
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 
 from syndic import codec, wire
@@ -20,9 +20,9 @@ Signers = Signer | Sequence[Signer]
 KEY_BYTES_MAX = 64
 #: The longest run label of an order key.
 RUN_BYTES_MAX = 35
-_EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
+_EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _MILLISECOND = timedelta(milliseconds=1)
-_LATEST = (datetime.max.replace(tzinfo=timezone.utc) - _EPOCH) // _MILLISECOND
+_LATEST = (datetime.max.replace(tzinfo=UTC) - _EPOCH) // _MILLISECOND
 _TEXT = codec.Text(KEY_BYTES_MAX)
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Coroutine
 from functools import wraps
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from syndic import _deadline, _key_dates
 from syndic._tasks import values
@@ -10,11 +10,8 @@ from syndic._tasks.call import NOT_CHANGED, TIMEOUT, timed
 from syndic.errors import ApiError, IncompleteHistoryError, KeyOutsideWindowError
 from syndic.tasks import TaskOutcome, TaskResult
 
-R = TypeVar("R", bound=TaskResult)
-P = ParamSpec("P")
 
-
-def keyed(task: Callable[P, Coroutine[Any, Any, R]]) -> Callable[P, Coroutine[Any, Any, R]]:
+def keyed[**P, R: TaskResult](task: Callable[P, Coroutine[Any, Any, R]]) -> Callable[P, Coroutine[Any, Any, R]]:
     """Like `timed`. If the task ends in a way that says that its dated key is free, checks the key's date."""
     limited = timed(task)
 
@@ -35,7 +32,7 @@ def keyed(task: Callable[P, Coroutine[Any, Any, R]]) -> Callable[P, Coroutine[An
 
         try:
             result = await limited(*arguments, **options)
-        except (TypeError, ValueError, ApiError, IncompleteHistoryError):
+        except TypeError, ValueError, ApiError, IncompleteHistoryError:
             await check()
             raise
         if result.code and result.code in _key_dates.OUTSIDE_WINDOW:
@@ -47,7 +44,9 @@ def keyed(task: Callable[P, Coroutine[Any, Any, R]]) -> Callable[P, Coroutine[An
     return run
 
 
-def keyed_without_order(task: Callable[P, Coroutine[Any, Any, R]]) -> Callable[P, Coroutine[Any, Any, R]]:
+def keyed_without_order[**P, R: TaskResult](
+    task: Callable[P, Coroutine[Any, Any, R]],
+) -> Callable[P, Coroutine[Any, Any, R]]:
     """Like `keyed`, for a request. The link of an `order` uses neither the caller's key nor its date."""
     checked = keyed(task)
 

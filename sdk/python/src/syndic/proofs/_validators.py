@@ -53,7 +53,7 @@ class ValidatorSet:
             raise ProofError("a signature of the attestation is invalid")
         return keys
 
-    def follow(self, step: ledger.EpochStep) -> "ValidatorSet":
+    def follow(self, step: ledger.EpochStep) -> ValidatorSet:
         """Returns the later set, if this one vouches for it."""
         later = ValidatorSet(step.validators)
         if later.content.chain != self.content.chain or later.epoch <= self.epoch:

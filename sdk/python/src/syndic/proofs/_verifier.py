@@ -93,13 +93,13 @@ class Verifier:
         self._trusted = ValidatorSet(validators)
 
     @classmethod
-    def from_genesis(cls, path: FilePath) -> "Verifier":
+    def from_genesis(cls, path: FilePath) -> Verifier:
         """Trusts the validators that a genesis file elects."""
         with _reading("genesis file"):
             return cls(founding_validators(read_genesis(_load(Path(path).read_bytes()))))
 
     @classmethod
-    def from_checkpoint(cls, path: FilePath) -> "Verifier":
+    def from_checkpoint(cls, path: FilePath) -> Verifier:
         """Trusts the validators of a file that `syndic checkpoint` or `checkpoint()` wrote."""
         with _reading("checkpoint file"):
             document = _load(Path(path).read_bytes())
@@ -180,7 +180,7 @@ class Verifier:
             raise ProofError("the node proved something other than the requested receipt")
         return proven
 
-    def advance(self, client: Client) -> "Verifier":
+    def advance(self, client: Client) -> Verifier:
         """Verifies the epoch changes since the trusted set, and returns a verifier that trusts the newest one."""
         validators = self._trusted
         while True:
