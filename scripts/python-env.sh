@@ -25,8 +25,17 @@ syndic_python_named_env() {
   export SYNDIC_PYTHON_BIN="$venv/bin"
 }
 
+# Fails, with a message, unless python3 is new enough.
+syndic_python_require() {
+  syndic_python_is_supported python3 && return
+  syndic_say "error: Python 3.15 or newer is required, but python3 is $(python3 --version 2>&1)"
+  return 1
+}
+
+syndic_python_is_supported() { "$1" -c 'import sys; sys.exit(sys.version_info < (3, 15))' 2> /dev/null; }
+
 syndic_python_is_current() {
-  [ -x "$1/bin/python" ] && cmp -s "$syndic_python_root/$2" "$1/requirements.txt"
+  cmp -s "$syndic_python_root/$2" "$1/requirements.txt" && syndic_python_is_supported "$1/bin/python"
 }
 
 # The copy of the requirements marks a complete environment. It is removed first and written last, so the next call
@@ -37,10 +46,7 @@ syndic_python_create() {
   if ! python3 -c 'import ensurepip, venv' 2> /dev/null; then
     syndic_apt_install "the packages of $requirements need a virtual environment" python3 python3-venv || return 1
   fi
-  if ! python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))'; then
-    syndic_say "error: Python 3.10 or newer is required, but python3 is $(python3 --version 2>&1)"
-    return 1
-  fi
+  syndic_python_require || return 1
   syndic_say "installing the Python packages of $requirements into $venv"
   rm -f "$venv/requirements.txt" &&
     rm -rf "$venv" &&

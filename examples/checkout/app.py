@@ -80,7 +80,7 @@ def refresh(order: orders.Order) -> syndic.OrderState | None:
 def receive_webhook() -> ResponseReturnValue:
     try:
         data = webhook.verify(request.get_data(), dict(request.headers))["data"]
-    except (WebhookVerificationError, ValueError):
+    except WebhookVerificationError, ValueError:
         abort(401)
     # A payment has the order number as its end-to-end id, and a mandate's event has it as its reference.
     events = [each["detail"] for each in data.get("events", [])]

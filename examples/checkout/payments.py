@@ -3,7 +3,7 @@
 import logging
 import os
 from dataclasses import replace
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from functools import partial
 
 import syndic
@@ -94,7 +94,7 @@ def fulfil(order: Order) -> None:
 
 def was_taken_back(order: Order) -> bool:
     """Whether the customer has reclaimed a box's price since the last attempt to collect. The mandate survives that."""
-    since = datetime.fromtimestamp((order.due - 8 * DAY_MILLISECONDS) // 1000, timezone.utc)
+    since = datetime.fromtimestamp((order.due - 8 * DAY_MILLISECONDS) // 1000, UTC)
     paid = {row["payment"] for row in orders.run("SELECT payment FROM shipments WHERE order_id = ?", order.id)}
     return any(
         entry.kind == "direct-debit-refund" and (entry.returns or "").partition(":")[0] in paid

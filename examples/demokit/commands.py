@@ -21,7 +21,7 @@ def environment(extra: Mapping[str, str] | None = None) -> dict[str, str]:
 
 
 @contextmanager
-def started(*command: object, variables: Mapping[str, str] | None = None) -> Iterator["subprocess.Popen[str]"]:
+def started(*command: object, variables: Mapping[str, str] | None = None) -> Iterator[subprocess.Popen[str]]:
     """Starts a command. If it is still running when the block ends, it is killed with its process group."""
     with subprocess.Popen(
         [str(word) for word in command],
@@ -40,7 +40,7 @@ def started(*command: object, variables: Mapping[str, str] | None = None) -> Ite
                     os.killpg(process.pid, SIGKILL)
 
 
-def finish(process: "subprocess.Popen[str]", statuses: Collection[int] = (0,), seconds: float | None = None) -> str:
+def finish(process: subprocess.Popen[str], statuses: Collection[int] = (0,), seconds: float | None = None) -> str:
     """Waits for a command, requires one of the exit statuses, and returns its standard output."""
     try:
         output, errors = process.communicate(timeout=seconds)

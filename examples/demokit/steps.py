@@ -5,11 +5,9 @@ import sys
 import time
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from typing import Any, TypeVar
+from typing import Any
 
 Json = dict[str, Any]
-Item = TypeVar("Item")
-Result = TypeVar("Result")
 
 PATIENCE_SECONDS = 120
 
@@ -41,7 +39,7 @@ def polling(what: str, seconds: float = PATIENCE_SECONDS, pause: float = 0.2) ->
         time.sleep(pause)
 
 
-def wait_until(
+def wait_until[Result](
     find: Callable[[], Result | None], what: str, seconds: float = PATIENCE_SECONDS, pause: float = 0.2
 ) -> Result:
     """Returns the first result of `find` that is true."""
@@ -52,6 +50,8 @@ def wait_until(
             return found
 
 
-def concurrently(action: Callable[[Item], Result], items: Iterable[Item], threads: int = 16) -> list[Result]:
+def concurrently[Item, Result](
+    action: Callable[[Item], Result], items: Iterable[Item], threads: int = 16
+) -> list[Result]:
     with ThreadPoolExecutor(threads) as pool:
         return list(pool.map(action, items))

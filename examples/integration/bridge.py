@@ -87,7 +87,7 @@ password_file = "{database.password_file.relative_to(settings.directory)}"
     def serves_metrics(self) -> bool:
         try:
             return "syndic_bridge_up" in self.scrape()
-        except (OSError, HTTPException):
+        except OSError, HTTPException:
             return False
 
     def metric(self, name: str) -> dict[str, int]:

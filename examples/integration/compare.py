@@ -4,7 +4,7 @@ import json
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from bridge import WEBHOOK_INSTITUTION, Bridge
 from common import CHECKOUT
@@ -14,7 +14,6 @@ from orders import AWKWARD_TEXT, CURRENCY, Order, decimal
 from receiver import Receiver
 from services import Broker, Database
 
-Key = TypeVar("Key")
 #: Amounts by account and asset, without zeros.
 Sums = dict[tuple[str, str], int]
 
@@ -29,7 +28,7 @@ class Posting(NamedTuple):
     remittance: str | None
 
     @classmethod
-    def of(cls, booking: Json) -> "Posting":
+    def of(cls, booking: Json) -> Posting:
         amount = int(booking["amount"]) * {"credit": 1, "debit": -1}[booking["direction"]]
         balance, remittance = int(booking["balance"]), booking.get("remittance")
         return cls(booking["account"], booking["asset"], amount, balance, booking["payment"], remittance)
@@ -42,7 +41,7 @@ class Ledger:
     accounts: set[str]
 
     @classmethod
-    def read(cls, network: Consortium) -> "Ledger":
+    def read(cls, network: Consortium) -> Ledger:
         with network.connect() as connection:
             postings = [
                 Posting.of(booking)
@@ -57,7 +56,7 @@ class Ledger:
             )
         return cls(postings, balances, accounts)
 
-    def of_institution(self, code: str) -> "Ledger":
+    def of_institution(self, code: str) -> Ledger:
         accounts = {account for account in self.accounts if account.partition("-")[0][:-2] == code}
         balances = {key: amount for key, amount in self.balances.items() if key[0] in accounts}
         return Ledger([each for each in self.postings if each.account in accounts], balances, accounts)
@@ -82,7 +81,7 @@ def by_account(postings: Iterable[Posting]) -> dict[str, list[Posting]]:
     return grouped
 
 
-def require_same(what: str, found: Mapping[Key, object], expected: Mapping[Key, object]) -> None:
+def require_same[Key](what: str, found: Mapping[Key, object], expected: Mapping[Key, object]) -> None:
     wrong = [key for key in {**expected, **found} if found.get(key) != expected.get(key)]
     examples = "".join(f"\n  {key}: {found.get(key)}, expected {expected.get(key)}"[:1000] for key in wrong[:3])
     require(not wrong, f"{what} differ in {len(wrong)} places, such as:{examples}")

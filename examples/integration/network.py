@@ -66,7 +66,7 @@ class Consortium(Network):
         self.send("account", "label", BOB, "Bob", signer="bob")
         return self.written_height
 
-    def connect(self, node: int = 1) -> "closing[HTTPConnection]":
+    def connect(self, node: int = 1) -> closing[HTTPConnection]:
         return closing(HTTPConnection("127.0.0.1", self.settings.base_port + 99 + node, timeout=PATIENCE_SECONDS))
 
     def get(self, path: str, node: int = 1) -> Json:

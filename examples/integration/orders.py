@@ -90,7 +90,7 @@ class Payer:
         self.heights.clear()
 
     @contextmanager
-    def paying_portion(self) -> Iterator["subprocess.Popen[str]"]:
+    def paying_portion(self) -> Iterator[subprocess.Popen[str]]:
         """Pays the next portion while the block runs. Few orders are in flight at a time, so it takes many blocks."""
         name = f"portion-{len(self.portions)}"
         with self._paying(name, "orders", self.portions.pop(), "--in-flight", 20) as process:
@@ -105,7 +105,7 @@ class Payer:
         self.network.send("transfer", "0.01", "DEM", *accounts, f"--remittance={AWKWARD_TEXT}", signer="alice")
 
     @contextmanager
-    def _paying(self, name: str, run: str, orders: list[Order], *options: object) -> Iterator["subprocess.Popen[str]"]:
+    def _paying(self, name: str, run: str, orders: list[Order], *options: object) -> Iterator[subprocess.Popen[str]]:
         path, result = self.directory / f"{name}.csv", self.directory / f"{name}.result.csv"
         with path.open("w", newline="", encoding="utf-8") as file:
             writer = csv.writer(file)

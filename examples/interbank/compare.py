@@ -22,11 +22,11 @@ class Positions:
     position: dict[str, int]
 
     @staticmethod
-    def read(consortium: Consortium) -> "Positions":
+    def read(consortium: Consortium) -> Positions:
         settlement = {bank: consortium.settlement_cents(bank) for bank in BANKS}
         return Positions(settlement, {bank: consortium.position_cents(bank) for bank in consortium.private})
 
-    def after(self, gains: dict[str, int]) -> "Positions":
+    def after(self, gains: dict[str, int]) -> Positions:
         settlement = {bank: cents + gains[bank] for bank, cents in self.settlement.items()}
         return Positions(settlement, {bank: cents - gains[bank] for bank, cents in self.position.items()})
 

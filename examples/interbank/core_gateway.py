@@ -105,7 +105,7 @@ database = {{ url = {json.dumps(database_url)}, schema = "gateway_{bank.lower()}
                 text = response.read().decode()
         except ssl.SSLCertVerificationError:
             raise
-        except (OSError, HTTPException):
+        except OSError, HTTPException:
             return None
         if response.status in (429, 503):
             return None

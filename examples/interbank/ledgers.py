@@ -32,7 +32,7 @@ def await_ready(config: Path) -> None:
                 connection.request("GET", "/health/ready")
                 response = connection.getresponse()
                 text = response.read().decode()
-        except (OSError, HTTPException):
+        except OSError, HTTPException:
             return False
         require(not text.startswith("stopped"), f"the gateway in {config.parent} has {text}")
         return response.status == 200
@@ -57,7 +57,7 @@ class Ledger:
         with self.lock:
             try:
                 return self._ask(path)
-            except (OSError, HTTPException):
+            except OSError, HTTPException:
                 # The node closes an idle connection.
                 self.connection.close()
                 return self._ask(path)

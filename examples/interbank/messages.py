@@ -1,7 +1,7 @@
 """The ISO 20022 messages that the core system writes and reads. This code shares nothing with the gateway's."""
 
 from dataclasses import dataclass
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from decimal import Decimal
 from xml.etree import ElementTree
 from xml.sax.saxutils import escape
@@ -27,7 +27,7 @@ def _amount(name: str, cents: int) -> str:
 
 
 def _document(message: str, root: str, message_id: str, transaction: str) -> str:
-    created = datetime.now(timezone.utc).isoformat(timespec="seconds")
+    created = datetime.now(UTC).isoformat(timespec="seconds")
     header = _text("MsgId", message_id) + _text("CreDtTm", created) + _text("NbOfTxs", "1")
     body = _element(root, _element("GrpHdr", header + _text("SttlmInf/SttlmMtd", "CLRG")) + transaction)
     namespace = f"urn:iso:std:iso:20022:tech:xsd:{message}"

@@ -45,7 +45,7 @@ class PaymentFile:
         self.summary: Json = {}
 
     @contextmanager
-    def paying(self) -> Iterator["subprocess.Popen[bytes]"]:
+    def paying(self) -> Iterator[subprocess.Popen[bytes]]:
         """Pays while the block runs, and then repeats the command until no order is pending."""
         with self._attempt() as process:
             yield process
@@ -67,7 +67,7 @@ class PaymentFile:
             return {row["order"]: row["outcome"] for row in csv.DictReader(file)}
 
     @contextmanager
-    def _attempt(self) -> Iterator["subprocess.Popen[bytes]"]:
+    def _attempt(self) -> Iterator[subprocess.Popen[bytes]]:
         with (
             self.path.with_suffix(".json").open("wb") as output,
             self.log.open("ab") as log,

@@ -9,7 +9,7 @@ import json
 import subprocess
 import sys
 import sysconfig
-from datetime import date, datetime, timedelta, timezone
+from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
@@ -61,7 +61,7 @@ def validate(path: Path, schemas: Path | None) -> str:
 
 
 def day_of(milliseconds: str) -> date:
-    return datetime.fromtimestamp(int(milliseconds) // 1000, timezone.utc).date()
+    return datetime.fromtimestamp(int(milliseconds) // 1000, UTC).date()
 
 
 def check_approval(directory: Path, staff: list[Salary], funding: Decimal, monday: date) -> dict[str, object]:

@@ -73,8 +73,8 @@ build_binaries() {
 
 require_python() {
   command -v python3 > /dev/null || syndic_apt_install 'the demonstration is written in Python' python3
-  python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' ||
-    fail "Python 3.10 or newer is required, but python3 is $(python3 --version)"
+  python3 -c 'import sys; sys.exit(sys.version_info < (3, 15))' ||
+    fail "Python 3.15 or newer is required, but python3 is $(python3 --version)"
 }
 
 # Sets `temporary` to a directory that is deleted on exit.

@@ -15,23 +15,22 @@ from collections.abc import Callable, Iterable, Sequence
 from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import manual
 from demokit.steps import wait_until
 
-T = TypeVar("T")
 PATIENCE_SECONDS = 90
 HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 # The caller's settings must not lead a command to another node or database.
 ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.startswith(("SYNDIC_", "PG"))}
 
 
-def eventually(what: str, check: Callable[[], T | None]) -> T:
+def eventually[T](what: str, check: Callable[[], T | None]) -> T:
     return wait_until(check, what, PATIENCE_SECONDS)
 
 
-def end(process: "subprocess.Popen[bytes]") -> None:
+def end(process: subprocess.Popen[bytes]) -> None:
     process.kill()
     process.wait()
 
@@ -81,7 +80,7 @@ class Machine:
         self.environment = {**ENVIRONMENT, "SYNDIC_NODE": f"http://{self.api}", "HOME": str(self.directory)}
         self.node: subprocess.Popen[bytes] | None = None
 
-    def attempt(self, command: str, typed: str = "") -> "subprocess.CompletedProcess[str]":
+    def attempt(self, command: str, typed: str = "") -> subprocess.CompletedProcess[str]:
         """Without a terminal, psql reads passwords from standard input."""
         return subprocess.run(
             ["bash", "-euo", "pipefail", "-c", command],
@@ -114,7 +113,7 @@ class Machine:
                 output += self.run(command, typed)
         return output
 
-    def launch(self, log: str, command: str) -> "subprocess.Popen[bytes]":
+    def launch(self, log: str, command: str) -> subprocess.Popen[bytes]:
         with (self.directory / log).open("a") as output:
             process = subprocess.Popen(
                 ["bash", "-c", f"exec {command}"],
@@ -154,7 +153,7 @@ class Machine:
         path = self.directory / name
         return path.read_text() if path.exists() else ""
 
-    def send(self, name: str, other: "Machine", as_name: str | None = None) -> None:
+    def send(self, name: str, other: Machine, as_name: str | None = None) -> None:
         self.run(f"cp -p {name} '{other.directory}/{as_name or name}'")
 
     def get(self, path: str) -> tuple[int, Any]:

@@ -30,7 +30,7 @@ class Server:
             for path in (self.home, *self.home.iterdir()):
                 shutil.chown(path, USER)
 
-    def launch(self, *command: str | Path) -> "subprocess.Popen[bytes]":
+    def launch(self, *command: str | Path) -> subprocess.Popen[bytes]:
         with (self.administrator.directory / f"{self.name}.log").open("a") as log:
             environment = {**self.administrator.environment, "HOME": str(self.home)}
             return subprocess.Popen(command, cwd=self.home, env=environment, user=USER, stdout=log, stderr=log)
@@ -42,7 +42,7 @@ class Server:
         (self.data / "pg_hba.conf").write_text(f"host all,replication postgres 127.0.0.1/32 trust\n{nodes}")
         self.start()
 
-    def replicate(self, primary: "Server") -> None:
+    def replicate(self, primary: Server) -> None:
         self.stop()
         shutil.rmtree(self.data)
         options = ["--write-recovery-conf", "--checkpoint=fast", "--no-sync"]
@@ -73,7 +73,7 @@ class Server:
             try:
                 if f"\nPPid:\t{self.process.pid}\n" in status.read_text():
                     os.kill(int(status.parent.name), number)
-            except (FileNotFoundError, ProcessLookupError):
+            except FileNotFoundError, ProcessLookupError:
                 continue
 
     def sql(self, statement: str, database: str = "bank") -> str:

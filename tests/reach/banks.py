@@ -15,15 +15,13 @@ from dataclasses import dataclass
 from decimal import Decimal
 from functools import cache
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import httpx
 from demokit.accounts import account_id, check_digits
 from demokit.steps import PATIENCE_SECONDS, concurrently, require, wait_until
 
 from syndic import Key
-
-T = TypeVar("T")
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 BASE_PORT = int(os.environ.get("SYNDIC_TESTNET_BASE_PORT", "7000"))
@@ -52,7 +50,7 @@ def run(command: str, status: int = 0, saying: str = "") -> str:
     return said
 
 
-def until(what: str, find: Callable[[], T | None]) -> T:
+def until[T](what: str, find: Callable[[], T | None]) -> T:
     return wait_until(find, what, pause=0.5)
 
 
@@ -146,7 +144,7 @@ database = {{ url = {json.dumps(database)}, schema = "gateway_{bank.lower()}" }}
         created = xml("CreDtTm", time.strftime("%FT%TZ", time.gmtime()))
         return xml("GrpHdr", xml("MsgId", message_id), created, xml("NbOfTxs", count), xml("SttlmInf/SttlmMtd", "CLRG"))
 
-    def balance(self, account: "Account") -> Decimal:
+    def balance(self, account: Account) -> Decimal:
         total = Decimal(FUNDS)
         for message in self.outbox():
             if "<FIToFICstmrCdtTrf>" in message and account.is_named("CdtrAcct", message):
@@ -175,10 +173,10 @@ class Account:
     bank_code: str = ""
 
     @staticmethod
-    def unused(kind: str, bank: str, bank_code: str = "") -> "Account":
+    def unused(kind: str, bank: str, bank_code: str = "") -> Account:
         return Account(kind, bank, (4000 if kind == SHARED else 3000) + next(NUMBERS), bank_code)
 
-    def open(self, options: str = "") -> "Account":
+    def open(self, options: str = "") -> Account:
         if self.kind == CORE:
             record = {"account": self.iban if self.bank_code else str(self), "status": "open", "names": [self.name]}
             self.core.request("PUT", "accounts", json={"accounts": [record]}).raise_for_status()

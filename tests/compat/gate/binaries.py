@@ -22,7 +22,7 @@ class Binaries:
     workdir: Path
     variables: Mapping[str, str] = field(default_factory=dict)
 
-    def with_variables(self, variables: Mapping[str, str]) -> "Binaries":
+    def with_variables(self, variables: Mapping[str, str]) -> Binaries:
         return replace(self, variables={**self.variables, **variables})
 
     def environment(self) -> dict[str, str]:

@@ -4,11 +4,9 @@ import json
 import time
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from typing import Any, TypeAlias, TypeVar
+from typing import Any
 
-Json: TypeAlias = Any
-T = TypeVar("T")
-Item = TypeVar("Item")
+type Json = Any
 
 # The limit for every wait. It only ends a run that hangs: the gate asserts nothing about latency.
 DEADLINE_SECONDS = 300
@@ -57,7 +55,7 @@ def expect_no_faults(faults: Sequence[str]) -> None:
     require(not faults, f"incompatible changes: {len(faults)}{listed}")
 
 
-def eventually(attempt: Callable[[], T], seconds: float = DEADLINE_SECONDS) -> T:
+def eventually[T](attempt: Callable[[], T], seconds: float = DEADLINE_SECONDS) -> T:
     """Repeats `attempt` until it raises no `GateError`, and returns its result."""
     deadline, pause = time.monotonic() + seconds, PAUSE_SECONDS_MIN
     while True:
@@ -72,7 +70,7 @@ def eventually(attempt: Callable[[], T], seconds: float = DEADLINE_SECONDS) -> T
         pause = min(2 * pause, PAUSE_SECONDS_MAX)
 
 
-def concurrently(work: Callable[[Item], T], items: Sequence[Item]) -> list[T]:
+def concurrently[Item, T](work: Callable[[Item], T], items: Sequence[Item]) -> list[T]:
     """For independent work that mostly waits. Raises the error of the first item that fails."""
     with ThreadPoolExecutor(THREADS) as pool:
         return list(pool.map(work, items))

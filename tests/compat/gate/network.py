@@ -6,13 +6,10 @@ import subprocess
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TypeVar
 
 from gate.api import Api
 from gate.binaries import Binaries
 from gate.expect import DEADLINE_SECONDS, FatalError, GateError, Json, concurrently, eventually, expect, require
-
-T = TypeVar("T")
 
 INSTITUTIONS = ("AB", "CD", "EF", "GH")
 API_PORT_OFFSET = 100
@@ -121,7 +118,7 @@ class Network:
             for node in self.nodes:
                 node.kill()
 
-    def eventually(self, attempt: Callable[[], T], seconds: float = DEADLINE_SECONDS) -> T:
+    def eventually[T](self, attempt: Callable[[], T], seconds: float = DEADLINE_SECONDS) -> T:
         """Like `expect.eventually`, but fails at once if a node has exited."""
 
         def attempt_if_alive() -> T:

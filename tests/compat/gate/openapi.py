@@ -13,7 +13,7 @@ def faults(old_document: Json, new_document: Json) -> list[str]:
     return changes(Description(old_document), Description(new_document))
 
 
-def changes(old: "Description", new: "Description") -> list[str]:
+def changes(old: Description, new: Description) -> list[str]:
     found = [f"removed: {fact}" for fact in outermost(old.offered - new.offered)]
     found += [
         f"newly required: {place}"

@@ -39,7 +39,7 @@ def read(path: Path) -> Json:
             return json.loads(text)
         if path.suffix == ".xml":
             return list(_outline(ElementTree.fromstring(text), "", ""))
-    except (ValueError, ElementTree.ParseError):
+    except ValueError, ElementTree.ParseError:
         pass
     # A carriage return stays, because MT940 prescribes it.
     return text.removesuffix("\n").split("\n")

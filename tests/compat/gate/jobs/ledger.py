@@ -53,7 +53,7 @@ class Snapshot:
     # Descriptions by payment id.
     payments: Mapping[str, str]
 
-    def changes_since(self, earlier: "Snapshot") -> dict[str, Json]:
+    def changes_since(self, earlier: Snapshot) -> dict[str, Json]:
         """Payments are sorted, because the orders of a file are sent concurrently."""
         names = sorted({*self.amounts, *earlier.amounts})
         changes = {name: self.amounts.get(name, 0) - earlier.amounts.get(name, 0) for name in names}

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Mapping
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from itertools import groupby
 from pathlib import Path
 
@@ -101,5 +101,5 @@ def _working_day(digits: str) -> str | None:
     """The day of a time in milliseconds since 1970, if that lies in the working hour."""
     if not re.fullmatch(r"\d{13}", digits):
         return None
-    time = datetime.fromtimestamp(int(digits) // 1000, timezone.utc)
+    time = datetime.fromtimestamp(int(digits) // 1000, UTC)
     return time.date().isoformat() if time.hour == WORKING_HOUR else None

@@ -135,6 +135,6 @@ def _at(value: Json, path: str) -> Json:
     try:
         for name in path.split("."):
             value = value[int(name) if name.isdigit() else name]
-    except (KeyError, IndexError, TypeError):
+    except KeyError, IndexError, TypeError:
         return None
     return value

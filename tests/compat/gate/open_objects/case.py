@@ -6,7 +6,6 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from itertools import count
-from typing import TypeAlias
 
 from gate import transactions
 from gate.binaries import Binaries
@@ -14,7 +13,7 @@ from gate.expect import GateError, Json, eventually, expect, require
 from gate.scenario.session import Session
 
 # A generator of up to three parts: before the upgrade, after the activation, and some days later.
-Story: TypeAlias = Callable[["Case"], Iterator[None]]
+type Story = Callable[[Case], Iterator[None]]
 
 MONEY = "DEM"
 OPENING_BALANCE = 1000_00
@@ -111,7 +110,7 @@ class Case(Session):
 
 
 # The total and the reserved part, by account and asset.
-Balances: TypeAlias = dict[tuple[str, str], tuple[int, int]]
+type Balances = dict[tuple[str, str], tuple[int, int]]
 
 
 def balance_faults(found: Balances, wanted: Balances) -> list[str]:

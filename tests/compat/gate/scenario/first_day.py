@@ -1,6 +1,6 @@
 """The first day: accounts, and objects of every family. Some end at once, some fall due, and some stay open."""
 
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 from gate.clock import DAY_MILLISECONDS
 from gate.scenario.session import Session
@@ -56,7 +56,7 @@ def play(session: Session) -> None:
 
 
 def date(session: Session, days_ahead: int) -> str:
-    return f"{datetime.fromtimestamp((session.now() + days_ahead * DAY_MILLISECONDS) / 1000, timezone.utc):%F}"
+    return f"{datetime.fromtimestamp((session.now() + days_ahead * DAY_MILLISECONDS) / 1000, UTC):%F}"
 
 
 def accounts(session: Session) -> None:

@@ -1,5 +1,6 @@
 """Prints the public names of a Python package: `python python_names.py PACKAGE`. It runs in the SDK's environment."""
 
+import annotationlib
 import ast
 import importlib
 import inspect
@@ -50,7 +51,7 @@ def describe(path: str, value: object, package: str) -> Iterator[str]:
 def attributes(cls: type) -> Iterator[str]:
     """Methods, fields, enum members, and what a hand-written constructor assigns."""
     yield from vars(cls)
-    yield from vars(cls).get("__annotations__", {})
+    yield from annotationlib.get_annotations(cls, format=annotationlib.Format.FORWARDREF)
     yield from getattr(cls, "__members__", {})
     constructor = vars(cls).get("__init__")
     if inspect.isfunction(constructor) and constructor.__code__.co_filename.endswith(".py"):

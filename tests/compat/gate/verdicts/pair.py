@@ -6,11 +6,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from enum import Enum
-from typing import TypeVar
 
 from gate.transactions import account_id
-
-T = TypeVar("T")
 
 SEED = "verdicts 1"
 # Day 0 is a Monday.
@@ -101,7 +98,7 @@ def draw(limit: int, *subject: object) -> int:
     return int.from_bytes(hashlib.sha256(" ".join(map(str, (SEED, *subject))).encode()).digest(), "big") % limit
 
 
-def pick(choices: Sequence[T], *subject: object) -> T:
+def pick[T](choices: Sequence[T], *subject: object) -> T:
     return choices[draw(len(choices), *subject)]
 
 

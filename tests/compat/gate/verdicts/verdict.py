@@ -56,7 +56,7 @@ class Verdict:
         return {name: value for name, value in vars(self).items() if name != "said" and (value or name == "status")}
 
     @staticmethod
-    def of_json(fields: Mapping[str, Json]) -> "Verdict":
+    def of_json(fields: Mapping[str, Json]) -> Verdict:
         values: dict[str, Json] = {
             name: tuple(each) if isinstance(each, list) else each for name, each in fields.items()
         }
