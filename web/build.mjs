@@ -2,11 +2,10 @@
 import { build } from 'esbuild';
 import { createHash } from 'node:crypto';
 import { copyFile, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { basename, dirname, join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { basename, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 
-const root = dirname(fileURLToPath(import.meta.url));
+const root = import.meta.dirname;
 const TITLES = {
   cashier: 'Till',
   checkout: 'Checkout',

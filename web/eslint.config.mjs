@@ -1,10 +1,11 @@
 import js from '@eslint/js';
 import hooks from 'eslint-plugin-react-hooks';
+import { defineConfig } from 'eslint/config';
 import typescript from 'typescript-eslint';
 
 const tooNew = 'Chrome 86 does not have this.';
 
-export default typescript.config(
+export default defineConfig(
   { ignores: ['dist', '.cache'] },
   js.configs.recommended,
   { files: ['**/*.mjs'], languageOptions: { globals: { console: 'readonly', process: 'readonly', URL: 'readonly' } } },

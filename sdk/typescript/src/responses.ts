@@ -45,7 +45,7 @@ export async function readJson(response: Response, bytesMax: number, signal: Abo
   }
 }
 
-/** A reader that ends with the signal. After a garbage collection, the `fetch` of Node.js 20 no longer obeys it. */
+/** A reader that ends with the signal, even if the `fetch` in use does not obey it after the headers. */
 export function readerOf<T>(body: ReadableStream<T>, signal: AbortSignal): ReadableStreamDefaultReader<T> {
   const reader = body.getReader();
   const cancel = (): void => void reader.cancel().catch(() => undefined);

@@ -45,7 +45,7 @@ async function printNodeWarnings() {
   }
 }
 
-/** Node.js 20 cannot run TypeScript, so each test file is bundled first. */
+/** Each test file is bundled first, because Node.js cannot resolve the SDK's imports to TypeScript files. */
 async function bundleTests() {
   const all = (await readdir('e2e')).filter((name) => name.endsWith('.test.ts'));
   const names = chosen.length > 0 ? chosen.map((file) => basename(file)) : all;
@@ -71,9 +71,11 @@ try {
   if (process.env.SYNDIC_PAGES) await runNode(['build.mjs', '--out', process.env.SYNDIC_PAGES]);
   const network = await startNetwork(programs, directory, children);
   const filter = process.env.SYNDIC_TEST ? [`--test-name-pattern=${process.env.SYNDIC_TEST}`] : [];
+  // Tests import modules of the pages, which must find neither the user's language nor a `localStorage` in Node.js.
+  const globals = ['--no-experimental-global-navigator', '--no-experimental-webstorage'];
   const options = ['--enable-source-maps', '--test', '--test-reporter=spec', '--test-concurrency=2', ...filter];
   const runTests = async (some) => {
-    const code = await runNode([...options, ...some], { SYNDIC_NETWORK: JSON.stringify(network) });
+    const code = await runNode([...globals, ...options, ...some], { SYNDIC_NETWORK: JSON.stringify(network) });
     if (code !== 0) process.exitCode = code;
   };
   // The story starts from the empty network, so it runs before the others.

@@ -22,7 +22,7 @@ async function run(file: string, ...parameters: string[]): Promise<string> {
 
 before(async () => {
   await run(sdkPath('check'), 'package', project);
-  const packages = [...readdirSync(project).map((name) => `./${name}`), 'jest@29.7.0'];
+  const packages = [...readdirSync(project).map((name) => `./${name}`), 'jest@30.5.2'];
   writeFileSync(join(project, 'package.json'), '{ "private": true }');
   await run('npm', 'install', '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund', ...packages);
   await run('cp', '-r', 'node_modules/@syndic/sdk/examples/.', '.');
