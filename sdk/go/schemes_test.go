@@ -14,6 +14,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/emmansun/gmsm/sm2"
+
 	"syndic.local/sdk/wire"
 )
 
@@ -70,6 +72,23 @@ func TestKeysMatchOpenSSL(t *testing.T) {
 	}
 	if _, err := NewSigner(must(ecdsa.GenerateKey(elliptic.P384(), rand.Reader))); err == nil {
 		t.Error("a P-384 key was accepted")
+	}
+}
+
+func TestKeysOnAnotherImplementationOfTheCurve(t *testing.T) {
+	tooLarge := must(ecdsa.GenerateKey(elliptic.P384(), rand.Reader)).PublicKey
+	for _, key := range []ecdsa.PublicKey{
+		must(ecdsa.GenerateKey(elliptic.P256(), rand.Reader)).PublicKey, must(sm2.GenerateKey(rand.Reader)).PublicKey,
+	} {
+		want := must(wire.FullKeyOf(&key))
+		key.Curve = new(*key.Params())
+		if got, err := wire.FullKeyOf(&key); got != want {
+			t.Errorf("got %s and %v, want %s", got, err, want)
+		}
+		tooLarge.Curve = key.Curve
+		if _, err := wire.FullKeyOf(&tooLarge); err == nil {
+			t.Errorf("a point that is not on %s was accepted", want.Scheme())
+		}
 	}
 }
 

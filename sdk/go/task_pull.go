@@ -147,7 +147,7 @@ func (p pull) paymentRequest(at ledgerTime) wire.Instruction {
 		reference = ""
 	}
 	return wire.InstructionRequestCreate{
-		To: p.collect.Payee, Asset: p.collect.Asset, Amount: &p.collect.Amount, Times: wire.Some[uint32](1),
+		To: p.collect.Payee, Asset: p.collect.Asset, Amount: &p.collect.Amount, Times: new(uint32(1)),
 		Until: at.after(pullLasts), Reference: cmp.Or(textOf(p.collect.EndToEndID), reference),
 	}
 }

@@ -34,7 +34,7 @@ func (c *Client) noteOfReason(
 		return nil, err
 	}
 	var readers []sealing.Key
-	for _, text := range strings.Split(findings[i].Values["readers"], ",") {
+	for text := range strings.SplitSeq(findings[i].Values["readers"], ",") {
 		reader, err := hex.DecodeString(text)
 		if err != nil || len(reader) != len(sealing.Key{}) {
 			return nil, fmt.Errorf("the node names an invalid sealing key, %q", text)

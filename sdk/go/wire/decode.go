@@ -144,7 +144,7 @@ func getOption[T any](item getFunc[T]) getFunc[*T] {
 		if !getBool(d) {
 			return nil
 		}
-		return Some(item(d))
+		return new(item(d))
 	}
 }
 

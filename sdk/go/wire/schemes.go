@@ -7,6 +7,7 @@ import (
 	"crypto/ed25519"
 	"crypto/elliptic"
 	"crypto/sha256"
+	"encoding/asn1"
 	"errors"
 	"fmt"
 	"math/big"
@@ -89,17 +90,32 @@ func FullKeyOf(key crypto.PublicKey) (FullKey, error) {
 	case *ecdsa.PublicKey:
 		for scheme, described := range curveSchemes {
 			if curve := described.curve(); key.Curve.Params().N.Cmp(curve.Params().N) == 0 {
-				x, y := key.X, key.Y
-				if x.BitLen() > 256 {
-					break
+				// Another library may have its own implementation of the same curve.
+				same := *key
+				same.Curve = curve
+				point, err := uncompressedPoint(scheme, &same)
+				if err != nil {
+					return FullKey{}, fmt.Errorf("invalid %s public key: %w", scheme, err)
 				}
-				data := [33]byte{2 + byte(y.Bit(0))}
-				x.FillBytes(data[1:])
+				data := [33]byte{2 + point[64]&1}
+				copy(data[1:], point[1:33])
 				return newCurveKey(scheme, data)
 			}
 		}
 	}
 	return FullKey{}, fmt.Errorf("the public key (%T) is not an Ed25519, P-256 or SM2 key", key)
+}
+
+// uncompressedPoint returns the byte 4 and the key's two coordinates, of 32 bytes each.
+func uncompressedPoint(scheme KeyScheme, key *ecdsa.PublicKey) ([]byte, error) {
+	if scheme != KeySchemeSM2 {
+		return key.Bytes()
+	}
+	converted, err := sm2.PublicKeyToECDH(key)
+	if err != nil {
+		return nil, err
+	}
+	return converted.Bytes(), nil
 }
 
 func newCurveKey(scheme KeyScheme, data [33]byte) (FullKey, error) {
@@ -153,13 +169,21 @@ func (v FullKey) Verify(message Digest, signature Signature) bool {
 		return v.public.Verify(message, signature)
 	}
 	x, y := elliptic.UnmarshalCompressed(described.curve(), v.data[:])
-	key := &ecdsa.PublicKey{Curve: described.curve(), X: x, Y: y}
+	point := [65]byte{4}
+	x.FillBytes(point[1:33])
+	y.FillBytes(point[33:])
 	r, s := new(big.Int).SetBytes(signature[:32]), new(big.Int).SetBytes(signature[32:])
-	if v.scheme == KeySchemeSM2 {
-		return sm2.VerifyWithSM2(key, []byte(sm2UserID), message[:], r, s)
+	der, err := asn1.Marshal(struct{ R, S *big.Int }{r, s})
+	if err != nil {
+		return false
 	}
+	if v.scheme == KeySchemeSM2 {
+		key, err := sm2.ParseUncompressedPublicKey(point[:])
+		return err == nil && sm2.VerifyASN1WithSM2(key, []byte(sm2UserID), message[:], der)
+	}
+	key, err := ecdsa.ParseUncompressedPublicKey(described.curve(), point[:])
 	digest := sha256.Sum256(message[:])
-	return ecdsa.Verify(key, digest[:], r, s)
+	return err == nil && ecdsa.VerifyASN1(key, digest[:], der)
 }
 
 // KeyEntry returns the value that carries a P-256 or SM2 key after the signatures of a [SignedTransaction].

@@ -67,7 +67,7 @@ func TestEncodingNamesTheInvalidField(t *testing.T) {
 	} {
 		transfer := InstructionTransfer{
 			From: account, To: account, Asset: "EUR", Amount: TransferAmountExact(1),
-			Order: &Order{}, Remittance: Some(strings.Repeat("账", 140)),
+			Order: &Order{}, Remittance: new(strings.Repeat("账", 140)),
 		}
 		must(Encode(transfer))
 		spoil(&transfer)

@@ -108,7 +108,7 @@ func TestVectorsOfTheWireFormatReference(t *testing.T) {
 	built := signed.Content
 	built.Chain, built.Instructions = ChainID(table["chain id"]), []Instruction{InstructionTransfer{
 		From: AccountID{"YZ", "1"}, To: AccountID{"YZ", "2"}, Asset: "CZK", Amount: TransferAmountExact(245200),
-		Order: &Order{Run: "2026-11", ID: "29401"}, EndToEndID: Some("E2E-29401"), Remittance: Some("SIPO"),
+		Order: &Order{Run: "2026-11", ID: "29401"}, EndToEndID: new("E2E-29401"), Remittance: new("SIPO"),
 	}}
 	id := must(built.ID())
 	if id != TransactionID(table["transaction id"]) {

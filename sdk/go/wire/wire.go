@@ -36,8 +36,10 @@ type Pair[A, B any] struct {
 }
 
 // Some returns a pointer to v, for an optional field.
+//
+//go:fix inline
 func Some[T any](v T) *T {
-	return &v
+	return new(v)
 }
 
 // Encode returns the canonical encoding of v. It fails if a field is missing or outside its bounds.

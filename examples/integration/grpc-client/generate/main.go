@@ -45,7 +45,7 @@ func generate(check bool) error {
 	}
 	request := &pluginpb.CodeGeneratorRequest{
 		FileToGenerate: []string{source},
-		Parameter:      proto.String(fmt.Sprintf("module=%s,M%s=%s/ledgerpb", module, source, module)),
+		Parameter:      new(fmt.Sprintf("module=%s,M%s=%s/ledgerpb", module, source, module)),
 		ProtoFile:      []*descriptorpb.FileDescriptorProto{protodesc.ToFileDescriptorProto(files[0])},
 	}
 	for _, plugin := range []string{"protoc-gen-go", "protoc-gen-go-grpc"} {
