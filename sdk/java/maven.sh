@@ -15,7 +15,7 @@ java_lock() {
 # Runs Maven quietly, with its output on standard error. All versions are pinned, so it downloads each file once.
 java_maven() {
   if ! command -v mvn > /dev/null; then
-    echo 'error: the Java SDK needs Java 17 and Maven (on Debian 12: apt-get install default-jdk-headless maven)' >&2
+    echo 'error: the Java SDK needs JDK 25 and Maven 3.10, and mvn is not on the PATH' >&2
     return 1
   fi
   MAVEN_OPTS="${java_options[*]} -Djansi.noreset=true ${MAVEN_OPTS:-}" mvn --batch-mode --quiet "$@" >&2

@@ -284,7 +284,7 @@ public final class Client {
      * @throws KeyOutsideWindowException in place of a refusal or an expiry, if a dated key is outside the window
      */
     public Outcome submit(Wire.SignedTransaction transaction, Duration timeout) {
-        return new DatedKeys(transport).checked(transaction, send(List.of(transaction), false, timeout).get(0));
+        return new DatedKeys(transport).checked(transaction, send(List.of(transaction), false, timeout).getFirst());
     }
 
     /**
@@ -292,7 +292,7 @@ public final class Client {
      * rejection is then no outcome, because the earlier attempt may still be applied.
      */
     public Outcome resubmit(Wire.SignedTransaction transaction, Duration timeout) {
-        return new DatedKeys(transport).checked(transaction, send(List.of(transaction), true, timeout).get(0));
+        return new DatedKeys(transport).checked(transaction, send(List.of(transaction), true, timeout).getFirst());
     }
 
     /** Submits any number of new transactions in batches. They execute independently and in any order. */
@@ -390,7 +390,8 @@ public final class Client {
 
     /** Is like {@link #submit}, but stops at a dry-run refusal with one of the codes, even after a lost response. */
     Outcome submitUnless(Set<String> conclusive, Wire.SignedTransaction transaction, Duration timeout) {
-        return clock.observe(new Submitter(transport, timeout).submit(List.of(transaction), false, conclusive)).get(0);
+        return clock.observe(new Submitter(transport, timeout).submit(List.of(transaction), false, conclusive))
+                .getFirst();
     }
 
     private List<Outcome> send(List<Wire.SignedTransaction> transactions, boolean isRepeat, Duration timeout) {

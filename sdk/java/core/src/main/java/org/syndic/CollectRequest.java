@@ -103,7 +103,7 @@ public final class CollectRequest extends TaskRequest<CollectRequest> {
         var collect = new Wire.MandateCollect(payee == null ? creditor : payee, asset, collected,
                 EarlierPayments.collectionOrder(task, creditor), endToEndId, remittance);
         Optional<PayeeLocation> location = Routes.locate(task.context().transport(), asset, List.of(payer.toString()))
-                .map(found -> found.get(0));
+                .map(found -> found.getFirst());
         if (location.isPresent() && Set.of(Route.DEPOSIT, Route.PROXY).contains(location.get().route())) {
             return pull(task, location.get(), id, collect);
         }

@@ -123,7 +123,7 @@ final class EarlierPayments {
         }
         Set<String> listed = all.stream().map(line -> line.order().id()).collect(Collectors.toSet());
         Map<String, PaidLine> twins = new HashMap<>();
-        paidLines(transport, all.get(0).payer(), all.get(0).order().run()).stream()
+        paidLines(transport, all.getFirst().payer(), all.getFirst().order().run()).stream()
                 .filter(paid -> wanted.containsKey(paid.identity()) && !listed.contains(paid.id()))
                 .forEach(paid -> twins.put(paid.payment(), paid));
         for (List<String> batch : batches(List.copyOf(twins.keySet()))) {

@@ -14,7 +14,7 @@ final class Invoices {
 
     static PaymentCheck check(Transport transport, Map<String, ?> payment) {
         try {
-            return EarlierPayments.check(transport, List.of(payment), Map.of()).get(0);
+            return EarlierPayments.check(transport, List.of(payment), Map.of()).getFirst();
         } catch (ProblemException e) {
             if (e.problem().field().filter(field -> field.endsWith(".invoice") || field.endsWith(".supplier"))
                     .isPresent()) {

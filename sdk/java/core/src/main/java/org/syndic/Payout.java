@@ -58,7 +58,7 @@ final class Payout {
     Payout(Task task, List<Wire.PayoutLine> requested, boolean toBank) {
         this.task = task;
         this.toBank = toBank;
-        routes = Routes.of(task, requested.get(0).asset(), requested.stream().map(Wire.PayoutLine::payee).toList());
+        routes = Routes.of(task, requested.getFirst().asset(), requested.stream().map(Wire.PayoutLine::payee).toList());
         Optional<Deposits> sealer = requested.stream().filter(line -> routes.deposit(line.payee()).isPresent())
                 .findAny().map(line -> task.deposits());
         for (Wire.PayoutLine line : requested) {
@@ -178,7 +178,7 @@ final class Payout {
         repeated.clear();
         try {
             refused.stream().map(Wire.PayoutLine::payee).distinct()
-                    .forEach(payee -> task.otherBanks().confirm(refused.get(0).payer(), payee, Optional.empty()));
+                    .forEach(payee -> task.otherBanks().confirm(refused.getFirst().payer(), payee, Optional.empty()));
             pay(refused);
             compareRepeated();
         } catch (RuntimeException e) {
@@ -193,7 +193,7 @@ final class Payout {
         RANDOM.nextBytes(random);
         Bytes salt = Bytes.of(random);
         PayoutTree tree = new PayoutTree(unpaid, salt);
-        Wire.PayoutLine first = unpaid.get(0);
+        Wire.PayoutLine first = unpaid.getFirst();
         Amount total = unpaid.stream().map(Wire.PayoutLine::amount).reduce(Amount.ZERO, Amount::plus);
         Outcome opened = task.submit((now, start) -> List.of(new Wire.Instruction.Payout(
                 new Wire.PayoutInstruction.Open(new Wire.PayoutHeader(

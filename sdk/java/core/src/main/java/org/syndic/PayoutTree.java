@@ -47,7 +47,7 @@ final class PayoutTree {
 
     private static Digest tree(List<Digest> leaves) {
         if (leaves.size() == 1) {
-            return leaves.get(0);
+            return leaves.getFirst();
         }
         int split = Integer.highestOneBit(leaves.size() - 1);
         return Hash.RECEIPT_NODE.of(tree(leaves.subList(0, split)), tree(leaves.subList(split, leaves.size())));

@@ -122,7 +122,7 @@ final class Pull {
     /** Runs one instruction unless its key is claimed. */
     private Step once(String key, Task.Timed instruction) {
         Outcome outcome =
-                task.submit((now, start) -> List.of(Task.claim(creditor, key), instruction.at(now, start).get(0)));
+                task.submit((now, start) -> List.of(Task.claim(creditor, key), instruction.at(now, start).getFirst()));
         Digest transaction = outcome instanceof Outcome.Applied
                 ? outcome.id()
                 : outcome.refusal().flatMap(Refusal::paymentTransaction)

@@ -187,7 +187,7 @@ public final class ReturnPaymentRequest extends TaskRequest<ReturnPaymentRequest
             throw new IllegalArgumentException(payment + " has several payments to " + payee + "; name one of "
                     + String.join(", ", found.stream().map(PaymentRecord::id).toList()));
         }
-        return found.get(0);
+        return found.getFirst();
     }
 
     private boolean isWanted(PaymentRecord each) {

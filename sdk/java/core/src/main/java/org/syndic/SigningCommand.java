@@ -40,8 +40,8 @@ record SigningCommand(List<String> words, long timeoutSeconds, Path directory) {
                 || !seconds.isInt() || seconds.intValue() < 1 || seconds.intValue() > TIMEOUT_SECONDS_MAX) {
             throw new IllegalArgumentException(expected);
         }
-        if (words.get(0).contains("/")) {
-            words.set(0, directory.resolve(words.get(0)).toString());
+        if (words.getFirst().contains("/")) {
+            words.set(0, directory.resolve(words.getFirst()).toString());
         }
         return new SigningCommand(List.copyOf(words), seconds.intValue(), directory);
     }
@@ -57,9 +57,7 @@ record SigningCommand(List<String> words, long timeoutSeconds, Path directory) {
         }
         try {
             FutureTask<byte[]> exchange = new FutureTask<>(() -> exchange(process, message));
-            Thread thread = new Thread(exchange, "syndic signing command");
-            thread.setDaemon(true);
-            thread.start();
+            Thread.ofPlatform().name("syndic signing command").daemon().start(exchange);
             byte[] output = exchange.get(deadline.left().toNanos(), TimeUnit.NANOSECONDS);
             if (output.length > OUTPUT_BYTES_MAX) {
                 throw new SyndicException(this + " wrote more than " + OUTPUT_BYTES_MAX + " bytes");
@@ -87,7 +85,7 @@ record SigningCommand(List<String> words, long timeoutSeconds, Path directory) {
     /** Leaves out the arguments, which may contain a credential. */
     @Override
     public String toString() {
-        return "the signing command " + words.get(0) + " in " + directory;
+        return "the signing command " + words.getFirst() + " in " + directory;
     }
 
     private static byte[] exchange(Process process, byte[] message) throws IOException {

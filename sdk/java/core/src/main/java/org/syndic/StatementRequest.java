@@ -66,8 +66,8 @@ public final class StatementRequest {
                     .orElseGet(() -> initialBalance(context, all, decimals));
             return new Statement(account, asset, balance, balance, entries);
         }
-        BigDecimal opening = entries.get(0).balance().subtract(entries.get(0).amount());
-        return new Statement(account, asset, opening, entries.get(entries.size() - 1).balance(), entries);
+        BigDecimal opening = entries.getFirst().balance().subtract(entries.getFirst().amount());
+        return new Statement(account, asset, opening, entries.getLast().balance(), entries);
     }
 
     /** Returns the balance from the genesis, which has no booking. */

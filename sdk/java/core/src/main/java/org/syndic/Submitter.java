@@ -48,7 +48,7 @@ final class Submitter {
     Outcome submitOrUnknown(Wire.SignedTransaction transaction) {
         Submission submission = new Submission(transaction, false, Set.of());
         try {
-            return submit(List.of(submission)).get(0);
+            return submit(List.of(submission)).getFirst();
         } catch (RuntimeException e) {
             if (submission.isUnsent()) {
                 throw e;
@@ -93,7 +93,7 @@ final class Submitter {
         for (List<Submission> batch : batches(open)) {
             try {
                 if (batch.size() == 1) {
-                    sendOne(batch.get(0));
+                    sendOne(batch.getFirst());
                 } else {
                     sendBatch(batch);
                 }

@@ -46,8 +46,8 @@ final class Tls {
     static KeyManager[] identity(Path certificateFile, Path keyFile) throws IOException {
         try {
             List<Certificate> chain = certificates(certificateFile);
-            PrivateKey key = KeyFactory.getInstance(chain.get(0).getPublicKey().getAlgorithm())
-                    .generatePrivate(new PKCS8EncodedKeySpec(blocks(keyFile, "PRIVATE KEY").get(0)));
+            PrivateKey key = KeyFactory.getInstance(chain.getFirst().getPublicKey().getAlgorithm())
+                    .generatePrivate(new PKCS8EncodedKeySpec(blocks(keyFile, "PRIVATE KEY").getFirst()));
             KeyStore store = emptyStore();
             store.setKeyEntry("client", key, new char[0], chain.toArray(Certificate[]::new));
             KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());

@@ -54,7 +54,7 @@ class DatedKeysTest {
         String fingerprint = "4cc6df494de05c79dcd81289ff4524cf84a24cdb7826e69052b1e8e126e539ea";
         assertEquals(
                 List.of(Instructions.datedKey(PAYER, DATE, "order-7"), Instructions.datedKey(PAYER, DATE, fingerprint)),
-                node.submitted().get(0).instructions().subList(0, 2));
+                node.submitted().getFirst().instructions().subList(0, 2));
         assertEquals(3, node.received().size());
     }
 

@@ -98,7 +98,7 @@ class ReadingTest {
             assertEquals("8:0", events.next().cursor());
             assertEquals("9:0", events.next().cursor());
         }
-        assertEquals("/v1/events?after=8%3A0&chain=" + "11".repeat(32), second.received().get(0).target());
+        assertEquals("/v1/events?after=8%3A0&chain=" + "11".repeat(32), second.received().getFirst().target());
     }
 
     @Test

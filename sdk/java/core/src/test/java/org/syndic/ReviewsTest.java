@@ -60,7 +60,7 @@ class ReviewsTest {
         List<Wire.Instruction> reviewed = new ArrayList<>();
         body(2).get("encoded_instructions").forEach(
                 each -> reviewed.add(Wire.Instruction.CODEC.decode(HexFormat.of().parseHex(each.asText()))));
-        assertEquals(node.submitted().get(0).instructions(), reviewed);
+        assertEquals(node.submitted().getFirst().instructions(), reviewed);
         assertEquals(2, reviewed.size());
         assertEquals(SIGNER.publicKey().toString(), body(2).at("/signers/0").asText());
         assertEquals("[\"to_bank\"]", body(2).get("overrides").toString());
@@ -115,7 +115,7 @@ class ReviewsTest {
         node.reply(200, Replies.review().replace("true", "false"));
         node.reply(200, Replies.review(Replies.finding("odd", "note", "'payment': 1")));
         Review review = client.review(request).orElseThrow();
-        assertEquals(Optional.of(1001), review.findings().get(0).payment());
+        assertEquals(Optional.of(1001), review.findings().getFirst().payment());
         assertFalse(review.isComplete());
         assertEquals(List.of("1 1000", "0 2"), IntStream.range(0, 2).mapToObj(this::body)
                 .map(each -> each.get("encoded_instructions").size() + " " + each.get("payments").size()).toList());
@@ -142,7 +142,7 @@ class ReviewsTest {
         var query = ExceptionQuery.of(PAYER).from(LocalDate.of(2026, 11, 1)).timeZone(ZoneOffset.ofHours(8));
         assertEquals(List.of("pruned"), client.exceptions(query).gaps());
         assertEquals("/v1/exceptions?account=AB11-1001&from=2026-11-01&time_zone=%2B08%3A00",
-                node.received().get(0).target());
+                node.received().getFirst().target());
     }
 
     @Test

@@ -63,7 +63,8 @@ class SealedTest {
         status().reply(200, Replies.review());
         status().applied("").reply(200, request -> ("{'payments': [{'payment': '%s:1.0', 'payee': 'AB57-9000', "
                 + "'state': 'returned', 'reason_code': 'AC04', 'findings': [%s]}]}").formatted(
-                        Transactions.id(node.submitted().get(0)), Replies.finding("gone", "note", "'advice': 'call'")));
+                        Transactions.id(node.submitted().getFirst()),
+                        Replies.finding("gone", "note", "'advice': 'call'")));
         TaskResult result = client.pay(pay().payerName(CAFE).payeeName("Zoë Müller"));
         assertEquals(instructions("/deposit"), sent(0, 1));
         assertEquals("returned AC04 [ids_are_public, gone]", Replies.describe(result));
@@ -85,7 +86,7 @@ class SealedTest {
         assertEquals(recorded.at("/line/0/remittance"), checked.get("remittance"));
         assertEquals(List.of("key_conflict order_repeated []", "unknown  []", "unknown  []"),
                 result.lines().stream().map(line -> Replies.describe(line.result())).toList());
-        assertEquals(LINE_CONFLICT, result.lines().get(0).result().message());
+        assertEquals(LINE_CONFLICT, result.lines().getFirst().result().message());
         assertTrue(result.lines().get(2).result().message().startsWith("not sent"));
     }
 
@@ -94,7 +95,7 @@ class SealedTest {
         mixedLocations().reply(200, "{'checks': [{'status': 'different'}, {'status': 'different'}]}");
         node.problem(404, "not-found");
         List<String> messages = conflictsOfMixedList();
-        assertEquals(LINE_CONFLICT, messages.get(0));
+        assertEquals(LINE_CONFLICT, messages.getFirst());
         assertTrue(messages.get(1).contains("restore this line"), messages.get(1));
     }
 
@@ -131,9 +132,9 @@ class SealedTest {
         assertEquals("done  []", Replies.describe(result));
         assertEquals(Optional.of(PAYING), result.transaction());
         assertEquals("collected as payment " + PAYING + ":2", result.message());
-        assertEquals(instruction(recorded.at("/attempt/0/0")), sent(1, 0).get(0));
+        assertEquals(instruction(recorded.at("/attempt/0/0")), sent(1, 0).getFirst());
         assertEquals(recorded.at("/attempt/0/1/reference").asText(),
-                ((Wire.Instruction.RequestCreate) sent(1, 1).get(0)).value().reference());
+                ((Wire.Instruction.RequestCreate) sent(1, 1).getFirst()).value().reference());
         assertEquals(instructions("/attempt/1"), sent(2, 0));
     }
 
@@ -146,7 +147,7 @@ class SealedTest {
         assertEquals("already_done  []", Replies.describe(result));
         assertEquals(Optional.of(PAYING), result.transaction());
         assertEquals("/v1/checkouts/" + recorded.get("request").asText(),
-                node.received().get(node.received().size() - 1).target());
+                node.received().getLast().target());
     }
 
     @Test
@@ -190,7 +191,7 @@ class SealedTest {
         assertEquals(List.of(new Wire.Instruction.RequestCancel(Checkouts.id(recorded.get("request").asText()))),
                 sent(3, 1));
         String second = recorded.at("/attempt/0/0/key").asText().replaceFirst(" 1$", " 2");
-        assertEquals(Instructions.idempotencyKey(AccountId.parse(SHOP), second), sent(4, 0).get(0));
+        assertEquals(Instructions.idempotencyKey(AccountId.parse(SHOP), second), sent(4, 0).getFirst());
     }
 
     @Test

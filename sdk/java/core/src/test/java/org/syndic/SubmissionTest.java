@@ -165,7 +165,7 @@ class SubmissionTest {
         String refused = "{'is_accepted': false, 'problem': " + dryRun("short", OTHER) + "}";
         node.reply(200, "{'items': [{'is_accepted': true}, " + refused + ", {'is_accepted': true}]}");
         node.reply(200, "{'transactions': [%s, %s]}".formatted(
-                status(batch.get(0), "applied"), status(transaction, "unknown")));
+                status(batch.getFirst(), "applied"), status(transaction, "unknown")));
         node.reply(200, status(transaction, "refused"));
         assertEquals(List.of(Outcome.Applied.class, Outcome.Rejected.class, Outcome.Refused.class),
                 client.submitAll(batch, PATIENT).stream().map(Object::getClass).toList());

@@ -49,7 +49,7 @@ class TasksTest {
     void aHoldHasTheSharedFingerprintAndTheTimeOfTheNode() {
         node.reply(200, Replies.asset("DEM", 2)).reply(200, Replies.STATUS).applied("");
         TaskResult result = client.hold(hold()).requireDone();
-        Wire.Transaction sent = node.submitted().get(0);
+        Wire.Transaction sent = node.submitted().getFirst();
         assertEquals(Optional.of(Transactions.id(sent)), result.transaction());
         assertEquals(Replies.NODE_TIME.plusSeconds(300), sent.validUntil());
         var terms = new Wire.HoldTerms(
@@ -142,7 +142,7 @@ class TasksTest {
             }).build();
             node.reply(200, Replies.asset("DEM", 2)).reply(200, Replies.STATUS).drop();
             TaskResult result = failing.hold(hold());
-            assertEquals(fault == faults.get(0), Thread.interrupted());
+            assertEquals(fault == faults.getFirst(), Thread.interrupted());
             assertEquals(TaskOutcome.UNKNOWN, result.outcome());
         }
     }
@@ -174,7 +174,7 @@ class TasksTest {
         client.returnPayment(new ReturnPaymentRequest().payee(PAYEE).payment(Replies.EARLIER)
                 .idempotencyKey("return-1").signers(SIGNER)).requireDone();
         List<Wire.Instruction> second = node.submitted().get(1).instructions();
-        assertEquals(node.submitted().get(0).instructions().subList(0, 2), second.subList(0, 2));
+        assertEquals(node.submitted().getFirst().instructions().subList(0, 2), second.subList(0, 2));
         assertEquals(new Wire.PaymentReturnAction.Return(Amount.ofMinorUnits(900), 2),
                 ((Wire.Instruction.PaymentReturn) second.get(2)).value().action());
     }
@@ -186,7 +186,7 @@ class TasksTest {
         node.reply(200, Replies.asset("DEM", 2)).reply(200, "{'bookings': [" + debit + "]}");
         Statement statement = client.statement(request);
         assertEquals("13.00 -12.50 0.50",
-                statement.opening() + " " + statement.entries().get(0).amount() + " " + statement.closing());
+                statement.opening() + " " + statement.entries().getFirst().amount() + " " + statement.closing());
 
         node.reply(200, "{'bookings': []}").reply(200, "{'bookings': [], 'next': 'a', 'missing_through': '2'}");
         node.reply(200, "{'bookings': [" + debit + "], 'next': 'b'}");

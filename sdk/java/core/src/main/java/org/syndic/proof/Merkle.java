@@ -68,7 +68,7 @@ final class Merkle {
             return leaf;
         }
         long split = Long.highestOneBit(count - 1);
-        Digest sibling = siblings.get(siblings.size() - 1);
+        Digest sibling = siblings.getLast();
         List<Digest> below = siblings.subList(0, siblings.size() - 1);
         return position < split
                 ? Hash.RECEIPT_NODE.of(subtree(leaf, position, split, below), sibling)

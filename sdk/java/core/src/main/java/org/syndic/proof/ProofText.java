@@ -29,22 +29,23 @@ final class ProofText {
                 .put("receipts_root", attestation.receiptsRoot().toString())
                 .put("proof", Documents.hex(proof));
         Validators.signers(proof.attested().signatures()).forEach(expected.putArray("attested_by")::add);
-        if (proven instanceof Proven.Balance balance) {
-            describe(expected, balance);
-        } else if (proven instanceof Proven.Receipt receipt) {
-            describe(expected, receipt);
-            // Only the node software can produce the JSON of refusals and events, so these are not compared.
-            if (!receipt.isApplied()) {
-                expected.set("refusal", found.path("refusal"));
+        switch (proven) {
+            case Proven.Balance balance -> describe(expected, balance);
+            case Proven.Receipt receipt -> {
+                describe(expected, receipt);
+                // Only the node software can produce the JSON of refusals and events, so these are not compared.
+                if (!receipt.isApplied()) {
+                    expected.set("refusal", found.path("refusal"));
+                }
+                if (!receipt.events().isEmpty()) {
+                    expected.set("events", found.path("events"));
+                }
             }
-            if (!receipt.events().isEmpty()) {
-                expected.set("events", found.path("events"));
+            case Proven.PayoutLine line -> describe(expected, line);
+            case Proven.Entry entry -> {
+                ArrayNode parts = expected.put("subject", "state").putArray("entry").add(Documents.hex(entry.key()));
+                entry.value().map(Documents::hex).ifPresent(parts::add);
             }
-        } else if (proven instanceof Proven.PayoutLine line) {
-            describe(expected, line);
-        } else if (proven instanceof Proven.Entry entry) {
-            ArrayNode parts = expected.put("subject", "state").putArray("entry").add(Documents.hex(entry.key()));
-            entry.value().map(Documents::hex).ifPresent(parts::add);
         }
         Documents.requireEqual(found, expected);
     }
@@ -77,10 +78,9 @@ final class ProofText {
         if (posting.place() instanceof Wire.Place.Account account) {
             json.put("account", account.value().toString());
         }
-        if (posting.change() instanceof Wire.Change.Credit credit) {
-            json.put("direction", "credit").put("amount", credit.value().toString());
-        } else if (posting.change() instanceof Wire.Change.Debit debit) {
-            json.put("direction", "debit").put("amount", debit.value().toString());
+        switch (posting.change()) {
+            case Wire.Change.Credit credit -> json.put("direction", "credit").put("amount", credit.value().toString());
+            case Wire.Change.Debit debit -> json.put("direction", "debit").put("amount", debit.value().toString());
         }
     }
 

@@ -88,16 +88,12 @@ public final class Proofs {
     private static Proven receipt(Wire.Attestation attestation, Validators validators, Wire.Statement.Receipt proof) {
         Merkle.verifyPath(Hash.RECEIPT.of(proof.receipt()), proof.path(), attestation.receiptsRoot());
         long position = proof.path().position();
-        Proven.Receipt proven;
-        if (proof.receipt() instanceof Wire.Receipt.Version1 receipt) {
-            proven = new Proven.Receipt(
+        Proven.Receipt proven = switch (proof.receipt()) {
+            case Wire.Receipt.Version1 receipt -> new Proven.Receipt(
                     attestation, validators, receipt.transaction(), position, receipt.outcome(), List.of());
-        } else if (proof.receipt() instanceof Wire.Receipt.Version2 receipt) {
-            proven = new Proven.Receipt(
+            case Wire.Receipt.Version2 receipt -> new Proven.Receipt(
                     attestation, validators, receipt.transaction(), position, receipt.outcome(), receipt.events());
-        } else {
-            throw new ProofException("this SDK cannot verify the receipt's version");
-        }
+        };
         ProofException.require(proven.transaction().equals(proof.transaction()),
                 "the receipt is of another transaction");
         return proven;

@@ -60,7 +60,7 @@ class ProofsTest {
     void provesAReceiptWithEvents() throws IOException {
         var receipt = assertInstanceOf(Proven.Receipt.class, Proofs.verify(read("receipt.json"), founders));
         assertTrue(receipt.isApplied());
-        assertInstanceOf(Wire.EventKind.Hold.class, receipt.events().get(0).kind());
+        assertInstanceOf(Wire.EventKind.Hold.class, receipt.events().getFirst().kind());
     }
 
     @Test

@@ -43,7 +43,7 @@ class ValidatorsTest {
     @Test
     void aValidatorCannotCountTwice() {
         List<Wire.Validator> validators = new ArrayList<>(set(9, "ABC").validators());
-        Wire.Validator first = validators.get(0);
+        Wire.Validator first = validators.getFirst();
         validators.add(new Wire.Validator(new InstitutionCode("ZZ"), first.voteKey(), 1, first.reveal(), 0));
         assertThrows(ProofException.class, () -> new Validators(new Wire.ValidatorSetContent(CHAIN, 9, validators)));
     }

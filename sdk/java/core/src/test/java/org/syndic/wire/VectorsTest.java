@@ -86,7 +86,7 @@ class VectorsTest {
 
         assertEquals(signed.content(), built);
         assertEquals(id, Transactions.id(built));
-        assertTrue(keys.get(0).verifies(id, signed.signatures().get(0)));
+        assertTrue(keys.getFirst().verifies(id, signed.signatures().getFirst()));
         assertTrue(keys.get(1).verifies(id, signed.signatures().get(1)));
         assertFalse(keys.get(0).verifies(id, signed.signatures().get(1)));
     }

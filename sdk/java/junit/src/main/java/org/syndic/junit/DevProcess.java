@@ -87,9 +87,7 @@ final class DevProcess implements AutoCloseable {
 
     private JsonNode awaitReadyLine(String program) {
         FutureTask<String> line = new FutureTask<>(process.inputReader(StandardCharsets.UTF_8)::readLine);
-        Thread reader = new Thread(line, "syndic-node dev");
-        reader.setDaemon(true);
-        reader.start();
+        Thread.ofPlatform().name("syndic-node dev").daemon().start(line);
         try {
             String text = line.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             if (text == null) {

@@ -43,7 +43,7 @@ final class LocalCoordinator extends TCCResourceManager implements TransactionMa
     }
 
     Branch lastBranch() {
-        return branches.get(branches.size() - 1);
+        return branches.getLast();
     }
 
     BranchStatus decide(Branch branch, boolean isCommit) {

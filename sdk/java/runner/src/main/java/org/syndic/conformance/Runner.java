@@ -100,7 +100,7 @@ public final class Runner {
         Signer signer = KeyFile.read(step.path("key_file"));
         List<Wire.SignedTransaction> transactions = step.children("instructions").stream()
                 .map(each -> sign(client, each, List.of(instruction(each)), signer)).toList();
-        out.put("transaction", Transactions.id(transactions.get(0).content()).toString());
+        out.put("transaction", Transactions.id(transactions.getFirst().content()).toString());
         ArrayNode outcomes = out.putArray("outcomes");
         client.submitAll(transactions, Duration.ofMillis(step.number("timeout_ms")))
                 .forEach(outcome -> describe(outcome, outcomes.addObject()));
