@@ -18,7 +18,7 @@
 syndic_services_cache=${XDG_CACHE_HOME:-$HOME/.cache}/syndic/tools
 syndic_kafka_version=4.4.0
 syndic_seaweedfs_version=4.18
-syndic_grpcurl_version=1.9.3
+syndic_grpcurl_version=1.9.4
 
 # ---- processes ----
 
@@ -169,9 +169,9 @@ syndic_postgres_stop() {
 # Prints the directory of the broker's jars.
 syndic_kafka_install() {
   local jars=$syndic_services_cache/kafka-$syndic_kafka_version work status=0
-  command -v java > /dev/null || syndic_apt_install 'Kafka runs on Java 17' default-jdk-headless || return 1
+  command -v java > /dev/null || { syndic_say 'error: Kafka needs Java 25, and java is not on the PATH'; return 1; }
   if [ ! -d "$jars" ]; then
-    command -v mvn > /dev/null || syndic_apt_install 'to download Kafka' maven || return 1
+    command -v mvn > /dev/null || { syndic_say 'error: downloading Kafka needs Maven 3.10'; return 1; }
     syndic_say "downloading Kafka $syndic_kafka_version from Maven Central into $jars"
     mkdir -p "$syndic_services_cache" && work=$(mktemp -d "$jars.XXXXXX") || return 1
     cat > "$work/pom.xml" <<XML
@@ -179,14 +179,15 @@ syndic_kafka_install() {
   <modelVersion>4.0.0</modelVersion>
   <groupId>local</groupId><artifactId>broker</artifactId><version>1</version>
   <dependencies>
+    <!-- This comes first, so that its slf4j-api replaces Kafka's older one. -->
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>2.0.20</version></dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>$syndic_kafka_version</version>
     </dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>1.7.36</version></dependency>
   </dependencies>
 </project>
 XML
-    mvn -B -q -f "$work/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies \
+    mvn -B -q -f "$work/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
       -DoutputDirectory="$work/jars" >&2 && { mv -T "$work/jars" "$jars" || [ -d "$jars" ]; } || status=1
     rm -rf "$work"
   fi
@@ -283,13 +284,9 @@ syndic_seaweedfs_stop() { syndic_service_stop "$1"; }
 
 # ---- grpcurl ----
 
-# Prints the path of grpcurl: conda-forge's build if micromamba is installed, and otherwise one that Go compiles.
+# Prints the path of grpcurl, which Go compiles because conda-forge's build is older.
 syndic_grpcurl_install() {
   local prefix=$syndic_services_cache/grpcurl-$syndic_grpcurl_version
-  if [ ! -x "$prefix/bin/grpcurl" ] && command -v micromamba > /dev/null; then
-    syndic_say "installing grpcurl from conda-forge into $prefix"
-    micromamba create -y -q -p "$prefix" -c conda-forge "grpcurl=$syndic_grpcurl_version" >&2 || rm -rf "$prefix"
-  fi
   if [ ! -x "$prefix/bin/grpcurl" ]; then
     syndic_say "compiling grpcurl $syndic_grpcurl_version into $prefix"
     GOBIN=$prefix/bin go install "github.com/fullstorydev/grpcurl/cmd/grpcurl@v$syndic_grpcurl_version" >&2 || return 1
