@@ -14,7 +14,8 @@ import (
 
 var patterns = []string{
 	"../../LICENSE", "README.md", "go.mod", "go.sum",
-	"*.go", "wire/*.go", "proof/*.go", "syndictest/*.go", "internal/election/*.go", "examples/*/*.go",
+	"*.go", "wire/*.go", "proof/*.go", "syndictest/*.go", "examples/*/*.go",
+	"internal/election/*.go", "internal/sealing/*.go",
 }
 
 func main() {
