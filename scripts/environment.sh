@@ -24,7 +24,7 @@ syndic_without_servers=(--exclude syndic-bridge --exclude syndic-gateway --exclu
 # The same for an optimised build. It leaves out the OpenAPI derives, which no program runs: nodes serve the recorded description.
 syndic_release=(--workspace --release --no-default-features --features syndic-node/jemalloc,syndic-bench/jemalloc,syndic-stages/jemalloc)
 
-syndic_rust_minimum=1.89
+syndic_rust_minimum=1.100
 unset syndic_apt_obstacle syndic_apt_updated syndic_built_into
 
 syndic_say() { printf '%s\n' "$*" >&2; }
@@ -141,7 +141,7 @@ syndic_apt_hint() {
   fi
 }
 
-# Prints the version of the toolchain that builds the checkout, such as 1.89.0; nothing if cargo does not run.
+# Prints the version of the toolchain that builds the checkout, such as 1.100.0; nothing if cargo does not run.
 syndic_rust_version() {
   local said
   said=$(cd "$syndic_root" && cargo --version 2> /dev/null) || return 0
@@ -314,7 +314,7 @@ syndic_claim_target_directory() {
   root=$(cd "$syndic_root" && pwd -P)
   previous=$(cat "$owner" 2> /dev/null) || true
   [ "$previous" != "$root" ] || return 0
-  "$root/scripts/lib/adopt-builds" "$previous" 2> /dev/null || rm -rf "$CARGO_TARGET_DIR"/{debug,release}/.fingerprint/syndic-*
+  "$root/scripts/lib/adopt-builds" "$previous" 2> /dev/null || rm -rf "$CARGO_TARGET_DIR"/{debug,release}/build/syndic-*
   mkdir -p "$CARGO_TARGET_DIR" && printf '%s\n' "$root" > "$owner"
 }
 
@@ -332,7 +332,7 @@ syndic_prepare() {
   # GCC 13 and newer need this flag. .cargo/config.toml sets it, but only if CXXFLAGS is not set.
   [[ -z "${CXXFLAGS+set}" || "$CXXFLAGS" == *cstdint* ]] || export CXXFLAGS="$CXXFLAGS -include cstdint"
   # Once the bundled one is compiled there is no time left to save, and no reason to ask for a password again.
-  compgen -G "$CARGO_TARGET_DIR/*/build/librocksdb-sys-*/out/librocksdb.a" > /dev/null || syndic_install_rocksdb
+  compgen -G "$CARGO_TARGET_DIR/*/build/librocksdb-sys/*/out/librocksdb.a" > /dev/null || syndic_install_rocksdb
 }
 
 # syndic_cargo ARGS...: runs cargo in the checkout and shows its progress on standard error. A build that is up to date

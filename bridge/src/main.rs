@@ -138,7 +138,7 @@ async fn main() -> ExitCode {
     let filter = EnvFilter::try_from_env("SYNDIC_LOG").unwrap_or_else(|_| EnvFilter::new(LOG_DEFAULT));
     let log = tracing_subscriber::fmt().with_env_filter(filter).with_target(false);
     log.with_ansi(std::io::stderr().is_terminal()).with_writer(std::io::stderr).init();
-    let _ = rustls::crypto::ring::default_provider().install_default();
+    syndic_client::tls::install_provider();
     let result = match command {
         Command::Run { config, standby } => run(&config, standby).await,
         Command::Replay { sink, after, event, dead_letters } => replay(&sink, after, event, dead_letters).await,

@@ -177,8 +177,7 @@ impl Client {
     /// # Errors
     /// A text that is no address, or a certificate that can't be used.
     pub fn with_options(urls: &[String], options: ClientOptions) -> Result<Self, OptionsError> {
-        // Another part of the process may have chosen a provider before; any will do.
-        let _ = rustls::crypto::ring::default_provider().install_default();
+        crate::tls::install_provider();
         let nodes = urls.iter().map(|url| base(url)).collect::<Result<Vec<_>, _>>()?;
         let first = nodes.first().ok_or_else(|| ClientError::Address { url: String::new() })?;
         // Release 0.2.0 sends no user agent, which is how a node recognises that release's requests for a statement.

@@ -32,6 +32,8 @@ pub mod interbank;
 pub mod routing;
 #[doc(hidden)]
 pub mod sealing;
+#[doc(hidden)]
+pub mod tls;
 
 #[cfg(test)]
 mod genesis_file_tests;

@@ -152,7 +152,7 @@ impl Hooks {
         let invalid = |reason: &str| Fault::stopped(format!("[screening]: {reason}"));
         let url = |text: &Option<String>| text.as_deref().map(checked_url).transpose().map_err(invalid);
         let (outgoing, incoming) = (url(&config.outgoing_url)?, url(&config.incoming_url)?);
-        let _ = rustls::crypto::ring::default_provider().install_default();
+        syndic_client::tls::install_provider();
         let mut http = reqwest::Client::builder()
             .redirect(reqwest::redirect::Policy::none())
             .no_proxy()

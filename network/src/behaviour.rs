@@ -1,4 +1,5 @@
 //! The behaviours of a connection, and the transport under them.
+#![expect(unreachable_code, reason = "libp2p derives code for the events of behaviours that have none")]
 
 use crate::admission::Admission;
 use crate::bounds::{
@@ -101,12 +102,12 @@ pub(crate) fn swarm(config: &NetworkConfig) -> Result<Swarm<Behaviour>, NetworkE
         let throttled = streams.map(|stream, _| Throttled::new(with_deadline(stream))).upgrade(Version::V1Lazy);
         Ok::<_, Box<dyn std::error::Error + Send + Sync>>(throttled.authenticate(noise(keypair)?).multiplex(yamux()))
     };
-    let swarm = SwarmBuilder::with_existing_identity(keypair(&config.identity)?)
+    let Ok(builder) = SwarmBuilder::with_existing_identity(keypair(&config.identity)?)
         .with_tokio()
         .with_other_transport(transport)
         .map_err(|error| setup(error.to_string()))?
-        .with_behaviour(|_| behaviour)
-        .map_err(|error| setup(error.to_string()))?
+        .with_behaviour(|_| behaviour);
+    let swarm = builder
         .with_swarm_config(|swarm| {
             swarm
                 .with_idle_connection_timeout(Duration::from_secs(60))

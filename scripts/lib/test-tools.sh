@@ -3,7 +3,7 @@
 # scripts/environment.sh, in the root of the checkout.
 
 syndic_tools=${XDG_CACHE_HOME:-$HOME/.cache}/syndic/tools
-syndic_nextest=(cargo-nextest 0.9.128)
+syndic_nextest=(cargo-nextest 0.9.132)
 
 # syndic_prebuilt_tool NAME VERSION: puts a program on the PATH without compiling it. It takes conda-forge's build if
 # micromamba is installed. Returns 1 if there is none.
@@ -16,8 +16,7 @@ syndic_prebuilt_tool() {
   micromamba create -y -q -p "$prefix" -c conda-forge "$name>=$version" >&2 || { rm -rf "$prefix"; return 1; }
 }
 
-# syndic_cargo_tool NAME VERSION: the same, but otherwise compiles VERSION, which builds with the oldest Rust that Syndic
-# supports.
+# syndic_cargo_tool NAME VERSION: the same, but otherwise compiles VERSION.
 syndic_cargo_tool() {
   if syndic_prebuilt_tool "$1" "$2"; then return 0; fi
   syndic_say "compiling $1 $2 into $syndic_tools/$1, once"

@@ -88,8 +88,7 @@ pub fn parse_hex<const N: usize>(text: &str) -> Option<[u8; N]> {
         return None;
     }
     let mut bytes = [0; N];
-    for (byte, pair) in bytes.iter_mut().zip(digits.chunks_exact(2)) {
-        let [high, low] = pair else { return None };
+    for (byte, [high, low]) in bytes.iter_mut().zip(digits.as_chunks::<2>().0) {
         *byte = hex_digit(*high)?.checked_shl(4)? | hex_digit(*low)?;
     }
     Some(bytes)

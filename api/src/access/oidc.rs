@@ -80,7 +80,7 @@ pub(super) struct Provider {
 impl Provider {
     pub(super) fn new(config: OidcConfig, options: Options) -> Result<Self, String> {
         ring_provider::install();
-        let _ = rustls::crypto::ring::default_provider().install_default();
+        syndic_service::tls::install_provider();
         let mut http =
             reqwest::Client::builder().timeout(FETCH_TIMEOUT).no_proxy().redirect(reqwest::redirect::Policy::none());
         if let Some(proxy) = options.proxy.clone() {

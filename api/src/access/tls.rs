@@ -30,7 +30,7 @@ pub(super) struct Loaded {
 
 impl Loaded {
     pub(super) fn read(files: &CertificateFiles, client_ca: Option<&Path>) -> Result<Self, String> {
-        let provider = Arc::new(rustls::crypto::ring::default_provider());
+        let provider = Arc::new(syndic_service::tls::provider());
         let client_ca_file = client_ca.map(PemFile::read_authorities).transpose()?;
         let verifier = |(path, file): (&Path, &PemFile)| {
             let mut roots = RootCertStore::empty();

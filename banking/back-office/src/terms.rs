@@ -56,7 +56,7 @@ pub fn read<T: DeserializeOwned>(path: &Path) -> Result<(T, BTreeMap<AssetCode, 
 /// The number and the asset of a text such as `900.00 EUR`.
 pub fn money_parts(money: &str) -> Option<(&str, AssetCode)> {
     let (number, code) = money.trim().split_once(' ')?;
-    Some((number, code.trim().parse().ok()?)).filter(|_| number.starts_with(|first: char| first.is_ascii_digit()))
+    number.starts_with(|first: char| first.is_ascii_digit()).then_some((number, code.trim().parse().ok()?))
 }
 
 fn collect_assets(value: &toml::Value, assets: &mut BTreeMap<AssetCode, u8>) {

@@ -29,7 +29,7 @@ impl std::str::FromStr for Zone {
 }
 
 impl Zone {
-    fn at(&self, time: u64) -> jiff::Zoned {
+    fn at(&self, time: u64) -> jiff::ZonedDateTime {
         local(Timestamp::new(time), &self.zone)
     }
 
@@ -49,7 +49,8 @@ impl Zone {
 
     /// When a day begins.
     pub fn start(&self, date: Date) -> Whole {
-        let start = date.to_zoned(self.zone.clone()).map_or(i64::MAX, |start| start.timestamp().as_millisecond());
+        let start =
+            date.to_zoned_datetime(self.zone.clone()).map_or(i64::MAX, |start| start.timestamp().as_millisecond());
         Whole(u64::try_from(start).unwrap_or(0))
     }
 
@@ -60,9 +61,9 @@ impl Zone {
 }
 
 /// A time of the ledger in a time zone.
-pub fn local(time: Timestamp, zone: &TimeZone) -> jiff::Zoned {
+pub fn local(time: Timestamp, zone: &TimeZone) -> jiff::ZonedDateTime {
     let time = i64::try_from(time.get()).ok().and_then(|time| jiff::Timestamp::from_millisecond(time).ok());
-    time.unwrap_or(jiff::Timestamp::MAX).to_zoned(zone.clone())
+    time.unwrap_or(jiff::Timestamp::MAX).to_zoned_datetime(zone.clone())
 }
 
 /// Whole days in a time zone.

@@ -23,6 +23,7 @@ pub mod shop;
 mod source;
 pub mod state;
 pub mod statuses;
+pub mod tls;
 
 use crate::admission::singles;
 use crate::banks::gateways::Gateways;

@@ -144,7 +144,7 @@ mod tests {
     #[test]
     fn a_read_is_signed_with_a_key_of_any_scheme() {
         let (node, route) = ("http://127.0.0.1:1", "/v1/accounts/AB11-1001");
-        let _ = rustls::crypto::ring::default_provider().install_default();
+        crate::tls::install_provider();
         let http = reqwest::Client::new();
         for scheme in Scheme::ALL.iter().copied() {
             let key = AnySecretKey::from_bytes(scheme, &[1; 32]).unwrap();

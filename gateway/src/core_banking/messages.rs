@@ -63,7 +63,7 @@ pub(super) fn time_text(time: Timestamp) -> String {
 }
 
 pub(super) fn date(time: Timestamp) -> Date {
-    instant(time).to_zoned(TimeZone::UTC).date()
+    instant(time).to_zoned_datetime(TimeZone::UTC).date()
 }
 
 fn check_date(text: &str, now: Timestamp) -> Result<(), Rejection> {
@@ -125,7 +125,7 @@ fn latest_milliseconds(text: &str) -> Option<i64> {
     if let Ok(time) = text.parse::<jiff::Timestamp>() {
         return Some(time.as_millisecond());
     }
-    let time = text.parse::<DateTime>().ok()?.to_zoned(TimeZone::UTC).ok()?;
+    let time = text.parse::<DateTime>().ok()?.to_zoned_datetime(TimeZone::UTC).ok()?;
     Some(time.timestamp().as_millisecond() + ZONE_BEHIND_MILLISECONDS_MAX)
 }
 

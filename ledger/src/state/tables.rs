@@ -134,8 +134,9 @@ impl Tables {
         with_row!(self, slot, |row| row.change)
     }
 
+    #[expect(clippy::clone_on_copy, reason = "only some tables have rows that are `Copy`")]
     pub(super) fn cloned(&mut self, slot: Slot) -> Option<StateValue> {
-        with_row!(self, slot, |row| Clone::clone(&row.value).map(Narrow::widen))
+        with_row!(self, slot, |row| row.value.clone().map(Narrow::widen))
     }
 
     /// Takes a value out for an index of the journal.

@@ -243,7 +243,7 @@ async fn messages_pass_while_batches_flood() {
     // The other three flood; the two that talk take the batches from their queues like a node does.
     let flooder = right[1].handle.clone();
     let flood = tokio::spawn(async move {
-        for count in 0u64.. {
+        for count in 0..u64::MAX {
             let mut bytes = vec![7; BATCH_BYTES_MAX];
             bytes[..8].copy_from_slice(&count.to_be_bytes());
             // A full queue is what a flood meets.

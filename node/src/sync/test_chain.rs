@@ -168,7 +168,7 @@ impl World {
             .map(|(index, key)| Vote::sign(block.view, subject, index, set, &key))
             .collect();
         let finalization = Certificate::collect(set, &votes).unwrap().into_inner();
-        let finalization = Some(&finalization).filter(|_| self.knows_vote_keys);
+        let finalization = self.knows_vote_keys.then_some(&finalization);
         let commit = Commit { block: &block, finalization, effects: &effects };
         let state_root = self.store.commit(&commit).unwrap().state_root;
         self.turns.take(&block, terms);

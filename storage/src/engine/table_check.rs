@@ -90,7 +90,7 @@ mod tests {
         database.write(writes, Durability::Process).unwrap();
         // Deletions are entries too.
         let changes: Vec<_> =
-            keys.iter().map(|(key, value)| (&key[..], Some(&value.as_bytes()[..]).filter(|_| key[3] > 9))).collect();
+            keys.iter().map(|(key, value)| (&key[..], (key[3] > 9).then_some(&value.as_bytes()[..]))).collect();
         database.add_file::<JournalGroups>(&changes).unwrap();
         let files = database.library().live_files().unwrap();
         drop(database);

@@ -36,7 +36,7 @@ pub fn keep_saying(
         for link in links.iter() {
             voices.push(link.agreement().await);
         }
-        for round in 0u64.. {
+        for round in 0..u64::MAX {
             for (link, voice) in links.iter().zip(&mut voices) {
                 let bytes: Vec<u8> = make(link, round).iter().flat_map(frame).collect();
                 let Some(stands) = voice else { continue };

@@ -278,7 +278,6 @@ fn text_of_a_file(bytes: &[u8]) -> bool {
     count > 0
 }
 
-#[expect(clippy::unwrap_used, reason = "the sample is made of constants")]
 fn transaction_file() -> String {
     let key = syndic_types::signature::SecretKey::from_seed(&[1; 32]);
     let instruction = syndic_types::instruction::Instruction::Unjail { by: "AB".parse().unwrap() };

@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 
 /// Each request has a connection of its own, since tests kill nodes and count connections.
 pub static CLIENT: LazyLock<reqwest::Client> = LazyLock::new(|| {
-    let _ = rustls::crypto::ring::default_provider().install_default();
+    syndic_client::tls::install_provider();
     reqwest::Client::builder().no_proxy().pool_max_idle_per_host(0).timeout(PATIENCE).build().unwrap()
 });
 

@@ -33,7 +33,11 @@ pub(super) const REVEAL_LINKS: u32 = 65_536;
 /// # Panics
 /// They were not built.
 pub fn programs() -> PathBuf {
-    let beside = || std::env::current_exe().ok()?.parent()?.parent().map(Path::to_owned);
+    // Cargo puts a test below the folder `build` of that directory.
+    let beside = || {
+        let test = std::env::current_exe().ok()?;
+        test.ancestors().find(|folder| folder.ends_with("build"))?.parent().map(Path::to_owned)
+    };
     let directory = std::env::var_os("SYNDIC_BIN").map(PathBuf::from).or_else(beside).unwrap();
     for program in ["syndic", "syndic-node"] {
         let path = directory.join(program);

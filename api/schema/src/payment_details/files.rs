@@ -48,8 +48,8 @@ pub fn pages(
     for (number, details) in lines.enumerate() {
         let content = details.encode()?;
         match pages.last_mut().filter(|(_, page)| page.len() + content.len() + 2 <= PAGE_BYTES_MAX) {
-            Some((_, page)) => page.extend([b','].into_iter().chain(content)),
-            None => pages.push((number, [b'['].into_iter().chain(content).collect())),
+            Some((_, page)) => page.extend(std::iter::once(b',').chain(content)),
+            None => pages.push((number, std::iter::once(b'[').chain(content).collect())),
         }
     }
     if pages.len() > PAGES_MAX {

@@ -64,7 +64,7 @@ impl Gateways {
         let value = HeaderValue::try_from(format!("Bearer {}", text.trim())).ok().filter(|_| !text.trim().is_empty());
         let mut authorization = value.ok_or_else(|| unusable(&"expected one line with the token"))?;
         authorization.set_sensitive(true);
-        let _ = rustls::crypto::ring::default_provider().install_default();
+        crate::tls::install_provider();
         let mut http = reqwest::Client::builder()
             .connect_timeout(CONNECT_TIMEOUT)
             .no_proxy()

@@ -116,7 +116,7 @@ pub(crate) fn conclude(
     }
     let is_declined = outcome.as_ref().is_some_and(|request| request.status == BankRequestStatus::Declined);
     let opened = match &outcome {
-        Some(request) => Some(request.account.0).filter(|_| !is_declined),
+        Some(request) => (!is_declined).then_some(request.account.0),
         None => status::account_with_key(view, &entry)?,
     };
     let row = Request {

@@ -229,7 +229,7 @@ impl Database {
         let simulation = Simulation::new(1, 1, |_| {});
         let engine = simulation.first_engine();
         let _server = JoinSet::from_iter([async move { server.serve_on(engine, socket).await.unwrap() }]);
-        let _ = rustls::crypto::ring::default_provider().install_default();
+        syndic_client::tls::install_provider();
         let root = reqwest::Certificate::from_pem(&std::fs::read(self.directory.path().join("tls.crt")).unwrap());
         let http = reqwest::Client::builder().no_proxy().tls_certs_only([root.unwrap()]).build().unwrap();
         Gateway { books, http, url, simulation, _server }

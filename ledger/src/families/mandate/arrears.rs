@@ -54,7 +54,7 @@ impl Execution<'_, '_> {
                 nothing_owed.at(&mandate, self.now)
             };
             let arrears = Arrears { periods, ..earlier.unwrap_or_else(none) }.at(&mandate, self.now);
-            self.put_arrears(id, Some(arrears).filter(|_| periods > 0))?;
+            self.put_arrears(id, (periods > 0).then_some(arrears))?;
         }
         Ok(mandate.terms.asset)
     }

@@ -145,8 +145,7 @@ pub(super) fn create(dice: &Dice, number: u64) -> Vec<Any> {
         can_claw_back: dice.chance(60),
         kyc_level: dice.mostly(0, 20, dice.pick(&[1, 1, 2])),
         validity: expires.then_some(Validity { period: dice.period(), periods, utc_offset }),
-        redemption: Some(redemption)
-            .filter(|_| if is_security { dice.chance(85) } else { number == NEW && dice.chance(10) }),
+        redemption: if is_security { dice.chance(85) } else { number == NEW && dice.chance(10) }.then_some(redemption),
     };
     let create = Any::AssetCreate {
         asset: asset(number),

@@ -136,5 +136,5 @@ fn common_entries(own: &IndexPage, other: IndexPage, after: Height, from: Option
     let (entries, pruned_through) = (before_end(own), own.pruned_through.max(other.pruned_through));
     let advances = end.is_none() || end > from.as_ref().map(place);
     let is_agreed = advances && pruned_through <= after && entries == before_end(&other);
-    Some(IndexPage { entries: List::try_from(entries).ok()?, next, pruned_through }).filter(|_| is_agreed)
+    is_agreed.then_some(IndexPage { entries: List::try_from(entries).ok()?, next, pruned_through })
 }

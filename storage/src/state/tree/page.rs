@@ -95,7 +95,7 @@ impl Node {
 
 /// The children of a branch, in the order of their keys.
 pub(super) fn children(branch: &[u8]) -> impl Iterator<Item = Node> {
-    branch.chunks_exact(NODE_BYTES).filter_map(Node::decode)
+    branch.as_chunks::<NODE_BYTES>().0.iter().filter_map(|bytes| Node::decode(bytes))
 }
 
 /// The hashes one level above.

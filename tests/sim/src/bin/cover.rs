@@ -50,21 +50,23 @@ fn tool(name: &str) -> io::Result<PathBuf> {
 
 /// The test programs of the scenarios and of the core itself, built anew.
 fn scenarios(dir: &Path, wrapper: &Path) -> io::Result<Vec<PathBuf>> {
-    let built = || -> io::Result<Vec<PathBuf>> {
-        let paths = fs::read_dir(dir.join("target/release/deps"))?.flatten().map(|entry| entry.path());
+    let built = || -> Vec<PathBuf> {
+        let inside = |folder: PathBuf| fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
+        let builds = inside(dir.join("target/release/build")).flat_map(inside);
+        let paths = builds.flat_map(|build| inside(build.join("out")));
         let is_one = |path: &PathBuf| {
             let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
             ["scenarios", "syndic_consensus"].iter().any(|of| name.starts_with(of)) && !name.contains('.')
         };
-        Ok(paths.filter(is_one).collect())
+        paths.filter(is_one).collect()
     };
-    for old in built().unwrap_or_default() {
+    for old in built() {
         fs::remove_file(old)?;
     }
     succeed(
         cargo(dir, &["test", "--tests", "--no-run", "-p", "syndic-consensus"]).env("RUSTC_WORKSPACE_WRAPPER", wrapper),
     )?;
-    built()
+    Ok(built())
 }
 
 /// The lines of the core that were never executed, by file.

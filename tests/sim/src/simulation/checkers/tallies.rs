@@ -115,7 +115,7 @@ impl TalliesChecker {
     fn hears_liar(&mut self, node: usize, view: u64, liar: usize, subject: Subject) {
         let stored = self.liars.entry((node, view, liar)).or_default();
         if stored.iter().any(|other| contradict(other, &subject)) {
-            self.unreported = Some((view, liar)).filter(|_| !self.reported.contains(&(node, view, liar)));
+            self.unreported = (!self.reported.contains(&(node, view, liar))).then_some((view, liar));
         } else {
             stored.push(subject);
         }

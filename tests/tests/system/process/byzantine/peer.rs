@@ -389,7 +389,7 @@ fn keep_asking(runtime: &Runtime, links: &Arc<Vec<Link>>, reads: bool) -> Attack
         runtime.spawn(async move {
             use futures::AsyncWriteExt;
             let mut unread = Vec::new();
-            for round in 0.. {
+            for round in 0..usize::MAX {
                 let link = &links[place % links.len()];
                 let question = &questions[round % questions.len()];
                 if reads {
@@ -478,7 +478,7 @@ fn a_member_that_asks_for_everything_reads_nothing_or_comes_and_goes_is_borne() 
     scene.check_attack("connections that come and go", |runtime| {
         let other = liar.clone();
         Attack::of([runtime.spawn(async move {
-            for round in 0usize.. {
+            for round in 0..usize::MAX {
                 let link = other.dial(round % LIAR, Answers::Never).await;
                 link.is_up_within(Duration::from_millis(200)).await;
             }
