@@ -48,6 +48,13 @@ pub fn fold(text: &str) -> String {
     plain_number(text).unwrap_or_else(|| without_padding(text))
 }
 
+/// [`fold`] without the accents of Latin, Greek and Cyrillic letters, for a search by words.
+pub fn fold_accents(text: &str) -> String {
+    let mut letters = DecomposingNormalizerBorrowed::new_nfd().normalize(&fold(text)).into_owned();
+    letters.retain(|character| !matches!(character, '\u{300}'..='\u{36f}'));
+    ComposingNormalizerBorrowed::new_nfc().normalize(&letters).into_owned()
+}
+
 /// The digests of a remittance text as it is, and in the Unicode forms NFC and NFD, which look the same.
 pub fn text_digests(text: &str) -> Vec<Digest> {
     let mut forms = vec![text.into()];

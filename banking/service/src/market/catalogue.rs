@@ -15,7 +15,7 @@ use syndic_api_schema::catalogue::{
     CATALOGUE_LIMIT_MAX, CatalogueAsset, CatalogueItem, CataloguePage, CatalogueQuery, SEARCH_BYTES_MAX,
     SEARCH_WORDS_MAX, VoucherStatus,
 };
-use syndic_api_schema::duplicates::spelling::fold;
+use syndic_api_schema::duplicates::spelling::fold_accents;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::offer::OfferStatus;
 use syndic_api_schema::text::AssetText;
@@ -38,7 +38,7 @@ fn words_of(search: &str) -> Result<Vec<String>, Failure> {
             format_args!("expected at most {SEARCH_WORDS_MAX} words in {SEARCH_BYTES_MAX} bytes"),
         ));
     }
-    Ok(search.split_whitespace().map(fold).collect())
+    Ok(search.split_whitespace().map(fold_accents).collect())
 }
 
 fn cursor_of((text, number, name): SortKey<'_>) -> String {

@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use syndic_api_schema::catalogue::{CatalogueOrder, CatalogueSection};
-use syndic_api_schema::duplicates::spelling::fold;
+use syndic_api_schema::duplicates::spelling::fold_accents;
 use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
@@ -180,7 +180,7 @@ impl Builder<'_> {
     fn add_asset(&mut self, code: AssetCode, state: &AssetState) -> Result<(), Failure> {
         let place = self.index.goods.len();
         let mut good =
-            Good { code, name: fold(state.name.as_str()), text: String::new(), owner: None, shops: Vec::new() };
+            Good { code, name: fold_accents(state.name.as_str()), text: String::new(), owner: None, shops: Vec::new() };
         let mut item = Item {
             name: code.as_str().into(),
             sale: None,
@@ -220,7 +220,7 @@ impl Builder<'_> {
         for shop in good.owner.into_iter().chain(agreed) {
             text = format!("{text} {}", self.name_of(shop)?);
         }
-        good.text = fold(&text);
+        good.text = fold_accents(&text);
         item.seller = good.owner;
         self.places.insert(code, place);
         self.index.goods.push(good);
@@ -237,7 +237,7 @@ impl Builder<'_> {
         (created, ends): (Timestamp, Timestamp),
         price: Option<Leg>,
     ) -> Result<Item, Failure> {
-        let text = fold(&format!("{note} {}", self.name_of(seller)?)).into();
+        let text = fold_accents(&format!("{note} {}", self.name_of(seller)?)).into();
         let goods = legs.filter_map(|leg| self.places.get(&leg.asset).copied()).collect();
         Ok(Item {
             name: id.to_string().into(),

@@ -40,6 +40,8 @@ fn the_market_is_searched_sorted_and_paged() {
         ("sort=price&search=GREEN+voucher", &["200", "400"]),
         ("sort=price&search=%E7%BB%BF%E8%8C%B6", &["200", "400"]),
         ("search=birthday+cake", &["700"]),
+        ("search=cafe", &["700"]),
+        ("search=CAF%C3%89+b%C3%ADrthday", &["700"]),
         ("includes=CAKE", &["700"]),
         ("search=tea+cake", &[]),
         (&format!("shop={}", STAFF[0]), &[]),
