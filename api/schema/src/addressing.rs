@@ -78,6 +78,11 @@ pub fn is_iban_id_of(account: AccountId, text: &str) -> bool {
     iban(text).is_some_and(|iban| iban_id(account.institution, &iban) == account)
 }
 
+/// Whether payers reach the owner of an alias under an account id: that of an IBAN, or the one from which the owner has moved.
+pub fn stands_for(alias: &str, account: AccountId) -> bool {
+    is_iban_id_of(account, alias) || alias == moved_alias(account).as_str()
+}
+
 /// How the alias digest of an IBAN begins, if an account id can be its IBAN id.
 pub fn digest_start(account: AccountId) -> Option<[u8; 8]> {
     let number: u128 = account.number.to_string().parse().ok()?;

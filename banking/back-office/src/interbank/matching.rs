@@ -6,13 +6,12 @@ use crate::assets::AssetBook;
 use crate::failure::Failure;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
-use syndic_client::api::addressing::is_iban_id_of;
+use syndic_client::api::addressing::stands_for;
 use syndic_client::api::held::{HeldPayment, HeldStatus};
 use syndic_client::interbank::{LineKind, Uetr};
 use syndic_client::time_text;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::families::alias;
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::payment_record::PaymentRecordId;
 
@@ -64,9 +63,7 @@ struct Aliases(BTreeMap<AccountId, Vec<String>>);
 impl Aliases {
     /// Whether an id is an account's own, that of one of its IBANs, or the one that it had on the shared ledger.
     fn names(&self, id: AccountId, account: AccountId) -> bool {
-        let is_alias = |text: &String| {
-            is_iban_id_of(id, text) || alias::normalised(&id.to_string()).is_some_and(|own| own.as_str() == text)
-        };
+        let is_alias = |text: &String| stands_for(text, id);
         id == account
             || (id.institution == account.institution
                 && self.0.get(&account).is_some_and(|all| all.iter().any(is_alias)))

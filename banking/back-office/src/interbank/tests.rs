@@ -5,7 +5,7 @@ use super::matching::{Key, Matching, Period, Step};
 use super::report::{Report, add};
 use crate::assets::AssetBook;
 use serde_json::json;
-use syndic_client::api::addressing::{iban, iban_id};
+use syndic_client::api::addressing::{iban, iban_id, moved_alias};
 use syndic_client::api::held::{HeldPayment, HeldStatus};
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::PaymentRecord;
@@ -101,7 +101,8 @@ fn audit(lines: &str, transactions: &str, since: u64, recent: (u64, u64)) -> (Ve
     let books = Books { chain: CHAIN, bank, gateway: None, other_banks: ["CD".parse().unwrap()].into() };
     books.pass(&mut report, &mut matching).add(&payments).unwrap();
     if matching.accounts_in_doubt().contains(&account("alice")) {
-        matching.name_aliases(account("alice"), vec![ALICES_IBAN.to_owned(), account("alice-before").to_string()]);
+        let aliases = vec![ALICES_IBAN.to_owned(), moved_alias(account("alice-before")).to_string()];
+        matching.name_aliases(account("alice"), aliases);
     }
     let period = Period { since: Timestamp::new(since), recent: Timestamp::new(recent.0)..=Timestamp::new(recent.1) };
     let (findings, in_transit) = matching.differences(&period, &AssetBook::default());

@@ -3,6 +3,7 @@
 //! Each link claims the next of the order's idempotency keys, so of two transactions that follow one link only one is applied. That
 //! transaction also cancels the link if it is open, which the ledger refuses once it is paid.
 
+use super::ledger_lines::Content;
 use super::refund_plan::Parts;
 use crate::Service;
 use crate::access::caller::{Caller, Scope};
@@ -219,12 +220,10 @@ pub async fn get_order(
         order.status = match (checkout.status, checkout.kind) {
             (CheckoutStatus::Open, _) => ShopOrderStatus::Open,
             (CheckoutStatus::Done, CheckoutKind::Mandate) => ShopOrderStatus::Authorised,
-            (CheckoutStatus::Done, _) if checkout.accepts_vouchers == Some(true) => {
-                add_parts(service, &checkout, &state, &mut order)?
-            }
-            (CheckoutStatus::Done, _) => {
-                add_amounts(service, &snapshot, &caller.scope, (&checkout, &state), &mut order)?
-            }
+            (CheckoutStatus::Done, _) => match add_parts(service, &checkout, &state, &mut order)? {
+                Some(status) => status,
+                None => add_amounts(service, &snapshot, &caller.scope, (&checkout, &state), &mut order)?,
+            },
             _ => ShopOrderStatus::Unpaid,
         };
         order.checkout = Some(checkout);
@@ -240,25 +239,29 @@ fn lacks_history(service: &Service) -> Failure {
         .with_hint(MISSING_HISTORY_HINT)
 }
 
-/// Fills in the amounts of a paid order that accepts vouchers, and gives its status.
+/// Fills in the amounts of a paid order, and gives its status. None if vouchers cannot have paid a part of it: the order does
+/// not accept them, or another bank's credit paid it.
 fn add_parts(
     service: &Service,
     checkout: &Checkout,
     state: &RequestState,
     order: &mut ShopOrder,
-) -> Result<ShopOrderStatus, Failure> {
+) -> Result<Option<ShopOrderStatus>, Failure> {
+    if checkout.accepts_vouchers != Some(true) {
+        return Ok(None);
+    }
     let paying: PaymentId =
         checkout.payment.as_deref().and_then(|id| id.parse().ok()).ok_or_else(|| lacks_history(service))?;
-    let parts = match Parts::of(service, state.request.to, paying) {
-        Err(failure) if failure.0.code == ProblemKind::NotFound => return Err(lacks_history(service)),
-        read => read?.all,
+    let content = Content::read(service, paying.transaction)?.ok_or_else(|| lacks_history(service))?;
+    let Some(Parts { all: parts, .. }) = Parts::of(service, state.request.to, &content, paying)? else {
+        return Ok(None);
     };
     let left = parts.iter().map(|part| part.left.0).fold(0, u64::saturating_add);
     order.payment = Some(paying.to_string());
     order.paid = checkout.amount.unwrap_or_default();
     order.refunded = Whole(order.paid.0.saturating_sub(left));
     order.refundable = Whole(syndic_rules::tenders::refundable(&parts));
-    Ok(if left == 0 { ShopOrderStatus::Refunded } else { ShopOrderStatus::Paid })
+    Ok(Some(if left == 0 { ShopOrderStatus::Refunded } else { ShopOrderStatus::Paid }))
 }
 
 /// Fills in the amounts of an order whose payment or hold is done, and gives its status.

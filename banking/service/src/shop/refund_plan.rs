@@ -57,13 +57,15 @@ pub(super) struct Parts {
 }
 
 impl Parts {
-    pub(super) fn of(service: &Service, shop: AccountId, id: PaymentId) -> Result<Self, Failure> {
-        let unknown =
-            || Failure::not_found(format!("payment: this node has no such payment to {shop}")).with_field("payment");
-        let content =
-            Content::read(service, id.transaction)?.ok_or_else(|| unknown().with_hint(MISSING_HISTORY_HINT))?;
+    /// None unless the instruction is a transfer to the shop or pays its request.
+    pub(super) fn of(
+        service: &Service,
+        shop: AccountId,
+        content: &Content,
+        id: PaymentId,
+    ) -> Result<Option<Self>, Failure> {
         if !matches!(content.instruction(id), Some(Instruction::RequestPay { .. } | Instruction::Transfer(_))) {
-            return Err(unknown());
+            return Ok(None);
         }
         let payment = content.payments.iter().find(|each| each.id.instruction == id && each.beneficiary == Some(shop));
         let money = payment.map(|payment| money_left(service, payment, content.time)).transpose()?.flatten();
@@ -94,7 +96,7 @@ impl Parts {
             part.code = Some(PublicKeyText(code));
             all.push(part);
         }
-        Ok(Self { asset: asset.ok_or_else(unknown)?, all, money })
+        Ok(asset.map(|asset| Self { asset, all, money }))
     }
 
     fn instruction(&self, part: &RefundPart) -> Option<Instruction> {
@@ -130,7 +132,12 @@ pub async fn plan_refund(service: Arc<Service>, query: RefundPlanQuery) -> Resul
     }
     let read = move |service: &Service| {
         // The parts are read first: a refund that is applied in between then shows as done, and not as too much.
-        let mut parts = Parts::of(service, query.account.0, query.payment.0)?;
+        let (shop, id) = (query.account.0, query.payment.0);
+        let unknown =
+            || Failure::not_found(format!("payment: this node has no such payment to {shop}")).with_field("payment");
+        let content =
+            Content::read(service, id.transaction)?.ok_or_else(|| unknown().with_hint(MISSING_HISTORY_HINT))?;
+        let mut parts = Parts::of(service, shop, &content, id)?.ok_or_else(unknown)?;
         let mut plan = RefundPlan::default();
         plan.asset = parts.asset.to_string();
         plan.decimals = asset_of(service, parts.asset)?.decimals;

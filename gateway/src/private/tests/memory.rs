@@ -282,7 +282,7 @@ impl Ledger for Memory {
     }
 
     async fn holders(&self, ids: &[AccountId]) -> Result<Vec<Option<AccountId>>, Fault> {
-        use syndic_client::api::addressing::{is_iban_id_of, moved_alias};
+        use syndic_client::api::addressing::stands_for;
         use syndic_types::families::alias::{Key, State};
         let holder = |id: &AccountId| {
             self.history().sandbox.state().iter().find_map(|entry| {
@@ -290,7 +290,7 @@ impl Ledger for Memory {
                     return None;
                 };
                 let State::Owner(aliases) = &**state else { return None };
-                let is_its = |text: &str| text == moved_alias(*id).as_str() || is_iban_id_of(*id, text);
+                let is_its = |text: &str| stands_for(text, *id);
                 aliases.iter().any(|alias| is_its(alias.as_str())).then_some(*owner)
             })
         };

@@ -2,9 +2,10 @@
 //! backup. `scripts/demo interbank` covers files, outages and the core banking system.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
+use syndic_client::api::families::checkout::orders::ShopOrderStatus;
 use syndic_client::client::Client;
 use syndic_client::signer::Signer;
-use syndic_client::tasks::{Call, Pay, TaskOutcome};
+use syndic_client::tasks::{Call, Pay, Request, TaskOutcome};
 use syndic_tests::network::processes::{PATIENCE, Said, number, text, until};
 use syndic_tests::network::shell::Shell;
 use syndic_types::account::AccountId;
@@ -76,11 +77,15 @@ impl Banks {
         )
     }
 
+    fn key(&self, holder: &str) -> SecretKey {
+        let file = std::fs::read_to_string(self.0.path(&format!("testnet/keys/{holder}.key"))).unwrap();
+        let seed = file.lines().find_map(|line| line.strip_prefix("secret: ")).and_then(parse_hex).unwrap();
+        SecretKey::from_seed(&seed)
+    }
+
     /// The task `pay`, as the SDKs have it.
     fn pay_twice(&self, payee: AccountId, idempotency_key: &str) -> [TaskOutcome; 2] {
-        let file = std::fs::read_to_string(self.0.path("testnet/keys/alice.key")).unwrap();
-        let seed = file.lines().find_map(|line| line.strip_prefix("secret: ")).and_then(parse_hex).unwrap();
-        let (key, client) = (SecretKey::from_seed(&seed), Client::new(&self.url(AB_API)).unwrap());
+        let (key, client) = (self.key("alice"), Client::new(&self.url(AB_API)).unwrap());
         let (signers, runtime) = ([&key as &dyn Signer], tokio::runtime::Runtime::new().unwrap());
         let call = || {
             let payment = Pay::new(ALICE.parse().unwrap(), payee, "DEM".parse().unwrap(), "0.50");
@@ -173,6 +178,10 @@ fn a_customer_sees_each_outcome_and_a_restored_private_ledger_stops_its_gateway_
     check_directory(&banks);
     check_move(&banks);
     check_wallet(&banks);
+    check_order(&banks);
+    // The lost payment remains a finding, but no payment to a customer who has moved is one.
+    let after_moves = banks.0.run(&format!("{audit} --grace 0"));
+    assert!(after_moves.status == 1 && !after_moves.out.contains("another payee"), "{after_moves:?}");
 }
 
 /// The suite runs these cases with `tests/situations/run --reach`. `SYNDIC_RECORD=1` writes the manual's table.
@@ -326,4 +335,17 @@ fn check_wallet(banks: &Banks) {
     banks.move_account(&wallet, &new, "--timeout 120").done();
     banks.pay_from_cd("8", &wallet).done();
     banks.await_balance(AB_API, &new, 1_500);
+}
+
+/// A customer of a private ledger pays a shared shop's order that accepts vouchers.
+fn check_order(banks: &Banks) {
+    let (key, client) = (banks.key("bob"), Client::new(&banks.url(SHARED_API)).unwrap());
+    let (signers, runtime) = ([&key as &dyn Signer], tokio::runtime::Runtime::new().unwrap());
+    let shop: AccountId = at_ab(4322).parse().unwrap();
+    let request = Request::new(shop, "A-1", "DEM".parse().unwrap(), "0.40").order("A-1").accept_vouchers(true);
+    let link = runtime.block_on(client.request_payment(request, Call::for_order(&signers))).unwrap().link.unwrap();
+    banks.at(CD_API, &format!("request pay '{link}' --by {BOB} --key testnet/keys/bob.key --timeout 120")).done();
+    let read = || runtime.block_on(client.get_order(shop, "A-1")).unwrap();
+    let order = until(PATIENCE, || Some(read()).filter(|order| order.status != ShopOrderStatus::Open)).unwrap();
+    assert_eq!((order.status, order.paid.as_str()), (ShopOrderStatus::Paid, "0.40"));
 }
