@@ -44,6 +44,8 @@ for (const [name, options] of Object.entries(BROWSERS)) {
     for (const tab of tabs) await shows(tab, 'Paid', '€3.00');
     const texts = await Promise.all(tabs.map((tab) => tab.getByRole('dialog').innerText()));
     assert.equal(texts.filter((text) => text.includes('not sent a second time')).length, 1);
+    const titles = await Promise.all(tabs.map((tab) => tab.getByRole('dialog').getByRole('heading').innerText()));
+    assert.deepEqual(titles.sort(), ['Already sent', 'Paid']);
     assert.equal(await balanceOf(payee.account), 300n);
   });
 }

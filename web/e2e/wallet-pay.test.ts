@@ -48,7 +48,9 @@ browserTest('a double tap, a reload and a second tab pay once', async ({ open })
 
   await fillPayment(second, bob.account, '12.50');
   await press(second, 'Pay now');
+  await second.getByRole('dialog', { name: 'Already sent' }).waitFor();
   await see(second, 'it was not sent a second time');
+  await check(second, 'pay-repeated');
   assert.equal(await balanceOf(bob.account), 6250n);
   await closeResult(second);
 
@@ -59,6 +61,25 @@ browserTest('a double tap, a reload and a second tab pay once', async ({ open })
   await see(page, 'You already sent this account the same amount');
   await confirm(page, 'Pay now', 'Paid');
   assert.equal(await balanceOf(bob.account), 7500n);
+});
+
+browserTest('a result that a closed tab displayed answers no later payment', async ({ open }) => {
+  const [alice, bob] = await twoAccounts();
+  const { page, newTab } = await open('wallet', { identity: alice });
+  await see(page, '€50.00');
+  const closed = await newTab('wallet#/pay');
+  await fillPayment(closed, bob.account, '4.50');
+  await press(closed, 'Pay now');
+  await closed.getByRole('dialog', { name: 'Paid' }).waitFor();
+  await check(closed, 'pay-result-left-open');
+  await closed.close();
+
+  for (const amount of ['2', '4.50']) {
+    await follow(page, 'Pay');
+    await fillPayment(page, bob.account, amount);
+    await confirm(page, 'Pay now', 'Paid');
+  }
+  assert.equal(await balanceOf(bob.account), 6100n);
 });
 
 browserTest('a lost connection is shown, and a payment whose answer is lost is made once', async ({ open }) => {

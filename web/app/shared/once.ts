@@ -61,6 +61,8 @@ interface Entry {
   senders: number;
   result?: Result;
   finishedAt?: number;
+  /** A screen has displayed the result. It is still resumed until it is acknowledged, so that a reload keeps it. */
+  isShown?: boolean;
   isAcknowledged?: boolean;
 }
 
@@ -78,7 +80,8 @@ function answers(entry: Entry | undefined, since: number): entry is Entry {
   if (!entry) return false;
   if (!entry.result) return true;
   const mayHavePaid = entry.result.state === 'applied' || entry.result.state === 'unknown';
-  return mayHavePaid && (!entry.isAcknowledged || (entry.finishedAt ?? 0) >= since);
+  const isSeen = entry.isAcknowledged === true || entry.isShown === true;
+  return mayHavePaid && (!isSeen || (entry.finishedAt ?? 0) >= since);
 }
 
 /** Edits the stored entry, unless another transaction has taken its place. */
@@ -180,7 +183,14 @@ export async function submitOnce<Note = unknown>(submission: Submission<Note>): 
   return outcomeOf(on, scope, key, entry, entry.signed.id !== signed.id);
 }
 
-/** Records that the user has seen the result. The same intent can then be submitted again. */
+/** Records that a result is on a visible screen. A confirmation that begins later is then a new intent. */
+export async function noteShown({ scope, id, transaction }: Outcome, on = ownLedger): Promise<void> {
+  await store.update<Entry | undefined>((await prefixOf(scope, on)) + id, (entry) =>
+    entry?.result && entry.signed.id === transaction ? { ...entry, isShown: true } : entry,
+  );
+}
+
+/** Records that the user has left the result, so that it is not resumed. The same intent can then be submitted again. */
 export async function acknowledge(scope: string, id: string, on = ownLedger): Promise<void> {
   await store.update<Entry | undefined>((await prefixOf(scope, on)) + id, (entry) =>
     entry?.result ? { ...entry, isAcknowledged: true } : entry,
@@ -201,6 +211,7 @@ export interface Unfinished<Note = unknown> {
   outcome: Promise<Outcome<Note>>;
   /** The user has since opened a link, which this result must neither pass for nor lead away from. */
   precedesLink: boolean;
+  isShown: boolean;
 }
 
 /** A link that can be paid many times has the same route each time, so only a reload continues the same visit. */
@@ -209,7 +220,7 @@ function precedesLink({ route }: Entry): boolean {
   return currentRoute() !== '' && (route !== currentRoute() || visit?.type === 'navigate');
 }
 
-/** Resumes every submission of a page whose result the user has not seen. */
+/** Resumes every submission of a page whose result has not been acknowledged. */
 export async function unfinished<Note = unknown>(scope: string, on = ownLedger): Promise<Unfinished<Note>[]> {
   const prefix = await prefixOf(scope, on);
   const legacy = on === ownLedger && legacyTransaction(scope, await chainId());
@@ -224,7 +235,8 @@ export async function unfinished<Note = unknown>(scope: string, on = ownLedger):
     if (isStale(entry)) await store.update<Entry | undefined>(key, (old) => (isStale(old) ? undefined : old));
     if (entry.isAcknowledged) continue;
     const outcome = outcomeOf<Note>(on, scope, key, entry, true);
-    found.push({ id: entry.id, note: entry.note as Note, outcome, precedesLink: precedesLink(entry) });
+    const { id, note, isShown = false } = entry;
+    found.push({ id, note: note as Note, outcome, precedesLink: precedesLink(entry), isShown });
   }
   return found;
 }

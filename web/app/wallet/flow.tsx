@@ -6,7 +6,7 @@ import { errorCode, errorText } from '../shared/errors.ts';
 import { dateTime, type Unit } from '../shared/format.ts';
 import { currentRoute, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
-import { acknowledge, type Outcome, submitOnce, unfinished } from '../shared/once.ts';
+import { acknowledge, noteShown, type Outcome, submitOnce, unfinished } from '../shared/once.ts';
 import type { Part } from '../shared/payment-parts.ts';
 import { ReviewError, type ReviewSubject, useReview } from '../shared/review.ts';
 import { signerOf } from '../shared/secrets.ts';
@@ -33,6 +33,8 @@ const t = defineMessages(
     unknown: 'The result is unknown',
     unknownHint: 'The network no longer remembers this transaction. Check your activity before you try again.',
     repeat: 'You had already sent this, so it was not sent a second time.',
+    repeated: 'Already sent',
+    otherHint: 'You did this in another tab or on an earlier visit. Nothing new has been paid.',
     earlier: 'From your earlier visit',
     earlierHint: 'You did this before you opened this link. Nothing new has been paid.',
     result: 'Result',
@@ -47,6 +49,8 @@ const t = defineMessages(
     unknown: '暂时无法确认结果',
     unknownHint: '已查询不到这笔交易。请先查看账单，再决定是否重试。',
     repeat: '这笔操作此前已提交，本次没有重复执行。',
+    repeated: '此前已提交',
+    otherHint: '这是在其他标签页或上次访问时的操作，本次没有新的付款。',
     earlier: '上一次的操作',
     earlierHint: '这是打开本链接之前的操作，本次尚未付款。',
     result: '结果',
@@ -126,11 +130,14 @@ interface Answers {
   checkReview?: () => Promise<void>;
 }
 
+/** Why a result is displayed: the user has just confirmed, a page has loaded, or another result was left. */
+type Occasion = 'confirmation' | 'load' | 'queue';
+
 type Stage =
   | { name: 'idle' }
   | { name: 'review'; intent: Intent; stop?: SimilarPaymentError | ReviewError }
   | { name: 'pending'; receipt: Receipt | undefined }
-  | { name: 'ended'; outcome: Outcome }
+  | { name: 'ended'; outcome: Outcome; occasion: Occasion }
   | { name: 'unsent'; error: unknown };
 
 export interface Flow {
@@ -166,6 +173,15 @@ export function useFlow({ account, identity, client, on }: Session, route: strin
     openedAt.current = Date.now();
     setStage((current) => (current.name === 'review' || current.name === 'unsent' ? { name: 'idle' } : current));
   }, [route, round]);
+  useEffect(() => {
+    if (stage.name !== 'ended' || stage.outcome.state !== 'applied') return;
+    const note = (): void => {
+      if (document.visibilityState === 'visible') noteShown(stage.outcome, on).catch(report);
+    };
+    note();
+    document.addEventListener('visibilitychange', note);
+    return () => document.removeEventListener('visibilitychange', note);
+  }, [stage]);
 
   async function undoBid(receipt: Receipt | undefined): Promise<void> {
     if (receipt?.bid) await forgetBid(receipt.bid.auction, account, receipt.bid.salt).catch(report);
@@ -188,33 +204,33 @@ export function useFlow({ account, identity, client, on }: Session, route: strin
       setRound((count) => count + 1);
     }
     setStage({ name: 'idle' });
-    if (isAcknowledged) resume().catch(report);
+    if (isAcknowledged) resume('queue').catch(report);
   }
 
-  async function follow(receipt: Receipt | undefined, submit: () => Promise<Outcome>, isNew = false): Promise<void> {
+  async function follow(receipt: Receipt | undefined, submit: () => Promise<Outcome>, occasion: Occasion): Promise<void> {
     if (isBusy.current) return;
     isBusy.current = true;
     setStage({ name: 'pending', receipt });
     const outcome = await submit().finally(() => (isBusy.current = false));
     if (outcome.state === 'applied') await noteTrade(outcome).catch(report);
     // The user must learn that a new request was taken for an earlier one.
-    const needsNotice = (isNew && outcome.isRepeat) || isEarlier();
+    const needsNotice = (occasion === 'confirmation' && outcome.isRepeat) || isEarlier();
     if (outcome.state === 'applied' && receiptOf(outcome.note)?.isShownByNext && !needsNotice) await leave(outcome);
-    else setStage({ name: 'ended', outcome });
+    else setStage({ name: 'ended', outcome, occasion });
   }
 
-  /** Shows what an earlier visit sent, if the user has not seen its result. */
-  async function resume(): Promise<void> {
-    const [first] = await unfinished(SCOPE, on);
+  /** Shows what an earlier visit sent, if the user has not left its result. */
+  async function resume(occasion: Occasion): Promise<void> {
+    const first = (await unfinished(SCOPE, on)).find(({ isShown }) => occasion === 'load' || !isShown);
     if (!first || isBusy.current) return;
     origin.current = first.precedesLink ? undefined : currentRoute();
-    await follow(receiptOf(first.note), () => first.outcome);
+    await follow(receiptOf(first.note), () => first.outcome, occasion);
   }
 
   // A wallet that opens offline resumes once it has reached the node.
   const chain = useLoad(on.chain, []).data;
   useEffect(() => {
-    if (chain) resume().catch(report);
+    if (chain) resume('load').catch(report);
   }, [chain]);
 
   function perform(intent: Intent, { accepted, checkReview }: Answers = {}): void {
@@ -229,7 +245,7 @@ export function useFlow({ account, identity, client, on }: Session, route: strin
       };
     };
     const request = { scope: SCOPE, id: `${account}:${id}`, since: openedAt.current, note: receipt, on, build };
-    follow(receipt, () => submitOnce(request), true).catch(async (error: unknown) => {
+    follow(receipt, () => submitOnce(request), 'confirmation').catch(async (error: unknown) => {
       await undoBid(receipt);
       const isStopped = error instanceof SimilarPaymentError || error instanceof ReviewError;
       setStage(isStopped ? { name: 'review', intent, stop: error } : { name: 'unsent', error });
@@ -283,9 +299,16 @@ export function FlowView({ flow, uncovers }: ViewProps): JSX.Element | null {
       );
     case 'unsent':
       return <Refused error={stage.error} onDone={dismiss} />;
-    case 'ended':
-      if (flow.isEarlier) return <Earlier outcome={stage.outcome} onDone={dismiss} />;
-      return <Ended outcome={stage.outcome} onDone={dismiss} />;
+    case 'ended': {
+      const { outcome, occasion } = stage;
+      const earlier = { outcome, onDone: dismiss, title: t.earlier, done: common.next };
+      if (flow.isEarlier) return <Earlier {...earlier} hint={t.earlierHint} />;
+      if (occasion === 'queue') return <Earlier {...earlier} hint={t.otherHint} />;
+      if (occasion === 'confirmation' && outcome.isRepeat && outcome.state === 'applied') {
+        return <Earlier {...earlier} title={t.repeated} hint={t.repeat} done={common.done} />;
+      }
+      return <Ended outcome={outcome} onDone={dismiss} />;
+    }
   }
 }
 
@@ -338,8 +361,16 @@ function Refused({ error, of, onDone }: { error: unknown; of?: Receipt; onDone: 
   );
 }
 
-/** It has no tick and no headline amount, so that nobody takes it for the result of the new link. */
-function Earlier({ outcome: { state, note, status }, onDone }: { outcome: Outcome; onDone: () => void }): JSX.Element {
+interface EarlierProps {
+  outcome: Outcome;
+  title: string;
+  hint: string;
+  done: string;
+  onDone: () => void;
+}
+
+/** It has no tick and no headline amount, so that nobody takes it for the result of a new link or confirmation. */
+function Earlier({ outcome: { state, note, status }, title, hint, done, onDone }: EarlierProps): JSX.Element {
   const { result = 'done', amount, to, toName, toShop, isOutbound } = receiptOf(note) ?? {};
   const applied = isOutbound ? t.outbound : results[result];
   const summary = [state === 'applied' ? applied : t[state], amount].filter(Boolean).join(' · ');
@@ -349,8 +380,8 @@ function Earlier({ outcome: { state, note, status }, onDone }: { outcome: Outcom
     status?.time !== undefined && [words.time, dateTime(status.time)],
   ];
   return (
-    <ResultScreen tone="warning" title={t.earlier} facts={facts} done={common.next} onDone={onDone}>
-      <p>{t.earlierHint}</p>
+    <ResultScreen tone="warning" title={title} facts={facts} done={done} onDone={onDone}>
+      <p>{hint}</p>
       {state === 'unknown' && <p>{t.unknownHint}</p>}
     </ResultScreen>
   );
