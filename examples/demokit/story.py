@@ -5,7 +5,7 @@ import sys
 import time
 from collections import defaultdict
 from collections.abc import Callable
-from datetime import date, timedelta
+from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 from pathlib import Path
 from textwrap import indent
@@ -80,7 +80,8 @@ class Story:
         return from_minor_units(0), from_minor_units(0)
 
     def skip_days(self, days: int) -> None:
-        self.network.turn_clock_to(date.today() + timedelta(days))
+        # `date.today` reads the machine's clock by a call that scripts/clock.c does not replace.
+        self.network.turn_clock_to(datetime.now(UTC).date() + timedelta(days))
 
     def audit(self) -> bool:
         audit = self.network.run("audit", tolerated=(REFUSED,))
