@@ -85,7 +85,7 @@ pub struct Call<'a> {
 impl Call<'_> {
     /// An argument, from 0.
     pub fn argument(&self, index: usize) -> Result<u64> {
-        self.arguments.chunks_exact(8).nth(index).map(number).ok_or(Rejection::MISSING_ARGUMENT)
+        self.arguments.as_chunks::<8>().0.get(index).map(|bytes| number(bytes)).ok_or(Rejection::MISSING_ARGUMENT)
     }
 }
 
@@ -161,7 +161,7 @@ impl<'a> Context<'a> {
 
     /// The parties, in the order of the terms.
     pub fn parties(&self) -> impl Iterator<Item = Account> + use<'a> {
-        self.parties.chunks_exact(32).map(|bytes| Account(padded(bytes)))
+        self.parties.as_chunks::<32>().0.iter().map(|bytes| Account(padded(bytes)))
     }
 
     /// Whether an account is a party.
@@ -171,18 +171,18 @@ impl<'a> Context<'a> {
 
     /// The deposits with their owners, in the order in which they were first made.
     pub fn deposits(&self) -> impl Iterator<Item = (Account, Money)> + use<'a> {
-        self.deposits.chunks_exact(52).map(|bytes| (Account(padded(bytes)), money(&bytes[32..])))
+        self.deposits.as_chunks::<52>().0.iter().map(|bytes| (Account(padded(bytes)), money(&bytes[32..])))
     }
 
     /// The value of an input, from 0; none for an attestation that is not published.
     pub fn input(&self, index: usize) -> Option<u64> {
-        self.inputs.chunks_exact(9).nth(index).filter(|bytes| bytes[0] == 1).map(|bytes| number(&bytes[1..]))
+        self.inputs.as_chunks::<9>().0.get(index).filter(|bytes| bytes[0] == 1).map(|bytes| number(&bytes[1..]))
     }
 
     fn parameter(&self, name: &str) -> Result<(u64, &'a [u8])> {
         let is_named =
-            |bytes: &&[u8]| bytes.starts_with(name.as_bytes()) && (name.len() == 32 || bytes[name.len()] == 0);
-        let bytes = self.parameters.chunks_exact(72).find(is_named).ok_or(Rejection::MISSING_PARAMETER)?;
+            |bytes: &&[u8; 72]| bytes.starts_with(name.as_bytes()) && (name.len() == 32 || bytes[name.len()] == 0);
+        let bytes = self.parameters.as_chunks::<72>().0.iter().find(is_named).ok_or(Rejection::MISSING_PARAMETER)?;
         Ok((number(&bytes[32..]), &bytes[40..]))
     }
 
@@ -203,12 +203,12 @@ impl<'a> Context<'a> {
 
     /// A number that [`Output::store_numbers`] stored, from 0; 0 if there is none.
     pub fn stored_number(&self, index: usize) -> u64 {
-        self.store.chunks_exact(8).nth(index).map_or(0, number)
+        self.store.as_chunks::<8>().0.get(index).map_or(0, |bytes| number(bytes))
     }
 
     /// A number that [`Output::record_numbers`] stored, from 0; 0 if there is none.
     pub fn recorded_number(&self, index: usize) -> u64 {
-        self.record.chunks_exact(8).nth(index).map_or(0, number)
+        self.record.as_chunks::<8>().0.get(index).map_or(0, |bytes| number(bytes))
     }
 }
 
