@@ -18,7 +18,7 @@
 syndic_services_cache=${XDG_CACHE_HOME:-$HOME/.cache}/syndic/tools
 syndic_kafka_version=4.4.0
 syndic_seaweedfs_version=4.18
-syndic_grpcurl_version=1.9.4
+syndic_grpcurl_version=1.9.3
 
 # ---- processes ----
 
@@ -284,9 +284,14 @@ syndic_seaweedfs_stop() { syndic_service_stop "$1"; }
 
 # ---- grpcurl ----
 
-# Prints the path of grpcurl, which Go compiles because conda-forge's build is older.
+# Prints the path of grpcurl: conda-forge's newest build if micromamba is installed, and otherwise one that Go compiles,
+# which takes two minutes.
 syndic_grpcurl_install() {
   local prefix=$syndic_services_cache/grpcurl-$syndic_grpcurl_version
+  if [ ! -x "$prefix/bin/grpcurl" ] && command -v micromamba > /dev/null; then
+    syndic_say "installing grpcurl from conda-forge into $prefix"
+    micromamba create -y -q -p "$prefix" -c conda-forge "grpcurl=$syndic_grpcurl_version" >&2 || rm -rf "$prefix"
+  fi
   if [ ! -x "$prefix/bin/grpcurl" ]; then
     syndic_say "compiling grpcurl $syndic_grpcurl_version into $prefix"
     GOBIN=$prefix/bin go install "github.com/fullstorydev/grpcurl/cmd/grpcurl@v$syndic_grpcurl_version" >&2 || return 1
