@@ -27,10 +27,17 @@ export interface PaymentCode {
   reference: string;
 }
 
+/** A key that pays once: a payment code's own, or one for points in one of its places. */
+export type PayingKey = Omit<PaymentCode, 'text'>;
+
+function payingKey(account: string, seed: Uint8Array): PayingKey {
+  const reference = toHex(deriveSecret(seed, 'payment code reference').subarray(0, 16));
+  return { account, seed, key: publicKeyOf(seed), reference };
+}
+
 function paymentCode(account: string, short: string, chain: string): PaymentCode {
   const seed = deriveSecret(shortCodeSeed(short, chain), 'payment code key', account);
-  const reference = toHex(deriveSecret(seed, 'payment code reference').subarray(0, 16));
-  return { account, text: `PAY:${account}:${short}`, seed, key: publicKeyOf(seed), reference };
+  return { ...payingKey(account, seed), text: `PAY:${account}:${short}` };
 }
 
 /** The deadline, in milliseconds, tells an account's codes apart. */
@@ -93,22 +100,39 @@ export const CODE_VOUCHERS_MAX = 2;
 export const voucherSeedsOf = ({ seed }: Pick<PaymentCode, 'seed'>): Uint8Array[] =>
   Array.from({ length: CODE_VOUCHERS_MAX }, (_, index) => deriveSecret(seed, 'payment code voucher', index));
 
+/**
+ * The key under which a wallet offers points in each of the code's places. A place holds a voucher or points, never both.
+ * Such a key is granted, revoked and used like the code's own, with a limit in points and a reference of its own.
+ */
+export const pointsCodesOf = (code: PayingKey): PayingKey[] =>
+  voucherSeedsOf(code).map((seed) => payingKey(code.account, seed));
+
+/** Offers up to `limit` points in a place without a voucher. It belongs in the transaction that grants the code. */
+export function grantPointsCode(code: PayingKey, place: number, terms: CodeTerms): Instruction {
+  const points = pointsCodesOf(code)[place];
+  if (!points) throw new RangeError(`a payment code has no place ${place}`);
+  return grantPaymentCode(points, terms);
+}
+
+interface CodeTerms {
+  asset: string;
+  limit: bigint;
+  until: bigint | number;
+}
+
 /** Makes the code valid. The account's own keys sign. */
-export function grantPaymentCode(
-  { account, key }: PaymentCode,
-  { asset, limit, until }: { asset: string; limit: bigint; until: bigint | number },
-): Instruction {
+export function grantPaymentCode({ account, key }: PayingKey, { asset, limit, until }: CodeTerms): Instruction {
   const dailyLimits = [{ asset, amount: limit }];
   return grantRestrictedKey({ owner: account, key, permissions: ['PayOnce'], dailyLimits, until: BigInt(until) });
 }
 
 /** Cancels the code. The ledger refuses this once the code has paid. */
-export const revokePaymentCode = ({ account, key }: PaymentCode): Instruction =>
+export const revokePaymentCode = ({ account, key }: PayingKey): Instruction =>
   revokeRestrictedKey({ owner: account, key });
 
 /** The code's one payment. The code's key signs. */
 export function payWithCode(
-  { account, reference }: PaymentCode,
+  { account, reference }: PayingKey,
   payment: { to: string; asset: string; amount: bigint; remittance?: string | undefined },
 ): Instruction {
   return transfer({ ...payment, from: account, endToEndId: reference });
