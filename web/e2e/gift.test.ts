@@ -43,12 +43,12 @@ browserTest('a voucher shows its terms, is claimed with one tap, and survives a 
     'Winter coffee',
     '€5 off',
     'Spend €20 or more',
-    'Owed by Corner Café',
+    'Corner Café',
     'Station Kiosk',
     'One use per customer',
   ];
   for (const text of expected) assert.ok((await card.innerText()).includes(text), text);
-  assert.doesNotMatch(await card.innerText(), /Harbour Books/);
+  assert.doesNotMatch(await card.innerText(), /Harbour Books|Owed by/);
   assert.match(await card.innerText(), /Valid until 15 Jan \d{4}, 12:00/);
   // A chat's menu forwards the address and the title.
   const address = `${network.publicUrl}/gift?g=${gift.key.replace('ed25519:', '')}&l=en#${gift.secret}`;

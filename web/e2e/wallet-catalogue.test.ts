@@ -208,7 +208,7 @@ browserTest('in Chinese, a voucher is found by its shop and asked for, and its s
   await eventually(async () => assert.equal(await rows(page).count(), 1));
   await check(page, 'asset-search');
   await page.getByRole('button', { name: /下午茶套餐/ }).click();
-  await see(page, `兑付方 莲花茶馆${word}`);
+  await see(page, `适用门店 莲花茶馆${word}`);
   await fill(page, '出让数量', '4');
   await fill(page, '想要的数量', '1');
   await press(page, '下一步');

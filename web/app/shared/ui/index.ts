@@ -6,4 +6,5 @@ export { Checkbox, Field, FileField, Form, Select } from './form.tsx';
 export { Icon, type IconName } from './icon.tsx';
 export { LanguageSwitch, Page, Segmented, TabBar } from './page.tsx';
 export { RedPacket } from './red-packet.tsx';
+export { ShopMark } from './shop-mark.tsx';
 export { VoucherCard } from './voucher-card.tsx';

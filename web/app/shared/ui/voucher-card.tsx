@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { count, type Whole } from '../format.ts';
 import { defineMessages } from '../i18n.ts';
+import { shopColour } from '../shop-look.ts';
 import { acceptingShops, debtorOf, nameOfShop, noShopText, shopRemark, shopWords } from '../voucher-shops.ts';
 import {
   isExpired,
@@ -13,13 +14,9 @@ import {
 import { classes } from './button.tsx';
 import { Text } from './content.tsx';
 import { Icon } from './icon.tsx';
+import { ShopMark } from './shop-mark.tsx';
 
 const t = defineMessages({ expired: 'Expired' }, { expired: '已过期' });
-
-const COLOURS = 6;
-
-/** A voucher has the same colour on every page. */
-const colourOf = (asset: string): number => [...asset].reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % COLOURS;
 
 export function AcceptingShops({ voucher, most = Infinity }: { voucher: VoucherInfo; most?: number }) {
   const shops = acceptingShops(voucher);
@@ -58,19 +55,29 @@ export function VoucherCard({ voucher, quantity, balance, compact, stamp, onClic
   const mark = stamp ?? (isExpired(voucher) ? t.expired : undefined);
   const isSeveral = voucher.terms.worth !== undefined && quantity !== undefined && BigInt(quantity) > 1n;
   const name = <Text>{voucher.name}</Text>;
+  const debtor = debtorOf(voucher);
+  const accepting = acceptingShops(voucher);
+  const shop = nameOfShop(debtor.label ? debtor : (accepting[0] ?? debtor));
   return (
     <article
-      class={classes('voucher', `voucher-${mark ? 'spent' : colourOf(voucher.asset)}`, compact && 'voucher-compact')}
+      class={classes('voucher', mark !== undefined && 'voucher-spent', compact && 'voucher-compact')}
+      style={{ '--shop': shopColour(shop) }}
     >
       <div class="voucher-face">
         <div class="voucher-heading">
-          {onClick ? (
-            <button type="button" class="voucher-name" onClick={() => onClick()}>
-              {name}
-            </button>
-          ) : (
-            <p class="voucher-name">{name}</p>
-          )}
+          <ShopMark name={shop} />
+          <div class="voucher-titles">
+            <p class="voucher-shop">
+              <Text>{shop}</Text>
+            </p>
+            {onClick ? (
+              <button type="button" class="voucher-name" onClick={() => onClick()}>
+                {name}
+              </button>
+            ) : (
+              <p class="voucher-name">{name}</p>
+            )}
+          </div>
           <span class="voucher-tag">
             {mark ?? voucherKind(voucher)}
             {isSeveral && ` ×${count(quantity)}`}
@@ -86,13 +93,15 @@ export function VoucherCard({ voucher, quantity, balance, compact, stamp, onClic
             <AcceptingShops voucher={voucher} most={compact ? 1 : undefined} />
           </span>
         </li>
-        <li>
-          <Icon name="bank" />
-          <span>
-            {shopWords.owedBy}
-            <Text>{nameOfShop(debtorOf(voucher))}</Text>
-          </span>
-        </li>
+        {!accepting.some(({ account }) => account === debtor.account) && (
+          <li>
+            <Icon name="bank" />
+            <span>
+              {shopWords.owedBy}
+              <Text>{nameOfShop(debtor)}</Text>
+            </span>
+          </li>
+        )}
         <li>
           <Icon name="clock" />
           <span>{voucherValidity(voucher)}</span>
