@@ -85,6 +85,15 @@ export function money(units: Whole, unit: Unit, { trim = false } = {}): string {
   return style ? text : `${text} ${assetText(unit)}`;
 }
 
+/** "1,200", for a place that names the asset already. */
+export const quantity = (units: Whole, decimals: number): string => money(units, { asset: '', decimals }).trimEnd();
+
+/** "43 points", for a place that names the points or their shop already. */
+export function pointsText(units: Whole, decimals: number): string {
+  const number = quantity(units, decimals);
+  return `${number} ${language() === 'zh' ? '积分' : number === '1' ? 'point' : 'points'}`;
+}
+
 /** Reads a typed amount. A comma is a decimal mark, unless it could be a thousands separator. */
 export function parseAmount(text: string, decimals: number): bigint | undefined {
   const typed = text.normalize('NFKC').replace('。', '.').trim();

@@ -4,9 +4,13 @@ import { instructionsOf } from './instructions.ts';
 
 /** A part of a payment, in minor units of the purchase's currency. */
 export interface Part {
-  /** The name of the voucher or gift card; absent for money. */
+  /** The name of the voucher, the gift card or the points; absent for money. */
   name?: string | undefined;
   amount: string;
+  /** How many points paid the amount, in their minor units. */
+  points?: { amount: string; decimals: number } | undefined;
+  /** The page's own word for money that was not paid from a wallet, such as "Cash". */
+  tender?: string | undefined;
 }
 
 /** The fields that the instructions of such a purchase have. */
