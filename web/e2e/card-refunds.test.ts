@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { generateSigner, signerFromSeed, transfer } from '@syndic/sdk';
 import { cardSeedOf, tagOf } from '../app/cashier/till-keys.ts';
+import { showParts } from './desk-steps.ts';
 import { balanceOf, browserTest, eventually, network, newAccount, newGift, send } from './harness/index.ts';
 import { fill, press, review, shows } from './shop-steps.ts';
 import { addTill, findSale, setUp } from './till-steps.ts';
@@ -87,8 +88,9 @@ browserTest('a refund to a card belongs to its own till and day, and no sold car
 
   const { page: desk } = await open('merchant#/sales', { identity: shop });
   await shows(desk, 'Gift cards sold €50.00 Gift cards spent €0.00 Gift cards still owed today €50.00');
+  await showParts(desk);
   await shows(desk, 'Gift cards without a till record');
-  await shows(desk, `Front counter · ${sale('A')} €50.00`, `Back counter · ${sale('B')} €6.00`);
+  await shows(desk, `Front counter · ${sale('A')} €50.00`, `${sale('B')} €20.00`, 'Back counter −€6.00');
   await review(desk, 'desk-sales-cards');
 });
 

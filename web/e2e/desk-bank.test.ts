@@ -143,7 +143,7 @@ browserTest('asks the bank to pay in, and reserves a pay-out once', async ({ ope
   const keys = singleKey(request?.key ?? assert.fail('no request'));
   await send([{ type: 'KeyRecovery', account, action: { type: 'Start', keys, delay: DELAY } }], [await operator()]);
   await page.reload();
-  await press(page, '营销活动');
+  await press(page, '首页');
   await shows(page, '发券权限属于密钥');
   await shows(other, 'The bank has started the recovery');
   await review(page, 'desk-recovery-warning');

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { accountId, readKeyFile, singleKey, transfer } from '@syndic/sdk';
 import { tagOf } from '../app/cashier/till-keys.ts';
+import { showParts } from './desk-steps.ts';
 import { startDevNode } from './harness/dev-node.ts';
 import { api, browserTest, cli, eventually, network, newAccount, operator, operatorKeyFile, send } from './harness/index.ts';
 import { button, fill, press, review, shows } from './shop-steps.ts';
@@ -51,9 +52,10 @@ browserTest('a shop accepts a tariff, and sees each sale once with its fee and i
 
   await press(page, 'Sales');
   const totals = 'Gross sales €97.00 Refunds €20.00 Fees €0.67 Net sales €76.33';
-  await shows(page, totals, 'Wallet 1 €60.00 €20.00 Cash 1 €37.00 €0.00', 'Gift cards sold €25.00', /Front counter · \S+ \+€37\.00/);
-  await shows(page, `Front counter · ${sale} Fee €1.00 · Net €59.00 +€60.00`);
-  await shows(page, `Back counter · ${sale} Fee credit €0.33 −€20.00`);
+  await shows(page, totals, 'Wallet 1 €60.00 €20.00 Cash 1 €37.00 €0.00', 'Gift cards sold €25.00', /Front counter · \S+ €37\.00/);
+  await showParts(page);
+  await shows(page, 'Sale Partly refunded', `Front counter · ${sale} €60.00 Payment for a sale Fee €1.00 · Net €59.00 €60.00`);
+  await shows(page, 'Back counter Fee credit €0.33 −€20.00');
   const bars = await page.locator('.chart tbody td').allTextContents();
   assert.deepEqual([bars.length, bars.reduce((sum, text) => sum + Number(text.slice(1)), 0)], [7, 97]);
   await review(page, 'desk-sales-fees');

@@ -116,7 +116,7 @@ browserTest('sells a gift card in Chinese, and shows what is sold and still owed
   const offer = await sharedId(page, ['分享', '关闭']);
   await send([{ type: 'OfferTake', offer, by: customer.account, pay: 9000n }], [customer.signer]);
   await redeem(shop, customer, asset, 2000n, 10_000n);
-  await press(page, '营销活动');
+  await press(page, '首页');
   await page.reload();
   await shows(page, '近 30 天售出 €100.00 待兑付 €80.00');
   assert.match(await page.locator('.chart-x').innerText(), /周末双人早午餐/);
@@ -197,7 +197,7 @@ browserTest('shows a new campaign and its offer before the catalogue lists them'
     route.request().url().includes('section=currencies') ? route.fallback() : route.fulfill({ json: { items: [] } }),
   );
   for (const template of ['Points', 'Amount off']) {
-    await press(page, 'Campaigns');
+    await press(page, 'Home');
     await follow(page, template);
     await press(page, 'Create campaign');
     await shows(page, template === 'Points' ? '1 point for each €1.00 Change the rule' : 'ready to share');
@@ -215,7 +215,7 @@ browserTest('shows a new campaign and its offer before the catalogue lists them'
   await review(page, 'desk-auction-points');
   await press(page, 'Start the auction');
   await shows(page, 'No bids yet, minimum 30 “Loyalty points”');
-  await press(page, 'Campaigns');
+  await press(page, 'Home');
   await shows(page, `${shop.prefix}1`, `${shop.prefix}2`);
 });
 
@@ -325,7 +325,7 @@ ownNetworkTest('renews an agreement that ends soon, which stays first in a long 
   const first = await agreedUntil();
 
   await node.control('clock/advance', { by: '380d' });
-  await press(page, 'Campaigns');
+  await press(page, 'Home');
   await page.reload();
   await follow(page, 'Review it');
   await press(page, 'Show more');

@@ -34,7 +34,7 @@ browserTest('a campaign lets the tills award points, and the desk makes the awar
   await fill(page, 'Sales per day of Birthday card', '300');
   await press(page, 'Add and show the pairing code');
   const link = await page.getByLabel('Link', { exact: true }).inputValue();
-  for (const name of ['Close', 'Campaigns']) await press(page, name);
+  for (const name of ['Close', 'Home']) await press(page, name);
 
   await page.getByRole('link', { name: 'Points' }).click();
   await fill(page, 'Points in stock', '30');
@@ -96,7 +96,7 @@ browserTest('a campaign lets the tills award points, and the desk makes the awar
   await press(page, 'Sales');
   await shows(page, 'Gross sales €57.50 Refunds', 'Loyalty points Points awarded 57 Points spent 0');
   await review(page, 'desk-sales-points');
-  await press(page, 'Campaigns');
+  await press(page, 'Home');
   await page.getByRole('link', { name: points }).click();
   await press(page, 'End the earning');
   await shows(page, 'Further purchases earn no points');

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as sdk from '@syndic/sdk';
 import type { Page } from 'playwright-core';
+import { showParts } from './desk-steps.ts';
 import { startDevNode } from './harness/dev-node.ts';
 import {
   api,
@@ -70,18 +71,27 @@ browserTest('a sale that a partner’s gift card pays is in gross sales and in t
   await shows(issuer, 'Gross sales €0.00', 'Paid to partners €60.00');
 });
 
-browserTest('the owner sees that a till closed short, and what the report lacks', async ({ open }) => {
+browserTest('the owner sees takings without a void, that a till closed short, and what the report lacks', async ({ open }) => {
   const shop = await newMerchant();
   const { page: till } = await open((await addTill(shop, undefined, 'Front counter')).link);
   await sell(till, '90');
+  await fill(till, 'Bill total', '480');
+  await press(till, 'Paid in cash');
+  await shows(till, 'Paid €480.00');
+  for (const name of ['Void sale', 'Void the sale', 'Done']) await press(till, name);
   for (const name of ['Today', 'Close the day']) await press(till, name);
   await fill(till, 'Cash counted', '52.60');
   await press(till, 'Confirm and close');
   await shows(till, 'Day closed');
-  await eventually(async () => assert.equal((await recordsOf(shop)).length, 2));
+  await eventually(async () => assert.equal((await recordsOf(shop)).length, 3));
   await till.close();
 
-  const { page } = await open('merchant#/sales', { identity: shop });
+  const { page } = await open('merchant', { identity: shop });
+  await shows(page, 'Today’s takings €90.00 Cash €90.00');
+  await review(page, 'desk-home');
+  await press(page, 'See all sales');
+  await shows(page, 'Gross sales €90.00 Refunds €0.00', /Sale Voided [^€]* €480\.00/, 'Till 1 €90.00 €0.00');
+  assert.deepEqual((await exported(page)).map(({ Gross }) => Gross).sort(), ['', '-480.00', '480.00', '90.00']);
   await shows(page, /Front counter .* Cash expected €90\.00 · counted €52\.60 €37\.40 short/, 'Cash 1 €90.00');
   assert.doesNotMatch(await page.locator('main').innerText(), /may be missing/);
   const [record = assert.fail()] = await recordsOf(shop);
@@ -121,7 +131,7 @@ browserTest('totals and exports last month, last year and any dates in the shop�
     assert.equal(await button(page, 'Refund').count(), 50);
     assert.equal((await exported(page)).length, 60);
     await fill(page, 'Find a sale number, account or message', 'n101');
-    await shows(page, 'N101 +1.01 DEM');
+    await shows(page, 'N101 1.01 DEM');
     assert.equal((await exported(page, 'Export the matching lines')).length, 1);
 
     await press(page, 'Last month');
@@ -238,8 +248,10 @@ browserTest('a payment link accepts vouchers, and its refund goes back to each p
   await press(page, 'Confirm the refund');
   await shows(page, 'Refunded €13.00', 'Net sales €0.00');
   assert.deepEqual(await holdings(), [3000n, 1300n, 1n]);
-  await press(page, 'Refund');
-  await shows(page, 'Nothing is left to refund');
+  await shows(page, /Sale Refunded [^€]* Cake for Saturday €48\.00/);
+  assert.deepEqual([await page.locator('.desk-list > li').count(), await button(page, 'Refund').count()], [1, 0]);
+  await showParts(page);
+  await review(page, 'desk-sale-parts');
 
   await page.goto(page.url().replace(/#.*/, '#/links'));
   await page.getByLabel('Accept my vouchers and gift cards').uncheck();

@@ -1,6 +1,14 @@
-// The bank's side of the desk's tests. The operator key decides, so these tests do not depend on the console.
+// Steps of the desk's tests. On the bank's side the operator key decides, so these tests do not depend on the console.
 import * as sdk from '@syndic/sdk';
+import type { Page } from 'playwright-core';
 import { api, operator, send } from './harness/index.ts';
+
+/** Opens every row of Sales that has parts. */
+export async function showParts(page: Page): Promise<void> {
+  const closed = page.locator('.sale-item > details:not([open]) > summary').first();
+  await closed.waitFor();
+  while ((await closed.count()) > 0) await closed.click();
+}
 
 type Request = sdk.Api['BankRequest'];
 

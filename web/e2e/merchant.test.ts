@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import * as sdk from '@syndic/sdk';
 import { Encrypter } from 'age-encryption';
 import type { Page } from 'playwright-core';
-import { approveShop, openRequests } from './desk-steps.ts';
+import { approveShop, openRequests, showParts } from './desk-steps.ts';
 import {
   api,
   balanceOf,
@@ -130,7 +130,7 @@ browserTest(
     await till.page.reload();
     await shows(till.page, 'This till was revoked');
 
-    await press(page, 'Campaigns');
+    await press(page, 'Home');
     await shows(page, 'Issued 100 Claimed 1 Redeemed 1');
     await review(page, 'desk-dashboard');
   },
@@ -161,6 +161,8 @@ browserTest('reads a Chinese discount as 折, previews it, and checks the fundin
   await press(page, '创建活动');
   await shows(page, '备付金不足，还差 €4,800.00', '请勾选上方的确认项');
   await review(page, 'desk-new-campaign');
+  assert.equal(await page.getByLabel('活动预算（选填）').isVisible(), false);
+  await page.getByText('更多设置').click();
   await fill(page, '活动预算（选填）', '49');
   await shows(page, '预算不能低于');
   await fill(page, '活动预算（选填）', '200');
@@ -184,7 +186,7 @@ browserTest('reads a Chinese discount as 折, previews it, and checks the fundin
   assert.deepEqual(terms.redeemers, sdk.sortAccounts([shop.account, partner.account]));
 
   await transfer(shop, partner.account, network.currency, 5000n);
-  await press(page, '营销活动');
+  await press(page, '首页');
   await page.reload();
   await shows(page, '备付金不足，还差 €50.00', '未开始', '预算 €200.00，已用 €0.00', '可用余额 €150.00');
 });
@@ -295,7 +297,7 @@ browserTest(
       await shows(page, 'ready to share', value);
       assert.equal(await claim(await linkOf(page), customer), 'applied');
       assert.equal(await balanceOf(customer.account, `BAKERY${index + 1}`), units);
-      await press(page, 'Campaigns');
+      await press(page, 'Home');
     }
     // A sale takes one voucher, even from different customers, and each customer can use only one.
     assert.equal(await redeem(shop, customer, 'BAKERY1', 'S1'), 'applied');
@@ -320,6 +322,17 @@ browserTest(
     await shows(page, 'In stock €4,970.00 On paper cards and links €30.00');
     assert.equal(await claim(sold.url, customer), 'applied');
 
+    await press(page, 'Home');
+    await template(page, 'Free item');
+    await fill(page, 'The item', '');
+    await shows(page, 'Enter a name');
+    await fill(page, 'The item', 'croissant');
+    await fill(page, 'Its price, at most', '2.80');
+    await review(page, 'desk-new-item');
+    await press(page, 'Create campaign');
+    await shows(page, 'ready to share', 'Free croissant');
+    assert.equal((await voucherOf('BAKERY4')).terms.worth, '280');
+
     await press(page, 'Tills and staff');
     await press(page, 'Add a till or staff');
     await press(page, 'Add and show the pairing code');
@@ -337,7 +350,7 @@ browserTest(
     await press(page, 'Revoke');
     await shows(page, 'No tills yet');
 
-    await press(page, 'Campaigns');
+    await press(page, 'Home');
     await page.reload();
     await shows(page, 'Sold in the last 30 days €0.00 Still owed €30.00');
     await shows(page, 'Issued 100,000 Claimed 100 Redeemed 0');
@@ -361,7 +374,8 @@ browserTest('refunds a payment, and lets a bookkeeper export CSV without formula
   const rest = { from: customer.account, to: shop.account, asset: network.currency, amount: 700n, endToEndId: sale };
   await send([sdk.transfer(rest)], [customer.signer]);
   const { page } = await open('merchant#/sales', { identity: shop });
-  await shows(page, 'Discounts given €5.00', 'Gross sales €7.00', 'Available balance €7.00', '=1+1,"咖啡券"<i>');
+  await showParts(page);
+  await shows(page, '@SUM(A1) €12.00', 'Discounts given €5.00', 'Gross sales €7.00', 'Available balance €7.00', '=1+1,"咖啡券"<i>');
   await review(page, 'desk-sales');
   await press(page, 'Refund');
   await fill(page, 'Amount to refund', '7.01');
@@ -382,7 +396,7 @@ browserTest('refunds a payment, and lets a bookkeeper export CSV without formula
   // A plain transfer has no sale number. It counts, and can be refunded like any other payment.
   await transfer(customer, shop.account, network.currency, 125n);
   await page.reload();
-  await shows(page, 'Available balance €4.25', 'Gross sales €8.25 Refunds €4.00', /Payment received .* \+€1\.25/);
+  await shows(page, 'Available balance €4.25', 'Gross sales €8.25 Refunds €4.00', /Payment received [^€]* €1\.25/);
   await button(page, 'Refund').first().click();
   await shows(page, customer.account, '€1.25 leaves your account now');
   await press(page, 'Confirm the refund');
@@ -407,6 +421,7 @@ browserTest('refunds a payment, and lets a bookkeeper export CSV without formula
   assert.ok(activity.startsWith('\ufeff时间,类型,'));
   assert.ok(activity.includes(`,已核销,${name},1,${customer.account},${shop.account},'${sale},12.00,5.00,EUR\r\n`));
   await press(books, '交易明细');
+  await showParts(books);
   await shows(books, '本店核销自家券');
   assert.match(await downloaded(books, '导出 CSV'), /,退款,.*,2\.00,EUR,-2\.00,0\.00,-2\.00,,卡包,转账,,Asia\/Shanghai\r\n/);
 });

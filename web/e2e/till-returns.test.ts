@@ -1,6 +1,7 @@
 // Returns of sold gift cards, and of the sales of a till that was lost.
 import assert from 'node:assert/strict';
 import { revokeRestrictedKey } from '@syndic/sdk';
+import { showParts } from './desk-steps.ts';
 import { balanceOf, browserTest, eventually, newVoucher, present, send, transfer } from './harness/index.ts';
 import { enterCode, fill, press, review, shows } from './shop-steps.ts';
 import { addCard, addTill, count, findSale, recordsOf, saleNumber, sell, setUp } from './till-steps.ts';
@@ -39,6 +40,7 @@ browserTest('a refund says which cards it ends, and the desk pays out only a car
   await shows(desk, 'Pay the customer €10.00');
   // Sales finds this refund by the node's sentence for cancelling a printed card.
   await press(desk, 'Sales');
+  await showParts(desk);
   await shows(desk, 'Gross sales €70.00 Refunds €35.00', 'Cash for a cancelled gift card');
 });
 
@@ -64,7 +66,8 @@ browserTest('one other till refunds a lost till’s cash sale, from its own draw
   for (const name of ['Close', 'Former tills']) await press(page, name);
   await shows(page, 'Front counter Cash (1) €12.00');
   const { page: desk } = await open('merchant#/sales', { identity: shop });
-  await shows(desk, 'Gross sales €32.00 Refunds €12.00', `Front counter · ${number}`, `New tablet · ${number}`);
+  await showParts(desk);
+  await shows(desk, 'Gross sales €32.00 Refunds €12.00', `Front counter · ${number}`, 'New tablet −€5.00', 'New tablet −€7.00');
 });
 
 browserTest('a void counts no cash of an open sale, and never keeps a gift card’s payment', async ({ open }) => {

@@ -1,5 +1,6 @@
-// The desk's home screen: what needs attention, the templates, and all campaigns with their figures.
+// The desk's home screen: today's takings, what needs attention, all campaigns with their figures, and the templates.
 import { date } from '../shared/format.ts';
+import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { BarChart } from '../shared/ui/charts.tsx';
 import { Button, Empty, Icon, Notice, Text } from '../shared/ui/index.ts';
@@ -7,6 +8,7 @@ import { LostRequests } from '../wallet/cash-list.tsx';
 import { AwardsNotice } from './awards.tsx';
 import { Balance } from './balance.tsx';
 import { GrantNeeded, needsGrant, SponsorNeeded, StrayGrants } from './bank-notices.tsx';
+import { loadBooks, readerOf } from './books.ts';
 import { type Campaign, hasEnded, isScheduled, type Portfolio, quantityText } from './campaigns.ts';
 import { CardFigures, type CardTotals, useCardTotals } from './card-totals.tsx';
 import { cashNames } from './cash.tsx';
@@ -16,17 +18,17 @@ import { BudgetMeter, figures, FUNNEL, StatusBadges } from './figures.tsx';
 import { FundingNotice, fundingOf } from './funding.tsx';
 import { KeyFileReminder } from './key-file.tsx';
 import { RenewalNotice } from './partner-vouchers.tsx';
+import { daysOf, shopZone } from './periods.ts';
+import { Takings } from './takings.tsx';
 import { TEMPLATE_ICONS, templateExamples, templateNames, TEMPLATES } from './templates.ts';
 
 const t = defineMessages(
   {
     joint: 'This shop needs several signatures. You can propose tills, links and refunds, but no campaign or pay-out.',
     readOnly: 'This key can view and export, but cannot change anything.',
-    payments: 'See all payments',
     create: 'New campaign',
     campaigns: 'Your campaigns',
     none: 'No campaigns yet',
-    noneHint: 'Choose a template to make your first voucher.',
     until: (day: string) => `until ${day}`,
     period: (first: string, last: string) => `from ${first} to ${last}`,
     chart: 'Vouchers of running campaigns',
@@ -35,11 +37,9 @@ const t = defineMessages(
   {
     joint: '本店须多人签署。您可以在此提议收银台、收款链接和退款，但不能修改营销活动或提现。',
     readOnly: '当前密钥只能查看和导出，不能修改。',
-    payments: '查看收支',
     create: '新建活动',
     campaigns: '我的活动',
     none: '还没有活动',
-    noneHint: '选择一个模板，发出第一张券。',
     until: (day) => `有效期至 ${day}`,
     period: (first, last) => `${first} 至 ${last}`,
     chart: '进行中活动的发券情况',
@@ -94,7 +94,28 @@ function CampaignTile({ campaign, portfolio, cards }: { campaign: Campaign; port
   );
 }
 
-export function Dashboard({ shop, portfolio, refresh, go }: Desk) {
+function Templates({ isCompact }: { isCompact: boolean }) {
+  return (
+    <>
+      <h2>{t.create}</h2>
+      <div class={isCompact ? 'templates templates-compact' : 'templates'}>
+        {TEMPLATES.map((template) => (
+          <a key={template} class="card template" href={`#/new/${template}`}>
+            <Icon name={TEMPLATE_ICONS[template]} />
+            <strong>{templateNames[template]}</strong>
+            <span class="muted small">{templateExamples[template]}</span>
+          </a>
+        ))}
+      </div>
+    </>
+  );
+}
+
+export function Dashboard(desk: Desk) {
+  const { shop, portfolio, refresh, go } = desk;
+  const zone = shopZone(shop.account);
+  const books = useLoad(() => loadBooks(shop, readerOf(shop, daysOf('today', zone), zone)), [zone], { every: 15_000 });
+  const canCreate = shop.isOwner && shop.prefix !== undefined;
   const { campaigns, currencies } = portfolio;
   const fundings = currencies.map((currency) => fundingOf(portfolio, currency)).filter(({ needed }) => needed > 0n);
   const charted = campaigns.filter((campaign) => campaign.kind === 'coupon' && !hasEnded(campaign)).slice(0, 8);
@@ -103,17 +124,19 @@ export function Dashboard({ shop, portfolio, refresh, go }: Desk) {
     <div class="stack">
       {!shop.isOwner && <Notice>{shop.isSigner ? t.joint : t.readOnly}</Notice>}
       <KeyFileReminder />
-      <Balance currencies={currencies} balances={portfolio.balances}>
-        <Button kind="secondary" small icon="list" onClick={() => go('sales')}>
-          {t.payments}
-        </Button>
-        {shop.isOwner &&
-          (['top-up', 'pay-out'] as const).map((kind) => (
-            <Button key={kind} kind="quiet" small onClick={() => go(kind)}>
-              {cashNames[kind]}
-            </Button>
-          ))}
-      </Balance>
+      <div class="desk-columns">
+        <Takings {...desk} books={books} />
+        <div class="stack">
+          <Balance currencies={currencies} balances={portfolio.balances}>
+            {shop.isOwner &&
+              (['top-up', 'pay-out'] as const).map((kind) => (
+                <Button key={kind} kind="quiet" small onClick={() => go(kind)}>
+                  {cashNames[kind]}
+                </Button>
+              ))}
+          </Balance>
+        </div>
+      </div>
       <StrayGrants shop={shop} />
       {shop.isOwner && <RenewalNotice shop={shop} />}
       <AwardsNotice shop={shop} portfolio={portfolio} />
@@ -122,38 +145,21 @@ export function Dashboard({ shop, portfolio, refresh, go }: Desk) {
       {fundings.map((funding) => (
         <FundingNotice key={funding.currency.asset} funding={funding} />
       ))}
-      {shop.isOwner && shop.prefix && (
-        <>
-          <h2>{t.create}</h2>
-          <div class={campaigns.length > 0 ? 'templates templates-compact' : 'templates'}>
-            {TEMPLATES.map((template) => (
-              <a key={template} class="card template" href={`#/new/${template}`}>
-                <Icon name={TEMPLATE_ICONS[template]} />
-                <strong>{templateNames[template]}</strong>
-                <span class="muted small">{templateExamples[template]}</span>
-              </a>
-            ))}
-          </div>
-        </>
-      )}
-      <div class="spread">
-        <h2>{t.campaigns}</h2>
-        {campaigns.length > 0 && (
+      {campaigns.length > 0 && (
+        <div class="spread">
+          <h2>{t.campaigns}</h2>
           <Button kind="quiet" small icon="download" onClick={() => exportCampaigns(campaigns)}>
             {t.export}
           </Button>
-        )}
-      </div>
-      {campaigns.length === 0 && (
-        <Empty icon="tag" title={t.none}>
-          {shop.prefix && t.noneHint}
-        </Empty>
+        </div>
       )}
+      {campaigns.length === 0 && !canCreate && <Empty icon="tag" title={t.none} />}
       <div class="campaign-tiles">
         {campaigns.map((campaign) => (
           <CampaignTile key={campaign.asset} campaign={campaign} portfolio={portfolio} cards={cards} />
         ))}
       </div>
+      {canCreate && <Templates isCompact={campaigns.length > 0} />}
       {charted.length > 1 && (
         <section class="card campaign-chart">
           <BarChart

@@ -30,6 +30,8 @@ const t = defineMessages(
     amount: (value: string) => `${value} voucher`,
     percent: (rate: string) => `${rate} voucher`,
     minimum: (minimum: string, value: string) => `Spend ${minimum}, get ${value} off`,
+    item: (item: string) => `Free ${item}`,
+    exampleItem: 'coffee',
     card: 'Gift card',
     points: 'Loyalty points',
     noShop: 'Choose at least one shop.',
@@ -46,6 +48,8 @@ const t = defineMessages(
     amount: (value) => `${value} 代金券`,
     percent: (rate) => `${rate}优惠券`,
     minimum: (minimum, value) => `满 ${minimum} 减 ${value}`,
+    item: (item) => `${item}兑换券`,
+    exampleItem: '咖啡',
     card: '礼品卡',
     points: '会员积分',
     noShop: '请至少选择一家适用门店。',
@@ -73,6 +77,8 @@ export interface Draft {
   template: Template;
   /** The amount off, the most that a percentage takes off, a card's balance, or the points that a link gives. */
   value: string;
+  /** What a free item is. Only the voucher's name says so: the ledger takes `value` off the bill. */
+  item: string;
   rate: string;
   /** How `rate` was meant when it was typed, in case the language has changed since. */
   rateStyle: RateStyle;
@@ -133,6 +139,7 @@ export function newDraft(template: Template, code: string, { currencies, rule }:
   return {
     template,
     ...TEMPLATE_DEFAULTS[template],
+    item: t.exampleItem,
     rate: rateText(2000, currentRateStyle()),
     rateStyle: currentRateStyle(),
     count: '100',
@@ -249,8 +256,9 @@ function readTerms(draft: Draft, shop: Shop, currency: Unit, value: bigint, erro
   return terms;
 }
 
-function defaultName({ template }: Draft, currency: Unit, terms: Api['VoucherTerms'] | undefined): string {
+function defaultName({ template, item }: Draft, currency: Unit, terms: Api['VoucherTerms'] | undefined): string {
   if (template === 'card' || template === 'points') return t[template];
+  if (template === 'item') return t.item(item.trim());
   if (!terms) return '';
   if (template === 'percent') return t.percent(percentOff(terms.basis_points ?? 0));
   const short = (units = '0'): string => money(units, currency, { trim: true });
@@ -285,6 +293,7 @@ export function readDraft(draft: Draft, shop: Shop, portfolio: Portfolio) {
   });
   const terms = isPoints ? undefined : readTerms(draft, shop, currency, value ?? 0n, errors);
   const suggestedName = defaultName(draft, currency, value ? terms : undefined);
+  if (draft.template === 'item' && !draft.name.trim()) errors.read('item', () => readName(draft.item.trim() && suggestedName));
   const name = draft.name.trim() ? errors.read('name', () => readName(draft.name)) : suggestedName;
   const asset = errors.read('code', () => readCode(draft.code, shop.prefix ?? '', portfolio));
   const points = { asset: asset ?? '', decimals: 0 };

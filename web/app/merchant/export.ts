@@ -7,7 +7,7 @@ import type { Activity } from './activity.ts';
 import { type Campaign, quantityUnit } from './campaigns.ts';
 import { figures, statusText } from './figures.tsx';
 import { timestamp } from './periods.ts';
-import { channelNames, eventText, type Line, type Report, tenderNames, tillName, unitIn } from './report-words.ts';
+import { channelNames, eventText, isMoney, type Line, type Report, tenderNames, tillName, unitIn } from './report-words.ts';
 
 const t = defineMessages(
   {
@@ -112,6 +112,8 @@ export function exportSales(shop: string, report: Report): void {
   const row = (line: Line): string[] => {
     const { kind, partner = shop, till, tender, channel } = line;
     const unit = unitIn(report, line.asset);
+    // A spreadsheet sums a column whatever its units, so points stay out of the sales.
+    const [gross, net] = isMoney(report, line) ? [line.gross, line.net] : [];
     return [
       timestamp(line.time, zone),
       eventText(line),
@@ -122,7 +124,7 @@ export function exportSales(shop: string, report: Report): void {
       decimal(line.bill, unit),
       decimal(line.amount, unit),
       line.asset,
-      ...[line.gross, line.fee, line.net].map((amount) => decimal(amount, unit)),
+      ...[gross, line.fee, net].map((amount) => decimal(amount, unit)),
       till ? tillName(report, till) : '',
       tender ? tenderNames[tender] : '',
       channel ? channelNames[channel] : '',

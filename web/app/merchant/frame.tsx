@@ -26,7 +26,7 @@ export const frameText = defineMessages(
   {
     title: 'Merchant desk',
     sections: 'Sections',
-    campaigns: 'Campaigns',
+    home: 'Home',
     sales: 'Sales',
     getPaid: 'Get paid',
     more: 'More',
@@ -40,7 +40,7 @@ export const frameText = defineMessages(
   {
     title: '商家后台',
     sections: '功能',
-    campaigns: '营销活动',
+    home: '首页',
     sales: '交易明细',
     getPaid: '收款',
     more: '更多',
@@ -174,7 +174,7 @@ function LoadedFrame({ credentials, onSignOut, hasFailed }: Props & { hasFailed:
   const { shop, portfolio } = data;
   const { tab, title, back, content } = screenOf(route, { shop, portfolio, refresh, go });
   const tabs = [
-    { id: 'campaigns', label: t.campaigns, icon: 'tag' },
+    { id: 'home', label: t.home, icon: 'home' },
     { id: 'sales', label: t.sales, icon: 'list' },
     { id: 'get-paid', label: t.getPaid, icon: 'qr' },
     { id: 'staff', label: t.staff, icon: 'users' },
@@ -193,7 +193,7 @@ function LoadedFrame({ credentials, onSignOut, hasFailed }: Props & { hasFailed:
           </Button>
         )
       }
-      nav={<TabBar label={t.sections} items={tabs} current={tab ?? 'campaigns'} onSelect={(id) => go(id)} />}
+      nav={<TabBar label={t.sections} items={tabs} current={tab ?? 'home'} onSelect={(id) => go(id)} />}
     >
       {hasFailed && route === firstRoute.current && <Notice tone="warning">{t.failed}</Notice>}
       <ErrorNotice error={polled.error} onRetry={polled.reload} />

@@ -15,7 +15,6 @@ const stackingNames = defineMessages(
 
 const t = defineMessages(
   {
-    title: 'Limits',
     stacking: 'Vouchers in one sale',
     exclusiveHint: 'Gift cards, and vouchers that allow combining, can still be used with it.',
     stacks: 'These vouchers add up: enough of them make a bill free.',
@@ -26,7 +25,6 @@ const t = defineMessages(
     cost: (amount: string) => `This campaign gives at most ${amount} in discounts.`,
   },
   {
-    title: '使用限制',
     stacking: '叠加规则',
     exclusiveHint: '礼品卡和允许叠加的券仍可同时使用。',
     stacks: '本券可以叠加：张数足够时，整单都会免单。',
@@ -46,22 +44,20 @@ export interface Binding {
 
 interface Props {
   draft: Draft;
-  plan: Plan | undefined;
   bind: (name: DraftField) => Binding;
   change: (changes: Partial<Draft>) => void;
 }
 
-function costText({ voucher, count }: Plan): string | undefined {
+export function costText({ voucher, count }: Plan): string | undefined {
   if (!voucher) return undefined;
   const all = BigInt(voucher.terms.worth ?? 0) * BigInt(count);
   const budget = BigInt(voucher.terms.budget ?? all);
   return t.cost(money(budget < all ? budget : all, voucher.currency));
 }
 
-export function Limits({ draft, plan, bind, change }: Props) {
+export function Limits({ draft, bind, change }: Props) {
   return (
     <>
-      <h2>{t.title}</h2>
       <Select
         label={t.stacking}
         hint={draft.stacking === 'exclusive' ? t.exclusiveHint : undefined}
@@ -79,7 +75,6 @@ export function Limits({ draft, plan, bind, change }: Props) {
         suffix={draft.currency}
         {...bind('budget')}
       />
-      {plan && <p class="muted">{costText(plan)}</p>}
     </>
   );
 }

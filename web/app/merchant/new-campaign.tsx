@@ -33,7 +33,7 @@ import { ruleInstructions, ruleText } from './earning-rule.ts';
 import { earningText, ReplacedRule, RuleFields } from './earning.tsx';
 import { exposureOf, FundingNotice, fundingOf, hasPartners, isShort } from './funding.tsx';
 import { FULL_PRICE, rateText } from './inputs.ts';
-import { Limits } from './limits.tsx';
+import { costText, Limits } from './limits.tsx';
 import { serialText, withLatestSerial } from './links.ts';
 import { apply } from './session.ts';
 import type { Template } from './templates.ts';
@@ -43,14 +43,17 @@ const values = defineMessages(
     amount: 'Amount off',
     percent: 'At most',
     minimum: 'Amount off',
+    item: 'Its price, at most',
     card: 'Value of each card',
     points: 'Points for each of those customers',
   },
-  { amount: '面额', percent: '最高优惠', minimum: '减', card: '每张面值', points: '每人可领积分' },
+  { amount: '面额', percent: '最高优惠', minimum: '减', item: '最高抵扣', card: '每张面值', points: '每人可领积分' },
 );
 
 const t = defineMessages(
   {
+    item: 'The item',
+    itemHint: 'The till takes this price off the bill. Your cashier checks that the bill has the item.',
     rate: 'Discount',
     rateSuffix: '% off',
     rateHint: (off: string, paid: string) => `${off}% off: the customer pays ${paid}% of the bill.`,
@@ -93,6 +96,8 @@ const t = defineMessages(
     create: 'Create campaign',
   },
   {
+    item: '兑换商品',
+    itemHint: '收银台从账单中减去该金额，请由收银员核对商品。',
     rate: '折扣',
     rateSuffix: '折',
     rateHint: (off, paid) => `顾客支付原价的 ${paid}%，即优惠 ${off}%。`,
@@ -136,7 +141,7 @@ const t = defineMessages(
 
 /** A deeper discount is more often a slip than a plan, so it needs a confirmation. */
 const DEEP_DISCOUNT = 5000;
-const ADVANCED: DraftField[] = ['firstLink', 'returnDays', 'code'];
+const ADVANCED: DraftField[] = ['perHolder', 'budget', 'firstLink', 'returnDays', 'code'];
 
 function ExampleBill({ voucher, each }: { voucher: VoucherInfo; each: bigint }) {
   const { currency, terms } = voucher;
@@ -276,6 +281,7 @@ function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: 
                   {...bind('rate')}
                 />
               )}
+              {template === 'item' && <Field label={t.item} {...bind('item')} />}
               {template === 'minimum' && <Field label={t.minimum} {...amount} {...bind('minimum')} />}
               <Field label={values[template]} {...amount} {...bind('value')} />
               {(template === 'amount' || template === 'percent') && (
@@ -285,6 +291,7 @@ function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: 
               <Field label={t.days} inputMode="numeric" suffix={t.daysSuffix} {...bind('days')} />
             </div>
           )}
+          {template === 'item' && <p class="muted small">{t.itemHint}</p>}
           {isDiscount && <Field label={t.start} hint={t.startHint} type="date" {...bind('start')} />}
           <Field label={t.name} placeholder={suggestedName} {...bind('name')} />
           {(!isPoints || draft.isEarned) && portfolio.currencies.length > 1 && (
@@ -296,7 +303,6 @@ function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: 
             />
           )}
           {errors.currency && <Notice tone="danger">{errors.currency}</Notice>}
-          {isDiscount && <Limits draft={draft} plan={plan} bind={bind} change={change} />}
           {!isPoints && (
             <>
               <h2>{t.shops}</h2>
@@ -311,6 +317,7 @@ function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: 
           >
             <summary>{t.more}</summary>
             <div class="stack">
+              {isDiscount && <Limits draft={draft} bind={bind} change={change} />}
               {template !== 'card' && (
                 <Field
                   label={t.firstLink}
@@ -330,6 +337,7 @@ function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: 
         </section>
         <section class="stack">
           {plan && voucher && <ExampleBill voucher={voucher} each={plan.each} />}
+          {isDiscount && plan && <p class="muted">{costText(plan)}</p>}
           {template === 'card' && <Notice>{t.forSale}</Notice>}
           {voucher && <FundingNotice funding={funding} />}
           {isDeep && (

@@ -33,9 +33,6 @@ export interface RefundSubject {
   partnerCodes: string[];
 }
 
-export const canRefund = ({ refundable = '0', combined_payment }: Line): boolean =>
-  combined_payment !== undefined || refundable !== '0';
-
 export const loadRefundPlan = ({ account, client }: Shop, payment: string, amount?: bigint): Promise<RefundPlan> =>
   client.get('/v1/refund-plan', { query: { account, payment, amount: amount?.toString() } });
 

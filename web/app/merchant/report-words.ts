@@ -98,6 +98,8 @@ export const unitOfTotals = ({ asset, decimals, name, is_currency }: Api['SalesT
   kind: is_currency ? 'currency' : 'points',
 });
 
+export const isMoney = (report: Report, { asset }: Line): boolean => unitIn(report, asset).kind === 'currency';
+
 /** A report has totals for the asset of each of its lines. */
 export function unitIn({ totals }: Report, asset: string): Unit {
   const own = totals.find((each) => each.asset === asset);

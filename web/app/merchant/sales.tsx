@@ -1,12 +1,12 @@
 // The shop's balance, and the node's report of its books for a period.
 import { useState } from 'preact/hooks';
 import { loadBalances } from '../cashier/currencies.ts';
-import { loadReport } from '../cashier/report.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
-import { Empty, Loaded } from '../shared/ui/index.ts';
+import { Empty, Loaded, Notice } from '../shared/ui/index.ts';
 import { Balance } from './balance.tsx';
+import { loadBooks, readerOf } from './books.ts';
 import type { Desk } from './desk.ts';
 import { FeeNotices } from './fee-bills.tsx';
 import { loadFees } from './fee-reads.ts';
@@ -15,15 +15,20 @@ import { type Preset, rememberZone, shopZone, timeIn } from './periods.ts';
 import type { RefundSubject } from './refund-reads.ts';
 import { RefundSheet } from './refund.tsx';
 import type { Report } from './report-words.ts';
-import { PAGE_SIZE, SalesList } from './sales-list.tsx';
+import { SalesList } from './sales-list.tsx';
 import { Closes, Gaps, Totals } from './sales-summary.tsx';
 
 const t = defineMessages(
   {
     none: 'No sales or payments in this period',
+    voids: 'In a period with so many sales, gross sales and refunds both include voided sales.',
     days: (first: string, last: string) => `${first} to ${last}`,
   },
-  { none: '这段时间没有交易', days: (first, last) => `${first} 至 ${last}` },
+  {
+    none: '这段时间没有交易',
+    voids: '这段时间交易较多，销售额和退款额均包含已作废的订单。',
+    days: (first, last) => `${first} 至 ${last}`,
+  },
 );
 
 /** A report reads its whole period, so the longer and the past ones are not read again. */
@@ -39,9 +44,9 @@ export function Sales({ shop, portfolio, refresh }: Desk) {
   const [zone, setZone] = useState(() => shopZone(shop.account));
   const [subject, setSubject] = useState<RefundSubject>();
   const read = (lines: number): Promise<Report> =>
-    loadReport(shop, { ...daysIn(period, zone), time_zone: zone, lines }).catch(explainRefusal);
+    readerOf(shop, daysIn(period, zone), zone)(lines).catch(explainRefusal);
   const every = typeof period === 'string' ? REFRESH[period] : undefined;
-  const loaded = useLoad(() => Promise.all([read(PAGE_SIZE), loadBalances(shop)]), [period, zone], { every });
+  const loaded = useLoad(() => Promise.all([loadBooks(shop, read), loadBalances(shop)]), [period, zone], { every });
   const fees = useLoad(() => loadFees(shop, Math.round(ledgerNow())), [period], { every: 60_000 }).data;
   const changeZone = (chosen: string): void => {
     rememberZone(shop.account, chosen);
@@ -62,6 +67,7 @@ export function Sales({ shop, portfolio, refresh }: Desk) {
           <>
             <h2>{daysText(report)}</h2>
             <Gaps report={report} />
+            {report.hasVoids && <Notice>{t.voids}</Notice>}
             {report.line_count === 0 && <Empty icon="list" title={t.none} />}
             <Totals report={report} />
             <Closes report={report} />
