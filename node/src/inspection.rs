@@ -50,11 +50,13 @@ async fn answer(data: PathBuf, inspector: Arc<Inspector>) {
     }
 }
 
+/// A start that is then refused must leave the directory as it was, and must not create one where a volume is missing.
 fn take_lock(data: &Path) -> std::io::Result<File> {
-    std::fs::create_dir_all(data)?;
     let file = File::create(data.join(LOCK))?;
     file.try_lock()?;
-    let _ = write_answer(data, Vec::new());
+    if !data.join(ANSWER).exists() {
+        let _ = write_answer(data, Vec::new());
+    }
     Ok(file)
 }
 

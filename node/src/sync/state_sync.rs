@@ -107,6 +107,8 @@ pub(crate) async fn join(
     contacts::apply(&network, config, terms);
     let progress = Arc::new(Progress::new("looking for a peer with a snapshot".to_owned()));
     let answering = tokio::spawn(listeners.serve_joining(progress.clone()));
+    // Commands ask a joining node through its data directory.
+    std::fs::create_dir_all(&config.data).map_err(|error| said(format!("{}: {error}", config.data.display())))?;
     inspector.joins(progress.clone(), network.clone());
     // State sync can take hours, or wait days for the institution's admission.
     crate::systemd::ready("state sync");
