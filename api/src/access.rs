@@ -90,6 +90,7 @@ pub struct Access {
     /// The other members' public URLs.
     pub(crate) member_urls: Vec<(InstitutionCode, String)>,
     pub(crate) top_up_instructions: String,
+    pub(crate) brand: crate::brand::Brand,
     signed_reads: signed_read::SignedReads,
     log: Option<log::AccessLog>,
     pub(crate) requests: observe::RequestMetrics,
@@ -117,6 +118,7 @@ impl Default for Access {
             allowances: allowances::Allowances::default(),
             member_urls: Vec::new(),
             top_up_instructions: String::new(),
+            brand: Default::default(),
             signed_reads: signed_read::SignedReads::since(real_time()),
             log: None,
             requests: observe::RequestMetrics::default(),
@@ -148,6 +150,7 @@ impl Access {
             member_urls,
             shared_credentials: CredentialStore::at(&shared_credentials::file(&config.data)),
             top_up_instructions: config.setting("top_up_instructions").trim().to_owned(),
+            brand: crate::brand::Brand::of(config).map_err(said)?,
             bank_store: bank_store::StoreSettings::of(config)?,
             ..access
         })

@@ -9,6 +9,7 @@
 
 #[doc(hidden)]
 pub mod bank;
+mod brand;
 mod context;
 #[doc(hidden)]
 pub mod dev;

@@ -126,13 +126,13 @@ use syndic_api_schema::location::{LOCATION, LOCATIONS_QUERY};
 use syndic_api_schema::network::NETWORK;
 use syndic_api_schema::node::NODE;
 use syndic_api_schema::outstanding::OUTSTANDING_PAYMENTS;
-use syndic_api_schema::points::{POINT_CONVERSIONS, POINT_TERMS, SHOP_POINTS};
+use syndic_api_schema::points::{CUSTOMER_POINTS, POINT_CONVERSIONS, POINT_TERMS, SHOP_POINTS};
 use syndic_api_schema::prepare::RETURNS_PREPARE;
 use syndic_api_schema::problem::Problem;
 use syndic_api_schema::review::REVIEWS;
 use syndic_api_schema::routes;
 use syndic_api_schema::shop_report::SHOP_REPORT;
-use syndic_api_schema::tenders::{PAYMENT_PLAN, REFUND_PLAN};
+use syndic_api_schema::tenders::{PAYMENT_CODE, PAYMENT_PLAN, REFUND, REFUND_PLAN};
 use syndic_api_schema::work_list::{EXCEPTIONS, RECOURSE_CLAIMS};
 use syndic_api_schema::{booking, name, open_item, payment_check, payment_record, payment_status, redemption, wallet};
 use syndic_node_core::context::NodeContext;
@@ -236,9 +236,12 @@ routed! {
     get CHECKOUT => checkouts::get_checkout (Read, Open, Public) Current;
     get SHOP_REPORT => shop_books::get_shop_report (Read, OfQuery(&["account"]), Signed) History;
     get SHOP_POINTS => shop_books::get_shop_points (Read, OfQuery(&["account"]), Signed) Current;
+    get CUSTOMER_POINTS => shop_books::get_customer_points (Read, OfQuery(&["account"]), Signed) State;
     get POINT_CONVERSIONS => shop_books::list_point_conversions (Read, OfQuery(&["account"]), Signed) State;
     get POINT_TERMS => shop_books::get_point_terms (Read, Scoped, Private) State;
     get PAYMENT_PLAN => shop_books::plan_payment (Read, OfQuery(&["account"]), Signed) State;
+    get PAYMENT_CODE => shop_books::get_payment_code (Read, Open, Public) State;
+    get REFUND => shop_books::get_refund (Read, OfQuery(&["account"]), Signed) Current;
     get REFUND_PLAN => shop_books::plan_refund (Read, OfQuery(&["account"]), Signed) Current;
     get SHOP_ORDER => checkouts::get_shop_order (Read, OfQuery(&["account"]), Signed) Current;
     get CHECKOUT_PLAN => checkouts::plan_checkout (Read, OfQuery(&["account"]), Signed) Current;
@@ -375,10 +378,10 @@ pub(crate) fn router_for(api: Arc<Api>, listener: Listener, hosts: Hosts) -> Rou
     let (members, bodies) = (other_ledgers::Members::new(api.clone(), listener), body_budget::Bodies::default());
     // A browser cannot send a token with its request for a page: the page asks for one once it is loaded.
     let (admitted, open) = match listener {
-        Listener::Protected => (routed(), pages::routes()),
+        Listener::Protected => (routed(), pages::routes(&access.brand)),
         _ => {
             let previews = from_fn_with_state(api.clone(), previews::describe_gift);
-            (routed().merge(pages::routes::<RouterState>().route_layer(previews)), Router::new())
+            (routed().merge(pages::routes::<RouterState>(&access.brand).route_layer(previews)), Router::new())
         }
     };
     let outermost = from_fn(move |request: Request, next: Next| {

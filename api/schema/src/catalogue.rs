@@ -51,7 +51,7 @@ pub enum CatalogueOrder {
     Newest,
     /// The earliest end first.
     Ending,
-    /// By the asset of the price, and then the cheapest first. A voucher's price is its value.
+    /// By the asset of the price, and then the lowest unit price first. A voucher's price is its value.
     Price,
     /// By the name of the first asset.
     Name,
@@ -64,6 +64,12 @@ pub enum CatalogueOrder {
 pub struct CatalogueQuery {
     /// The section; `vouchers` by default.
     pub section: Option<CatalogueSection>,
+    /// With the section `offers`: whether to list the auctions among them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with_auctions: Option<bool>,
+    /// Only this offer or auction.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sale: Option<PaymentText>,
     /// Up to 8 words in 100 bytes. Each must occur in an asset's name or code, its kind in English or Chinese, the public name
     /// of its shop or of the seller, or the note.
     pub search: Option<String>,
@@ -264,6 +270,11 @@ pub struct CatalogueItem {
     pub auction: Option<Auction>,
     /// The public name of the seller, if it is a shop.
     pub seller_name: Option<String>,
+    /// The quantity that `unit_price` buys, in minor units of the first asset: one voucher, gift card or whole unit of a
+    /// divisible offer, and otherwise all.
+    pub unit: Option<Whole>,
+    /// Its price, or the least next bid, in minor units of the first asset that is wanted.
+    pub unit_price: Option<Whole>,
 }
 
 /// A page of the catalogue.

@@ -1,4 +1,4 @@
-//! Earning points at a shop's till, and converting them between banks.
+//! Earning and spending a shop's points, and converting them between banks.
 
 use crate::families::settlement::SettlementTariff;
 use crate::number::Whole;
@@ -7,6 +7,8 @@ use syndic_api_schema_derive::json;
 
 /// A shop's rule for points, and the awards that are due ([`PointsQuery`], [`ShopPoints`]).
 pub const SHOP_POINTS: &str = "/v1/shop-points";
+/// A customer's points at its shops ([`CustomerPointsQuery`], [`CustomerPoints`]).
+pub const CUSTOMER_POINTS: &str = "/v1/customer-points";
 /// The conversions of a customer's points ([`ConversionsQuery`], [`ConversionList`]).
 pub const POINT_CONVERSIONS: &str = "/v1/point-conversions";
 /// The tariffs and credit lines of a bank ([`PointTermsQuery`], [`PointTerms`]).
@@ -23,7 +25,7 @@ pub struct PointsQuery {
     pub account: AccountText,
     /// This customer's.
     pub customer: Option<AccountText>,
-    /// Those of every customer with a purchase since this time, in milliseconds since 1970.
+    /// Those of every customer with a purchase whose wait has ended since this time, in milliseconds since 1970.
     pub from: Option<Whole>,
 }
 
@@ -39,12 +41,42 @@ pub struct EarningRule {
     pub currency: AssetText,
     /// The amount that earns them, in minor units.
     pub per: Whole,
+    /// For how many milliseconds an award waits, so that a void or a refund can cancel it. A rule with a wait covers every channel;
+    /// one without covers only tills.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub wait: Option<Whole>,
 }
 
 impl EarningRule {
-    /// A rule with all its values.
+    /// A rule without a wait.
     pub const fn new(asset: AssetText, points: Whole, currency: AssetText, per: Whole) -> Self {
-        Self { asset, points, currency, per }
+        Self { asset, points, currency, per, wait: None }
+    }
+}
+
+/// What a shop's points pay of a bill. Amounts are in minor units.
+#[json]
+#[non_exhaustive]
+pub struct PointsValue {
+    /// The points.
+    pub asset: AssetText,
+    /// How many, as the shop has stated it.
+    pub points: Whole,
+    /// The currency of the bill.
+    pub currency: AssetText,
+    /// What they pay.
+    pub amount: Whole,
+    /// The fewest points that pay an exact amount. Points pay only in such steps.
+    pub step_points: Whole,
+    /// What one step pays.
+    pub step_amount: Whole,
+}
+
+impl PointsValue {
+    /// A value whose step is the stated one.
+    pub const fn new(asset: AssetText, points: Whole, currency: AssetText, amount: Whole) -> Self {
+        Self { asset, points, currency, amount, step_points: points, step_amount: amount }
     }
 }
 
@@ -70,13 +102,33 @@ pub struct PointsAward {
     pub awarded: Whole,
     /// What the shop has to transfer.
     pub due: Whole,
+    /// What it will have to transfer when the rule's wait has ended.
+    #[serde(default)]
+    pub pending: Whole,
+    /// When that wait ends, in milliseconds since 1970.
+    pub due_at: Option<Whole>,
+    /// The id of the purchase's line in the shop's report.
+    pub payment: Option<String>,
 }
 
 impl PointsAward {
     /// A purchase that has earned nothing.
     pub const fn new(customer: AccountText, asset: AssetText, order: String, time: Whole) -> Self {
         let none = Whole(0);
-        Self { customer, asset, order, sale: None, time, earned: none, set_off: none, awarded: none, due: none }
+        Self {
+            customer,
+            asset,
+            order,
+            sale: None,
+            time,
+            earned: none,
+            set_off: none,
+            awarded: none,
+            due: none,
+            pending: none,
+            due_at: None,
+            payment: None,
+        }
     }
 }
 
@@ -87,13 +139,62 @@ impl PointsAward {
 pub struct ShopPoints {
     /// The rule in force.
     pub rule: Option<EarningRule>,
-    /// The BLAKE3 document hash of the record that sets the next rule. Its topic is `earn POINTS ASSET per AMOUNT CURRENCY`, in
-    /// minor units, or `earn nothing`.
+    /// The BLAKE3 document hash of the record that sets the next rule. Its topic is `earn POINTS ASSET per AMOUNT CURRENCY after SECONDS`,
+    /// in minor units, or `earn nothing`. Without `after SECONDS`, the rule has no wait.
     pub next_record: String,
-    /// The awards that are due, oldest first. For one customer, also the other purchases since `from`.
+    /// What the points pay now.
+    pub value: Option<PointsValue>,
+    /// The hash of the record that sets the next value. Its topic is `worth POINTS ASSET AMOUNT CURRENCY`, or `worth nothing`.
+    #[serde(default)]
+    pub next_value_record: String,
+    /// The awards that are due, oldest first. For one customer, also those that are pending, and the other purchases since `from`.
     pub awards: Vec<PointsAward>,
     /// Whether more are due than are listed. Make these, and ask again.
     pub has_more: bool,
+}
+
+/// Whose points to describe.
+#[json(query)]
+#[non_exhaustive]
+pub struct CustomerPointsQuery {
+    /// The customer's account.
+    pub account: AccountText,
+    /// Only this shop. By default, the shops whose points the customer holds, and those that its last 100 transactions paid.
+    pub shop: Option<AccountText>,
+    /// The time of `value`, in milliseconds since 1970, such as that of a payment. By default, now.
+    pub at: Option<Whole>,
+}
+
+/// A shop's points, as one customer sees them.
+#[json]
+#[non_exhaustive]
+pub struct PointsAtShop {
+    /// The shop's account.
+    pub shop: AccountText,
+    /// Its public name.
+    pub shop_name: Option<String>,
+    /// The rule in force.
+    pub rule: Option<EarningRule>,
+    /// What the points pay now.
+    pub value: Option<PointsValue>,
+    /// The customer's awards that are pending or due, and its other purchases of the last day; oldest first.
+    pub awards: Vec<PointsAward>,
+}
+
+impl PointsAtShop {
+    /// A shop without terms.
+    pub const fn new(shop: AccountText) -> Self {
+        Self { shop, shop_name: None, rule: None, value: None, awards: Vec::new() }
+    }
+}
+
+/// A customer's points at the shops that have ever set a rule or a value.
+#[json]
+#[derive(Default)]
+#[non_exhaustive]
+pub struct CustomerPoints {
+    /// At most 50.
+    pub shops: Vec<PointsAtShop>,
 }
 
 /// Whose conversions to list.

@@ -121,7 +121,7 @@ pub struct PrepareReturnRequest {
     pub key_date: Option<KeyDateText>,
     /// Why, as an ISO 20022 code.
     pub reason_code: Option<ReasonCode>,
-    /// Why, in words. They are public; see the finding `public_words`.
+    /// Why, in words. They are public, and so are left out for a customer in a bank's own books: see the finding `words_left_out`.
     pub reason: Option<ReasonText>,
     /// The public keys of the payment's payee that will sign.
     pub signers: Vec<String>,

@@ -160,8 +160,27 @@ pub struct ShopLine {
     pub returns: Option<String>,
     /// For a sale on the ledger: what can be refunded of it now.
     pub refundable: Option<Whole>,
-    /// The instruction to ask `GET /v1/refund-plan` about, if this is a part of a payment with vouchers.
+    /// The instruction to ask `GET /v1/refund-plan` about, if this is a part of a payment with vouchers or points.
     pub combined_payment: Option<String>,
+    /// For points that paid a part of a bill, or went back: what they stood for.
+    pub worth: Option<PointsWorth>,
+}
+
+/// The part of a bill that some points stood for.
+#[json]
+#[non_exhaustive]
+pub struct PointsWorth {
+    /// The currency of the bill.
+    pub currency: AssetText,
+    /// The amount, in its minor units.
+    pub amount: Whole,
+}
+
+impl PointsWorth {
+    /// An amount in a currency.
+    pub const fn new(currency: AssetText, amount: Whole) -> Self {
+        Self { currency, amount }
+    }
 }
 
 impl ShopLine {
@@ -193,6 +212,7 @@ impl ShopLine {
             returns: None,
             refundable: None,
             combined_payment: None,
+            worth: None,
         }
     }
 }
@@ -272,6 +292,46 @@ pub struct CardTotals {
     pub sold: String,
     /// The balances in customers' hands now; zero once it has expired.
     pub owed: String,
+}
+
+/// One of a shop's campaigns of vouchers that have not expired.
+#[json]
+#[derive(Default)]
+#[non_exhaustive]
+pub struct VoucherTotals {
+    /// Its asset.
+    pub asset: String,
+    /// Its name.
+    pub name: String,
+    /// The currency of its value.
+    pub currency: String,
+    /// The number of vouchers in customers' hands now.
+    pub outstanding: String,
+    /// The most that they can cost the shop.
+    pub cost: String,
+}
+
+/// One of a shop's kinds of points.
+#[json]
+#[derive(Default)]
+#[non_exhaustive]
+pub struct PointTotals {
+    /// Its asset.
+    pub asset: String,
+    /// Its name.
+    pub name: String,
+    /// Its number of decimal places.
+    pub decimals: u8,
+    /// The points in customers' hands now, whatever the period is.
+    pub outstanding: String,
+    /// The points that customers got for other points in the period; absent if the node cannot search its history now.
+    pub converted_in: Option<String>,
+    /// Those that they gave for other points.
+    pub converted_out: Option<String>,
+    /// The currency of `cost`.
+    pub currency: Option<String>,
+    /// What the outstanding points would pay at their present value; absent if they have none.
+    pub cost: Option<String>,
 }
 
 /// The count of a till's drawer in one currency.
@@ -368,6 +428,12 @@ pub struct ShopReport {
     pub totals: Vec<SalesTotals>,
     /// The shop's gift card campaigns.
     pub cards: Vec<CardTotals>,
+    /// Its other vouchers.
+    #[serde(default)]
+    pub vouchers: Vec<VoucherTotals>,
+    /// Its points.
+    #[serde(default)]
+    pub points: Vec<PointTotals>,
     /// The closes of its tills, newest first.
     pub closes: Vec<TillClose>,
     /// The names of its present tills, and of former ones with records in the period.

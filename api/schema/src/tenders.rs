@@ -1,15 +1,21 @@
 //! Payments that combine vouchers, gift cards and money, and their refunds.
 
 use crate::families::idempotency::{IdempotencyKeyText, KeyDateText};
+use crate::families::payment_return::ReasonCode;
 use crate::instruction::InstructionFields;
 use crate::number::Whole;
-use crate::text::{AccountText, AssetText, DigestText, PaymentText, PublicKeyText};
+use crate::review::Finding;
+use crate::text::{AccountText, AssetText, DigestText, PaymentText, PublicKeyText, ReasonText};
 use syndic_api_schema_derive::json;
 
 /// How a customer's vouchers and money pay a request ([`PaymentPlanQuery`], [`PaymentPlan`]).
 pub const PAYMENT_PLAN: &str = "/v1/payment-plan";
-/// How a refund goes back to the parts of a payment ([`RefundPlanQuery`], [`RefundPlan`]).
+/// The plan and the delivery of any refund ([`RefundQuery`], [`RefundPlan`]).
+pub const REFUND: &str = "/v1/refund";
+/// The same for a payment, without a reason ([`RefundPlanQuery`], [`RefundPlan`]).
 pub const REFUND_PLAN: &str = "/v1/refund-plan";
+/// The terms of a payment code ([`PaymentCodeQuery`], [`PaymentCodeTerms`]).
+pub const PAYMENT_CODE: &str = "/v1/payment-codes/{key}";
 
 /// The most vouchers and gift cards of one planned payment.
 pub const VOUCHERS_PER_PAYMENT_MAX: usize = 3;
@@ -97,6 +103,53 @@ impl RefundPlanQuery {
     }
 }
 
+/// A refund of an order or of a payment.
+#[json(query)]
+#[non_exhaustive]
+pub struct RefundQuery {
+    /// The account that was paid.
+    pub account: AccountText,
+    /// The shop's name for the order. Give either this or `payment`.
+    pub order: Option<String>,
+    /// The payment, as `TRANSACTION`, `TRANSACTION:INDEX` or `TRANSACTION:INDEX.PART`. It must name exactly one.
+    pub payment: Option<String>,
+    /// Whether to leave out the vouchers and points that paid together with the payment.
+    pub only_payment: Option<bool>,
+    /// How much to give back, in minor units. By default, all that is left.
+    pub amount: Option<Whole>,
+    /// Names this refund, so that it is made once. Without it, the plan has no claims.
+    pub idempotency_key: Option<IdempotencyKeyText>,
+    /// The date of `idempotency_key`, if that is a dated key. Needs protocol 7.
+    pub key_date: Option<KeyDateText>,
+    /// Why, as an ISO 20022 code.
+    pub reason_code: Option<ReasonCode>,
+    /// Whether there is a reason in words. The plan then has `is_reason_public`, without the node seeing the words.
+    pub has_reason: Option<bool>,
+    /// The words. The plan leaves them out unless they may be public.
+    pub reason: Option<ReasonText>,
+    /// The public keys that will sign, separated by commas. They decide whether words can be sealed.
+    pub signers: Option<String>,
+}
+
+impl RefundQuery {
+    /// The query for a refund of all that is left. It still needs `order` or `payment`.
+    pub const fn new(account: AccountText) -> Self {
+        Self {
+            account,
+            order: None,
+            payment: None,
+            only_payment: None,
+            amount: None,
+            idempotency_key: None,
+            key_date: None,
+            reason_code: None,
+            has_reason: None,
+            reason: None,
+            signers: None,
+        }
+    }
+}
+
 /// What paid a part.
 #[json]
 #[derive(Copy, PartialOrd, Ord)]
@@ -105,7 +158,7 @@ impl RefundPlanQuery {
 pub enum RefundTender {
     /// A stored balance, which is refunded first.
     GiftCard,
-    /// Money.
+    /// Money, or points, which are refunded before it.
     Money,
     /// A voucher, which goes back last, and only whole.
     Voucher,
@@ -117,7 +170,7 @@ pub enum RefundTender {
 pub struct RefundPart {
     /// What paid it.
     pub tender: RefundTender,
-    /// The name of the voucher or gift card.
+    /// The name of the voucher, gift card or points.
     pub name: Option<String>,
     /// The code of its redemption.
     pub code: Option<PublicKeyText>,
@@ -127,12 +180,33 @@ pub struct RefundPart {
     pub is_refundable: bool,
     /// What this refund gives back of it.
     pub amount: Whole,
+    /// The points, if they paid it.
+    pub points: Option<RefundPoints>,
+}
+
+/// The points that paid a part. Amounts are in minor units.
+#[json]
+#[derive(Default)]
+#[non_exhaustive]
+pub struct RefundPoints {
+    /// Their asset.
+    pub asset: String,
+    /// Its number of decimal places.
+    pub decimals: u8,
+    /// How many have not been refunded.
+    pub left: Whole,
+    /// How many this refund gives back.
+    pub amount: Whole,
+    /// They go back in steps of so many,
+    pub step_points: Whole,
+    /// each of which stands for this amount of the bill.
+    pub step_amount: Whole,
 }
 
 impl RefundPart {
     /// A part that gets nothing back yet.
     pub const fn new(tender: RefundTender, left: Whole, is_refundable: bool) -> Self {
-        Self { tender, name: None, code: None, left, is_refundable, amount: Whole(0) }
+        Self { tender, name: None, code: None, left, is_refundable, amount: Whole(0), points: None }
     }
 }
 
@@ -145,14 +219,28 @@ pub enum RefundPlanStatus {
     /// Sign and send `instructions`.
     #[default]
     Ready,
-    /// `transaction` has made this refund.
+    /// `transaction` has made this refund. `delivery` says whether it has arrived.
     Done,
     /// `transaction` has used the idempotency key for something else.
     KeyConflict,
     /// The amount is more than `refundable`, or nothing is left.
     TooMuch,
-    /// The amount would take a part of a voucher.
+    /// The amount would take a part of a voucher, or of a step of points.
     SplitsVoucher,
+}
+
+/// How far a refund has come.
+#[json]
+#[derive(Copy)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum RefundDelivery {
+    /// The customer has it.
+    Delivered,
+    /// It is on its way to the customer's bank.
+    Pending,
+    /// It came back, and the customer does not have it.
+    Returned,
 }
 
 /// A refund of a payment's parts. Amounts are in minor units.
@@ -177,4 +265,49 @@ pub struct RefundPlan {
     pub instructions: Vec<InstructionFields>,
     /// The same as a list in the wire format, in hexadecimal digits.
     pub encoded: Option<String>,
+    /// The payment, as `TRANSACTION:INDEX`; absent if none has paid the order.
+    pub payment: Option<String>,
+    /// Unless the status is `ready` or `done`: why, as a code such as `return_exceeds_payment`.
+    pub code: Option<String>,
+    /// Unless the status is `ready`: the same in English.
+    pub message: Option<String>,
+    /// The proxy account of a customer on another ledger. A refund to it is complete only when its payment is settled.
+    pub remote_payee: Option<AccountText>,
+    /// With the status `done`: how far that refund has come.
+    pub delivery: Option<RefundDelivery>,
+    /// With the delivery `returned`: the ISO 20022 reason code.
+    pub reason_code: Option<String>,
+    /// The payment, as `TRANSACTION:INDEX`, in which an earlier attempt came back. The plan returns that one.
+    pub resends: Option<String>,
+    /// With a reason: whether its words may be public. If not, seal them to `readers`; without readers, leave them out.
+    pub is_reason_public: Option<bool>,
+    /// The sealing keys of the customer's bank, in hexadecimal digits.
+    #[serde(default)]
+    pub readers: Vec<String>,
+    /// What the caller should know, such as `words_left_out`.
+    #[serde(default)]
+    pub findings: Vec<Finding>,
+}
+
+/// Whose payment code it is.
+#[json(query)]
+#[non_exhaustive]
+pub struct PaymentCodeQuery {
+    /// The customer's account.
+    pub account: AccountText,
+}
+
+/// What a payment code may pay.
+#[json]
+#[derive(Default)]
+#[non_exhaustive]
+pub struct PaymentCodeTerms {
+    /// The currency or the points.
+    pub asset: String,
+    /// The most that it pays, in minor units.
+    pub limit: Whole,
+    /// When it expires, in milliseconds since 1970.
+    pub until: Whole,
+    /// Whether it has paid.
+    pub is_used: bool,
 }

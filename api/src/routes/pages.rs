@@ -1,43 +1,76 @@
-//! The web pages. They are the same for everybody, and get their data from the API.
+//! The web pages. They are the same for everybody but for the bank's brand, and get their data from the API.
 
+use crate::brand::{self, Brand};
 use crate::server::steps::Rest;
 use axum::Router;
 use axum::body::Bytes;
 use axum::extract::Request;
-use axum::http::{HeaderMap, HeaderName, StatusCode, Uri, header};
+use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, Uri, header};
+use axum::middleware::map_response;
 use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::get;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use std::io::Write;
-use std::sync::{LazyLock, OnceLock};
+use std::sync::{Arc, LazyLock, OnceLock};
 use syndic_types::hash::{self, Context};
 use syndic_web::{ASSETS, Asset, CONTENT_SECURITY_POLICY, MODULES, TREASURY_POLICY};
 
-/// An asset and its content. The entity tag and the compressed content are computed for its first request.
-struct Served(Asset, &'static [u8], OnceLock<(String, Option<Bytes>)>);
+const PROFILE: &str = "/start/{profile}";
 
-static SERVED: LazyLock<Vec<Served>> = LazyLock::new(|| {
+/// An asset and its content. The entity tag and the compressed content are computed for its first request.
+struct Served(Asset, Bytes, OnceLock<(String, Option<Bytes>)>);
+
+static SERVED: LazyLock<Vec<Arc<Served>>> = LazyLock::new(|| {
     let texts = ASSETS.iter().map(|asset| (*asset, asset.text.as_bytes()));
     let modules =
         MODULES.iter().map(|&(path, bytes)| (Asset { path, content_type: "application/wasm", text: "" }, bytes));
-    texts.chain(modules).map(|(asset, content)| Served(asset, content, OnceLock::new())).collect()
+    texts.chain(modules).map(|(asset, content)| Served::new(asset, Bytes::from_static(content))).collect()
 });
 
 /// The pages, what they load, and redirects from the spellings that chat applications make of a page's path.
-pub(crate) fn routes<S: Clone + Send + Sync + 'static>() -> Router<S> {
-    let assets = files::<S>("", is_for_all);
+pub(crate) fn routes<S: Clone + Send + Sync + 'static>(brand: &Brand) -> Router<S> {
+    let branded = |served: &Arc<Served>| match served.0.content_type.starts_with("text/html") {
+        true => Served::new(served.0, brand.with_preview(served.0.text).into()),
+        false => served.clone(),
+    };
+    let own = |(path, (content_type, content))| Served::new(Asset { path, content_type, text: "" }, content);
+    let description = (brand::DESCRIPTION, ("application/json", Bytes::from(brand.description())));
+    let of_brand = brand.logo.clone().map(|logo| (brand::LOGO, logo)).into_iter().chain([description]).map(own);
+    let assets = files::<S>("", SERVED.iter().filter(|served| is_for_all(&served.0)).map(branded).chain(of_brand));
     redirects().fold(assets, |router, (from, to)| router.route(&from, get(async move || Redirect::permanent(&to))))
 }
 
-/// The start page, and every page again under each of its profiles, for which the pages keep separate browser stores.
+/// The start page, and every page again under each of its profiles, for which the pages keep separate browser stores. The start
+/// page shows those in frames.
 pub(super) fn start_routes<S: Clone + Send + Sync + 'static>() -> Router<S> {
-    files::<S>("", |asset| !is_for_all(asset)).merge(files::<S>("/start/{profile}", |_| true))
+    let start = files::<S>("", SERVED.iter().filter(|served| !is_for_all(&served.0)).cloned());
+    let profiles = [brand::DESCRIPTION, brand::LOGO]
+        .into_iter()
+        .fold(files::<S>(PROFILE, SERVED.iter().cloned()), |router, path| {
+            router.route(&format!("{PROFILE}{path}"), get(async move || Redirect::temporary(path)))
+        });
+    let framing =
+        |policy: &'static str| map_response(move |response| std::future::ready(with_frame_policy(response, policy)));
+    start
+        .route_layer(framing("frame-src 'self'; frame-ancestors 'none'"))
+        .merge(profiles.route_layer(framing("frame-ancestors 'self'")))
 }
 
-fn files<S: Clone + Send + Sync + 'static>(prefix: &str, is_wanted: fn(&Asset) -> bool) -> Router<S> {
-    SERVED.iter().filter(|served| is_wanted(&served.0)).fold(Router::new(), |router, served| {
-        router.route(&format!("{prefix}{}", served.0.path), get(async |headers: HeaderMap| served.answer(&headers)))
+fn with_frame_policy(mut response: Response, frames: &str) -> Response {
+    if let Some(own) = response.headers_mut().get_mut(header::CONTENT_SECURITY_POLICY)
+        && let Ok(policy) = own.to_str()
+        && let Ok(changed) = HeaderValue::try_from(policy.replace("frame-ancestors 'none'", frames))
+    {
+        *own = changed;
+    }
+    response
+}
+
+fn files<S: Clone + Send + Sync + 'static>(prefix: &str, all: impl Iterator<Item = Arc<Served>>) -> Router<S> {
+    all.fold(Router::new(), |router, served| {
+        let path = format!("{prefix}{}", served.0.path);
+        router.route(&path, get(move |headers: HeaderMap| std::future::ready(served.answer(&headers))))
     })
 }
 
@@ -48,7 +81,8 @@ fn is_for_all(asset: &Asset) -> bool {
 
 pub(crate) fn is_page(route: &str) -> bool {
     let path = if route == "/" { route } else { route.trim_end_matches('/') };
-    SERVED.iter().any(|served| served.0.path.eq_ignore_ascii_case(path))
+    [brand::DESCRIPTION, brand::LOGO].contains(&path)
+        || SERVED.iter().any(|served| served.0.path.eq_ignore_ascii_case(path))
 }
 
 pub(super) fn asset_at(path: &str) -> Option<&'static Asset> {
@@ -105,6 +139,10 @@ fn redirects() -> impl Iterator<Item = (String, String)> {
 }
 
 impl Served {
+    fn new(asset: Asset, content: Bytes) -> Arc<Self> {
+        Arc::new(Self(asset, content, OnceLock::new()))
+    }
+
     fn answer(&self, request: &HeaderMap) -> Response {
         let Self(asset, content, prepared) = self;
         let (tag, compressed) = prepared.get_or_init(|| {
@@ -123,7 +161,7 @@ impl Served {
             Some(bytes) if lists(header::ACCEPT_ENCODING, "gzip") => {
                 (headers, caching, [(header::CONTENT_ENCODING, "gzip")], bytes.clone()).into_response()
             }
-            _ => (headers, caching, *content).into_response(),
+            _ => (headers, caching, content.clone()).into_response(),
         }
     }
 }

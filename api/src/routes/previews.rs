@@ -33,12 +33,12 @@ fn described_page(api: &Api, request: &Request) -> Option<Response> {
     let gift: PublicKey = format!("ed25519:{}", value("g")?).parse().ok()?;
     let title = title_of(api, gift, value("l").as_deref() == Some("zh")).ok()??;
     let page = asset_at(GIFT_PAGE)?;
-    Some((page_headers(page), with_title(page.text, &title)).into_response())
+    Some((page_headers(page), with_title(&api.access.brand.with_preview(page.text), &title)).into_response())
 }
 
 /// The build puts each of these tags on a line of its own.
 fn with_title(html: &str, title: &str) -> String {
-    let title = title.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;");
+    let title = crate::brand::escaped(title);
     let tags = format!("<title>{title}</title>\n<meta property=\"og:title\" content=\"{title}\">\n");
     let lines = html.split_inclusive('\n').filter(|line| !line.starts_with("<meta property=\"og:title\""));
     lines.map(|line| if line.starts_with("<title>") { tags.as_str() } else { line }).collect()

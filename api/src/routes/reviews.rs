@@ -105,7 +105,8 @@ pub(crate) async fn prepare_return(
     caller: Caller,
     JsonBody(request): JsonBody<PrepareReturnRequest>,
 ) -> Result<Json<ReviewedTransaction>, Failure> {
-    let planned = review::plan_return(api.service.clone(), caller.clone(), &request).await?;
+    let (planned, findings) =
+        syndic_service::shop::refund_routes::plan_return(api.service.clone(), caller.clone(), &request).await?;
     let instructions: Vec<InstructionFields> = planned.iter().map(InstructionFields::from).collect();
     let request = PrepareRequest {
         instructions: instructions.clone(),
@@ -116,6 +117,7 @@ pub(crate) async fn prepare_return(
     };
     let mut answer = prepare_transaction(State(api), caller, JsonBody(request)).await?;
     answer.instructions = Some(instructions);
+    answer.findings.extend(findings);
     Ok(answer)
 }
 

@@ -1,19 +1,23 @@
-//! A shop's report, points, and payments with vouchers.
+//! A shop's report, points, payments with vouchers, and refunds.
 
 use super::openapi::Problems;
 use crate::context::Api;
-use crate::server::extract::Arguments;
+use crate::server::extract::{Arguments, Segment};
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
 use syndic_api_schema::points::{
-    ConversionList, ConversionsQuery, PointTerms, PointTermsQuery, PointsQuery, ShopPoints,
+    ConversionList, ConversionsQuery, CustomerPoints, CustomerPointsQuery, PointTerms, PointTermsQuery, PointsQuery,
+    ShopPoints,
 };
 use syndic_api_schema::shop_report::{ShopReport, ShopReportQuery};
-use syndic_api_schema::tenders::{PaymentPlan, PaymentPlanQuery, RefundPlan, RefundPlanQuery};
+use syndic_api_schema::tenders::{
+    PaymentCodeQuery, PaymentCodeTerms, PaymentPlan, PaymentPlanQuery, RefundPlan, RefundPlanQuery, RefundQuery,
+};
 use syndic_service::access::caller::Caller;
 use syndic_service::failure::Failure;
-use syndic_service::shop::{payment_plan, point_terms, points, refund_plan, report};
+use syndic_service::objects::account_keys;
+use syndic_service::shop::{payment_plan, point_terms, points, refund_plan, refund_routes, report};
 
 /// Returns a shop's sales, refunds, fees, discounts, gift cards and closes for a period.
 ///
@@ -36,7 +40,7 @@ pub(crate) async fn get_shop_report(
     report::get_report(api.service.clone(), query, records_kept.await.unwrap_or(None)).await.map(Json)
 }
 
-/// Returns a shop's rule for points, and the awards that are due.
+/// Returns a shop's rule and value for points, and the awards that are due.
 #[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = syndic_api_schema::points::SHOP_POINTS,
@@ -49,6 +53,37 @@ pub(crate) async fn get_shop_points(
     Arguments(query): Arguments<PointsQuery>,
 ) -> Result<Json<ShopPoints>, Failure> {
     points::get_points(api.service.clone(), query).await.map(Json)
+}
+
+/// Returns the rules and values of a customer's shops, and its awards there.
+#[cfg_attr(feature = "openapi", utoipa::path(
+    get,
+    path = syndic_api_schema::points::CUSTOMER_POINTS,
+    tag = "vouchers",
+    params(CustomerPointsQuery),
+    responses((status = 200, description = "The shops.", body = CustomerPoints), Problems)
+))]
+pub(crate) async fn get_customer_points(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<CustomerPointsQuery>,
+) -> Result<Json<CustomerPoints>, Failure> {
+    points::get_customer_points(api.service.clone(), query).await.map(Json)
+}
+
+/// Returns what a payment code may pay.
+#[cfg_attr(feature = "openapi", utoipa::path(
+    get,
+    path = syndic_api_schema::tenders::PAYMENT_CODE,
+    tag = "accounts",
+    params(("key" = String, Path, description = "The public key of the code."), PaymentCodeQuery),
+    responses((status = 200, description = "The terms.", body = PaymentCodeTerms), Problems)
+))]
+pub(crate) async fn get_payment_code(
+    State(api): State<Arc<Api>>,
+    Segment(key): Segment,
+    Arguments(query): Arguments<PaymentCodeQuery>,
+) -> Result<Json<PaymentCodeTerms>, Failure> {
+    account_keys::get_payment_code(api.service.clone(), key, query).await.map(Json)
 }
 
 /// Lists the conversions of the points that an account holds.
@@ -97,7 +132,23 @@ pub(crate) async fn plan_payment(
     payment_plan::plan_payment(api.service.clone(), query).await.map(Json)
 }
 
-/// Says what a shop has to send to refund a payment to the gift cards, money and vouchers that made it.
+/// Says what to send to refund an order or a payment, or whether the refund that a key has made has arrived.
+#[cfg_attr(feature = "openapi", utoipa::path(
+    get,
+    path = syndic_api_schema::tenders::REFUND,
+    tag = "requests",
+    params(RefundQuery),
+    responses((status = 200, description = "The plan. It changes nothing.", body = RefundPlan), Problems)
+))]
+pub(crate) async fn get_refund(
+    State(api): State<Arc<Api>>,
+    caller: Caller,
+    Arguments(query): Arguments<RefundQuery>,
+) -> Result<Json<RefundPlan>, Failure> {
+    refund_plan::plan_refund(api.service.clone(), caller, query).await.map(Json)
+}
+
+/// Does the same as `GET /v1/refund` for all parts of a payment, without a reason.
 #[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = syndic_api_schema::tenders::REFUND_PLAN,
@@ -107,7 +158,8 @@ pub(crate) async fn plan_payment(
 ))]
 pub(crate) async fn plan_refund(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     Arguments(query): Arguments<RefundPlanQuery>,
 ) -> Result<Json<RefundPlan>, Failure> {
-    refund_plan::plan_refund(api.service.clone(), query).await.map(Json)
+    refund_routes::plan_payments_refund(api.service.clone(), caller, query).await.map(Json)
 }

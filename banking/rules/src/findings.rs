@@ -125,6 +125,15 @@ pub(crate) fn public_words(bank: InstitutionCode, readers: &[String]) -> Draft {
     }
 }
 
+/// A return or a recall goes without its reason, which its signers cannot seal.
+pub fn words_left_out(bank: InstitutionCode) -> Finding {
+    let message = format!("the reason was left out: it concerns a customer of {bank}, and cannot be sealed");
+    Draft::new("words_left_out", Warning, message)
+        .value("bank", bank)
+        .advice("give a reason code, or sign with a key that has the permission `transfer`, which can seal words")
+        .0
+}
+
 pub(crate) fn condition_on_settlement_account(account: AccountId, protocol: u32) -> Draft {
     let bank = account.institution;
     let message = format!(

@@ -1,12 +1,14 @@
-//! The points that purchases at a till earn, from the lines of a shop's books.
+//! The points that purchases earn, from the lines of a shop's books, and what points pay.
 //!
 //! - a payment earns under the rule that was in force at its time, for what is left after its refunds;
+//! - its award is pending until that rule's wait has ended, so a refund within the wait cancels it;
 //! - it has one order key, so the ledger awards it at most once, whichever till sends it;
-//! - points that a refund has made undue are set off against awards that are not yet made. Nothing is taken from the customer.
+//! - points that a later refund has made undue are set off against awards that are not yet made. Nothing is taken from the customer;
+//! - points pay at the value that was in force at the payment's time, and go back at the same value.
 
 use std::collections::BTreeMap;
 use syndic_api_schema::number::Whole;
-use syndic_api_schema::points::{EarningRule, PointsAward};
+use syndic_api_schema::points::{EarningRule, PointsAward, PointsValue};
 use syndic_api_schema::shop_report::{SaleChannel, SaleTender, ShopLine, ShopLineKind};
 use syndic_api_schema::text::AssetText;
 use syndic_types::calendar::DAY;
@@ -14,6 +16,9 @@ use syndic_types::hash::{self, Context};
 
 /// For how long after a purchase its award can be made, in milliseconds.
 pub const POINTS_PERIOD: u64 = 180 * DAY;
+
+/// The longest wait of a rule, in seconds.
+const WAIT_SECONDS_MAX: u64 = 90 * DAY / 1000;
 
 /// A shop's rules with the times at which they were set, oldest first. None ends the earning.
 pub type Rules = [(u64, Option<EarningRule>)];
@@ -23,12 +28,47 @@ pub fn rule_document(number: u32) -> [u8; 32] {
     *hash::hash_of(Context::Name, &("rule for points", number)).as_bytes()
 }
 
-/// Reads the topic of such a record.
+/// The document hash of the record with the value of a shop's points.
+pub fn value_document(number: u32) -> [u8; 32] {
+    *hash::hash_of(Context::Name, &("value of points", number)).as_bytes()
+}
+
+fn positive(text: &str) -> Option<Whole> {
+    text.parse().ok().filter(|number| *number > 0).map(Whole)
+}
+
+fn code(text: &str) -> Option<AssetText> {
+    text.parse().ok().map(AssetText)
+}
+
+/// Reads the topic of a rule's record.
 pub fn read_rule(topic: &str) -> Option<EarningRule> {
-    let ["earn", points, asset, "per", per, currency] = topic.split(' ').collect::<Vec<_>>()[..] else { return None };
-    let positive = |text: &str| text.parse().ok().filter(|number| *number > 0).map(Whole);
-    let code = |text: &str| text.parse().ok().map(AssetText);
-    Some(EarningRule::new(code(asset)?, positive(points)?, code(currency)?, positive(per)?))
+    let words: Vec<&str> = topic.split(' ').collect();
+    let ["earn", points, asset, "per", per, currency, ref rest @ ..] = words[..] else { return None };
+    let mut rule = EarningRule::new(code(asset)?, positive(points)?, code(currency)?, positive(per)?);
+    rule.wait = match rest {
+        [] => None,
+        ["after", seconds] => Some(Whole(seconds.parse::<u64>().ok().filter(|own| *own <= WAIT_SECONDS_MAX)? * 1000)),
+        _ => return None,
+    };
+    Some(rule)
+}
+
+/// Reads the topic of a value's record.
+pub fn read_value(topic: &str) -> Option<PointsValue> {
+    let ["worth", points, asset, amount, currency] = topic.split(' ').collect::<Vec<_>>()[..] else { return None };
+    let mut value = PointsValue::new(code(asset)?, positive(points)?, code(currency)?, positive(amount)?);
+    let (mut divisor, mut rest) = (value.points.0, value.amount.0);
+    while rest > 0 {
+        (divisor, rest) = (rest, divisor % rest);
+    }
+    (value.step_points, value.step_amount) = (Whole(value.points.0 / divisor), Whole(value.amount.0 / divisor));
+    Some(value)
+}
+
+/// What the whole steps among some points pay.
+pub fn worth(value: &PointsValue, points: u64) -> u64 {
+    (points / value.step_points.0.max(1)).saturating_mul(value.step_amount.0)
 }
 
 /// The purchases of known customers that fall under a rule, oldest first, each with what it has earned.
@@ -53,14 +93,17 @@ pub fn purchases(rules: &Rules, lines: &[ShopLine]) -> Vec<PointsAward> {
         }
     }
     let purchase = |line: &ShopLine| {
-        let is_at_till = line.kind == ShopLineKind::Sale && line.channel == Some(SaleChannel::Till);
-        let customer = line.customer.clone().filter(|_| is_at_till && line.tender != Some(SaleTender::Partner))?;
+        let is_money = line.kind == ShopLineKind::Sale && line.tender != Some(SaleTender::Partner);
+        let customer = line.customer.clone().filter(|_| is_money)?;
         let (_, rule) = rules.iter().rfind(|(since, _)| *since <= line.time.0)?;
-        let rule = rule.as_ref().filter(|rule| rule.currency == line.asset)?;
+        let covers = |rule: &&EarningRule| rule.wait.is_some() || line.channel == Some(SaleChannel::Till);
+        let rule = rule.as_ref().filter(|rule| rule.currency == line.asset).filter(covers)?;
         let back = refunded.get(line.id.as_str()).map_or(0, |sum| u64::try_from((*sum).max(0)).unwrap_or(u64::MAX));
         let order = format!("{:.32}", hash::hash_of(Context::Name, &("award", line.id.as_str())).to_string());
         let mut award = PointsAward::new(customer, rule.asset.clone(), order, line.time);
         award.sale.clone_from(&line.sale);
+        award.payment = Some(line.id.clone());
+        award.due_at = rule.wait.map(|wait| Whole(line.time.0.saturating_add(wait.0)));
         award.earned = Whole((line.amount.0.saturating_sub(back) / rule.per.0.max(1)).saturating_mul(rule.points.0));
         award.awarded = awarded.get(award.order.as_str()).map_or(Whole(0), |own| own.amount);
         Some(award)
@@ -70,8 +113,22 @@ pub fn purchases(rules: &Rules, lines: &[ShopLine]) -> Vec<PointsAward> {
     all
 }
 
-/// Fills in what is set off and what is due of one customer's purchases.
-pub fn set_off(purchases: &mut [PointsAward]) {
+/// The time of the earliest purchase whose wait can end at a time or later.
+pub fn earliest_purchase(rules: &Rules, from: u64) -> u64 {
+    let ends = rules.iter().skip(1).map(|(since, _)| *since).chain([u64::MAX]);
+    let earliest = |((since, rule), end): (&(u64, Option<EarningRule>), u64)| {
+        Some(from.saturating_sub(rule.as_ref()?.wait?.0).max(*since)).filter(|time| *time < end)
+    };
+    rules.iter().zip(ends).filter_map(earliest).fold(from, u64::min)
+}
+
+/// Whether the wait of a purchase's rule has not ended. A till's clock can be ahead, which must not delay a rule of no seconds.
+pub fn is_waiting(purchase: &PointsAward, now: u64) -> bool {
+    purchase.due_at.is_some_and(|end| end != purchase.time && now < end.0)
+}
+
+/// Fills in what is set off, what is pending and what is due of one customer's purchases.
+pub fn set_off(purchases: &mut [PointsAward], now: u64) {
     let mut excess: BTreeMap<_, i128> = BTreeMap::new();
     for made in purchases.iter_mut().filter(|each| each.awarded.0 > 0) {
         made.set_off = Whole(made.earned.0.saturating_sub(made.awarded.0));
@@ -80,7 +137,12 @@ pub fn set_off(purchases: &mut [PointsAward]) {
     for open in purchases.iter_mut().filter(|each| each.awarded.0 == 0) {
         let excess = excess.entry(open.asset.0).or_default();
         open.set_off = Whole(u64::try_from((*excess).clamp(0, open.earned.0.into())).unwrap_or_default());
-        open.due = Whole(open.earned.0 - open.set_off.0);
+        let owed = Whole(open.earned.0 - open.set_off.0);
+        if is_waiting(open, now) {
+            open.pending = owed
+        } else {
+            open.due = owed
+        }
         *excess -= i128::from(open.set_off.0);
     }
 }
@@ -90,15 +152,19 @@ mod tests {
     use super::*;
     use syndic_api_schema::text::AccountText;
 
-    /// Plays sales (`a+1250`), refunds (`a-500`) and `award`, at 1 point for each 1.00. Gives the points that were transferred.
     fn transferred(steps: &str) -> Vec<u64> {
-        let rules = [(0, read_rule("earn 1 STARS per 100 EUR"))];
+        transferred_under("earn 1 STARS per 100 EUR", SaleChannel::Till, steps)
+    }
+
+    /// Plays sales (`a+1250`), refunds (`a-500`) and `award`, one in each second. Gives the points that were transferred.
+    fn transferred_under(rule: &str, channel: SaleChannel, steps: &str) -> Vec<u64> {
+        let rules = [(0, read_rule(rule))];
         let (mut lines, mut sent) = (Vec::new(), Vec::new());
-        for (time, step) in (1..).zip(steps.split(' ')) {
+        for (time, step) in (1000..).step_by(1000).zip(steps.split(' ')) {
             let line = |id: String, kind, amount: u64| {
                 let mut line = ShopLine::new(id, Whole(time), kind, AssetText("EUR".parse().unwrap()), Whole(amount));
                 line.customer = Some(AccountText("AB11-1001".parse().unwrap()));
-                line.channel = Some(SaleChannel::Till);
+                line.channel = Some(channel);
                 line
             };
             if let Some((sale, amount)) = step.split_once('+') {
@@ -109,7 +175,7 @@ mod tests {
                 lines.push(refund);
             } else {
                 let mut all = purchases(&rules, &lines);
-                set_off(&mut all);
+                set_off(&mut all, time);
                 for award in all.into_iter().filter(|award| award.due.0 > 0) {
                     let mut paid = line(award.order.clone(), ShopLineKind::PointsAwarded, award.due.0);
                     paid.order = Some(award.order);
@@ -132,7 +198,38 @@ mod tests {
     }
 
     #[test]
+    fn a_refund_within_the_wait_cancels_the_award_in_every_channel() {
+        use SaleChannel::{DirectDebit, Market, Online, Till, Transfer};
+        for channel in [Till, Online, Market, DirectDebit, Transfer] {
+            let waiting = |steps| transferred_under("earn 1 STARS per 100 EUR after 3", channel, steps);
+            assert_eq!(waiting("a+1250 award award"), [0; 0]);
+            assert_eq!(waiting("a+1250 award award award award"), [12]);
+            assert_eq!(waiting("a+48000 award a-48000 award b+500 award award award"), [5]);
+            let without_wait = transferred_under("earn 1 STARS per 100 EUR", channel, "a+1250 award");
+            assert_eq!(without_wait.len(), usize::from(channel == Till));
+        }
+    }
+
+    #[test]
+    fn a_long_wait_widens_the_search_only_while_its_purchases_can_become_due() {
+        let rule = |seconds: u32| read_rule(&format!("earn 1 STARS per 100 EUR after {seconds}"));
+        let rules = [(5_000, rule(60)), (20_000, rule(1))];
+        assert_eq!([10_000, 70_000, 90_000].map(|from| earliest_purchase(&rules, from)), [5_000, 10_000, 89_000]);
+    }
+
+    #[test]
+    fn points_pay_in_the_smallest_exact_steps() {
+        let value = read_value("worth 100 STARS 250 EUR").unwrap();
+        assert_eq!((value.step_points.0, value.step_amount.0), (2, 5));
+        assert_eq!([1, 2, 101].map(|points| worth(&value, points)), [0, 5, 250]);
+        assert_eq!([read_value("worth nothing"), read_value("worth 0 STARS 5 EUR")], [None, None]);
+    }
+
+    #[test]
     fn a_rule_has_one_spelling() {
+        for wait in ["after", "after -1", "after 7776001", "after 1 day", "before 1"] {
+            assert_eq!(read_rule(&format!("earn 1 STARS per 100 EUR {wait}")), None, "{wait}");
+        }
         for topic in ["earn nothing", "earn 0 STARS per 100 EUR", "earn 1 STARS per 0 EUR", "earn 1 STARS per 1.00 EUR"]
         {
             assert_eq!(read_rule(topic), None, "{topic}");

@@ -15,6 +15,7 @@ use syndic_types::asset::AssetCode;
 use syndic_types::families::payment_return::Original;
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Amount;
+use syndic_types::transaction::TransactionId;
 
 /// The UETR of a payment from another bank, given its bookings.
 pub fn uetr_of(booked: &[Booking]) -> Option<Uetr> {
@@ -136,6 +137,54 @@ impl Exchanged {
         let next =
             if made.is_empty() { String::new() } else { format!(" --sequence {}", made.len().saturating_add(1)) };
         paid.record_id().filter(|_| left > 0).map(|id| format!("syndic return {id}{next}"))
+    }
+}
+
+/// The returns of one payment from another bank.
+pub struct Deliveries {
+    exchanged: Exchanged,
+    original: Original,
+    /// What its returns call it.
+    name: String,
+}
+
+impl Deliveries {
+    /// None if the payer is on this ledger, where a return arrives at once. A repeat within its instruction has a `part`.
+    pub async fn of(source: &dyn Source, original: &Original, part: Option<u16>) -> Result<Option<Self>> {
+        if !is_from_other_bank(source, original).await? {
+            return Ok(None);
+        }
+        let name = format!("{}{}", original.id, part.map(|part| format!(".{part}")).unwrap_or_default());
+        Ok(Some(Self { exchanged: Exchanged::since(source, original).await?, original: original.clone(), name }))
+    }
+
+    fn returns(&self) -> Vec<&PaymentRecord> {
+        self.exchanged.returns_named(&self.name, self.original.asset, Some(&AccountText(self.original.payee)))
+    }
+
+    /// The payments in which returns came back, and that were not sent again.
+    pub fn came_back(&self) -> Vec<&PaymentRecord> {
+        self.exchanged.open_refunds(&self.returns())
+    }
+
+    /// The sum of the returns that have arrived or are on their way.
+    pub fn sent(&self) -> u64 {
+        let last_attempts = self.returns().into_iter().filter_map(|first| self.exchanged.attempts(first).pop());
+        let sent = last_attempts.filter(|attempt| self.exchanged.refund_of(attempt).is_none());
+        sent.map(|attempt| attempt.amount.0).fold(0, u64::saturating_add)
+    }
+
+    /// The payment to return, if a return of this amount repeats one that failed.
+    pub fn to_send_again(&self, asked: Option<Amount>) -> Option<Original> {
+        self.exchanged.refund_to_return(&self.returns(), self.original.amount, asked, 0)
+    }
+
+    /// The payment in which a transaction's return came back.
+    pub fn failure_of(&self, transaction: TransactionId) -> Option<&PaymentRecord> {
+        let is_own =
+            |sent: &&PaymentRecord| sent.record_id().is_some_and(|id| id.instruction.transaction == transaction);
+        let attempt = self.returns().into_iter().flat_map(|first| self.exchanged.attempts(first)).find(is_own)?;
+        self.exchanged.refund_of(attempt)
     }
 }
 

@@ -8,6 +8,8 @@ mod refunds;
 mod vouchers;
 mod words;
 
+pub use words::readers_of_words;
+
 use crate::findings::{self, Draft, NOT_CHECKED};
 use crate::source::{Result, Source, visible};
 use std::collections::BTreeSet;

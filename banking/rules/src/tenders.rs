@@ -1,4 +1,4 @@
-//! How vouchers, gift cards and money share a payment, and its refund.
+//! How vouchers, gift cards, points and money share a payment, and its refund.
 
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::tenders::{RefundPart, RefundPlanStatus, RefundTender, VoucherPart};
@@ -72,21 +72,30 @@ pub fn refundable(parts: &[RefundPart]) -> u64 {
 }
 
 /// Divides a refund among a payment's parts. The default is all that is left, which is too much if the time for refunds has ended
-/// for a part. Gift cards come first, so that a refund does not turn them into money. A voucher goes back only whole, after all else.
+/// for a part. Gift cards and points come first, so that a refund does not turn them into money. A voucher goes back only whole, after all else.
 pub fn share_refund(parts: &mut [RefundPart], amount: Option<u64>) -> RefundPlanStatus {
-    parts.sort_by_key(|part| part.tender);
+    parts.sort_by_key(|part| (part.tender, part.points.is_none()));
     let most = refundable(parts);
     let mut rest = amount.unwrap_or_else(|| parts.iter().map(|part| part.left.0).fold(0, u64::saturating_add));
     if rest == 0 || rest > most {
         return RefundPlanStatus::TooMuch;
     }
     for part in parts.iter_mut().filter(|part| part.is_refundable) {
-        if part.tender != RefundTender::Voucher || part.left.0 <= rest {
-            part.amount = Whole(part.left.0.min(rest));
-            rest -= part.amount.0;
-        }
+        let step = match &part.points {
+            Some(points) => points.step_amount.0,
+            None if part.tender == RefundTender::Voucher => part.left.0,
+            None => 1,
+        };
+        part.amount = Whole(part.left.0.min(rest) / step.max(1) * step);
+        rest -= part.amount.0;
     }
     if rest == 0 {
+        for part in parts {
+            if let Some(points) = &mut part.points {
+                points.amount =
+                    Whole((part.amount.0 / points.step_amount.0.max(1)).saturating_mul(points.step_points.0));
+            }
+        }
         return RefundPlanStatus::Ready;
     }
     parts.iter_mut().for_each(|part| part.amount = Whole(0));
@@ -113,5 +122,18 @@ mod tests {
         assert_eq!(check(true, Some(49)), (TooMuch, [0, 0, 0]));
         assert_eq!(check(false, None), (TooMuch, [0, 0, 0]));
         assert_eq!(check(false, Some(18)), (Ready, [0, 13, 5]));
+    }
+
+    #[test]
+    fn points_go_back_before_money_in_whole_steps() {
+        let check = |money: u64, amount: Option<u64>| {
+            let mut parts = [money, 500].map(|left| RefundPart::new(Money, Whole(left), true));
+            let points = parts[1].points.insert(Default::default());
+            (points.step_points, points.step_amount) = (Whole(2), Whole(10));
+            (share_refund(&mut parts, amount), parts[0].points.as_ref().unwrap().amount.0, parts[1].amount.0)
+        };
+        assert_eq!(check(300, None), (Ready, 100, 300));
+        assert_eq!(check(300, Some(125)), (Ready, 24, 5));
+        assert_eq!(check(0, Some(125)), (SplitsVoucher, 0, 0));
     }
 }

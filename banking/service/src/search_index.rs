@@ -15,8 +15,8 @@ use crate::history::outcome::postings_of;
 use crate::history::terms::grant_term;
 use crate::history::terms::terms_of_checks;
 use crate::history::terms::{
-    amount_term, conclusion_term, id_term, lacking_term, outgoing_term, pair_term, refused_id_term, refused_term,
-    release_term, reversal_term, reversed_term,
+    amount_term, conclusion_term, conversion_term, converted_points, id_term, lacking_term, outgoing_term, pair_term,
+    refused_id_term, refused_term, release_term, reversal_term, reversed_term,
 };
 use crate::statuses::incidents::Reversal;
 use crate::statuses::other_banks::{Conclusion, Effect, leaves, other_banks};
@@ -61,10 +61,12 @@ const TERMS_VERSION: u8 = 9;
 pub(crate) enum LaterKind {
     /// The numbers that cashiers typed, as end-to-end ids.
     TypedNumbers = 0,
+    /// The points that were converted.
+    Conversions = 1,
 }
 
 impl LaterKind {
-    const ALL: [Self; 1] = [Self::TypedNumbers];
+    const ALL: [Self; 2] = [Self::TypedNumbers, Self::Conversions];
 
     /// The kind that a search needs beside the original ones. Gateways search for UETRs, and must not wait.
     pub(crate) fn of_query(query: &BookingsQuery) -> Option<Self> {
@@ -112,6 +114,7 @@ fn incident_terms(service: &Service, posted: &Posted<'_>, position: u32) -> Resu
             .map(|(_, payment)| gathering::terms::decision_term(payment)),
     );
     terms.extend(applied.into_iter().flatten().filter_map(grant_in).map(|(key, _)| grant_term(key)));
+    terms.extend(conversion_terms(posted));
     terms.extend(fees::terms::of_mandates(posted.receipt));
     terms.extend(terms_of_checks(posted.receipt));
     for reversal in Reversal::all_of(posted) {
@@ -129,6 +132,11 @@ fn incident_terms(service: &Service, posted: &Posted<'_>, position: u32) -> Resu
         }
     }
     Ok(terms)
+}
+
+fn conversion_terms(posted: &Posted<'_>) -> Vec<Term> {
+    let applied = posted.instructions.filter(|_| !matches!(posted.receipt.outcome, Outcome::Refused(_)));
+    applied.into_iter().flatten().filter_map(converted_points).flatten().map(conversion_term).collect()
 }
 
 fn terms_of(posted: &Posted<'_>) -> BTreeSet<Term> {
@@ -338,11 +346,15 @@ impl Service {
         &self,
         reader: &mut BookingReader<'_>,
         height: Height,
-        LaterKind::TypedNumbers: LaterKind,
+        kind: LaterKind,
     ) -> Result<BTreeSet<Term>, Failure> {
         let mut terms = BTreeSet::new();
         for position in (0..u32::MAX).take(reader.block(height)?.receipts.len()) {
             let read = |posted: &Posted<'_>| -> Result<(), Failure> {
+                if let LaterKind::Conversions = kind {
+                    terms.extend(conversion_terms(posted));
+                    return Ok(());
+                }
                 for Payment { references, .. } in posted.payments().into_iter().flatten() {
                     let typed = typed_number(references.end_to_end_id.as_deref(), references.remittance.as_deref());
                     terms.extend(typed.map(id_term));

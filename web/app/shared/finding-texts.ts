@@ -99,6 +99,9 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
       `The reason concerns a customer of bank ${value('bank')}, and every member bank can read it.`,
       'Leave names and other personal details out of it.',
     ],
+    words_left_out: (value) => [
+      `The reason was left out. It concerns a customer of bank ${value('bank')}, and cannot be encrypted.`,
+    ],
     condition_on_settlement_account: (value) => [
       `These terms wait for a payment to or from ${value('account')}, the settlement account of bank ${value('bank')}. On this network, a payment of one of that bank’s customers counts too, even if it is returned.`,
       'Ask for terms with another account.',
@@ -211,6 +214,7 @@ export const WORDINGS = defineMessages<Record<string, Wording>>(
       `该原因涉及 ${value('bank')} 银行的客户，所有成员银行都能看到。`,
       '请勿填写姓名等个人信息。',
     ],
+    words_left_out: (value) => [`原因未发送：它涉及 ${value('bank')} 银行的客户，且无法加密。`],
     condition_on_settlement_account: (value) => [
       `该条款等待的付款涉及 ${value('bank')} 银行的结算账户 ${value('account')}。在本网络上，该行客户的收付款也会被计入，即使随后被退回。`,
       '请改用其他账户。',

@@ -198,14 +198,15 @@ const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balan
     /v1/bank/cases /v1/till-records /v1/notices /v1/pulls/{pull} \
     /v1/bank-requests /v1/holds /v1/payment-checks/run /v1/returned-payments /v1/outstanding-payments \
     /v1/shop-order /v1/checkout-plan /v1/mandates/allowance /v1/stored-files/review \
-    /v1/shop-report /v1/shop-points /v1/point-conversions /v1/payment-plan /v1/refund-plan";
+    /v1/shop-report /v1/shop-points /v1/point-conversions /v1/payment-plan /v1/refund-plan /v1/refund \
+    /v1/customer-points";
 const PUBLIC: &str = "/v1/checkouts/{request} /v1/cards/{card} /v1/gifts/{gift}/claimants /v1/gifts/{gift}/delivery \
     /v1/status /v1/transactions /v1/transactions/prepare /v1/transactions/{transaction} /v1/assets \
     /v1/assets/{asset} /v1/proofs/steps /v1/gifts/{gift} /v1/offers /v1/offers/{offer} /v1/vouchers /v1/vouchers/{asset} \
     /v1/requests/{request} /v1/shown/{code} /v1/auctions /v1/auctions/{auction} /v1/sealing-keys /v1/wallets/{key} \
     /v1/bank/top-up-instructions /v1/banks /v1/locations/{account} /v1/deposit-address /v1/deposits/{deposit} \
     /openapi.json /v1/gateway /v1/bank /v1/bank-requests/{request} /v1/shops /v1/key-recoveries /v1/reviews \
-    /v1/locations/query /v1/catalogue /v1/vouchers/{asset}/availability /v1/key-window";
+    /v1/locations/query /v1/catalogue /v1/vouchers/{asset}/availability /v1/key-window /v1/payment-codes/{key}";
 const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v1/election /v1/institutions /v1/orders/query \
     /v1/parameters /v1/proofs/receipt /v1/proposals /v1/proposals/trial /v1/proposals/{proposal} /v1/records \
     /v1/transactions/batch /v1/transactions/query /v1/validators /v1/accounts/query /v1/aliases/query \

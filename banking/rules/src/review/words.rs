@@ -18,28 +18,43 @@ use syndic_types::signature::PublicKey;
 pub(super) async fn check(source: &dyn Source, plan: &Plan, findings: &mut Findings) -> Result<()> {
     for (index, instruction) in plan.instructions.iter().enumerate() {
         let Instruction::PaymentReturn(own) = instruction else { continue };
-        // A private ledger has no other members, and its gateway seals what leaves it.
-        if own.reason.as_str().is_empty() || source.gateway().await?.is_some() {
-            continue;
-        }
         let (original, is_recall) = (&own.original, own.action == Action::Recall);
-        let (author, other) =
-            if is_recall { (original.payer, original.payee) } else { (original.payee, original.payer) };
-        let query = DepositAddressQuery::new(InstitutionText(other.institution), AssetText(original.asset));
-        let address = visible(source.deposit_address(query).await)?;
-        let is_settlement_account = address.as_ref().is_some_and(|address| address.account.0 == other);
-        if !is_for_customer(source, original, is_recall).await?.unwrap_or(is_settlement_account) {
-            continue;
-        }
-        let mut readers = Vec::new();
-        if let Some(address) = address
-            && can_attach(source, author, &plan.signers).await?
+        if !own.reason.as_str().is_empty()
+            && let Some(readers) = readers_of_words(source, original, is_recall, &plan.signers).await?
         {
-            readers.extend(address.readers.iter().map(|key| key.0.to_string()));
+            let bank = if is_recall { original.payee } else { original.payer }.institution;
+            findings.add(Subject::Instruction(index), findings::public_words(bank, &readers));
         }
-        findings.add(Subject::Instruction(index), findings::public_words(other.institution, &readers));
     }
     Ok(())
+}
+
+/// The keys to which the reason of a return or a recall must be sealed. None if it may be public, and no keys if these signers
+/// cannot seal it.
+pub async fn readers_of_words(
+    source: &dyn Source,
+    original: &Original,
+    is_recall: bool,
+    signers: &[PublicKey],
+) -> Result<Option<Vec<String>>> {
+    // A private ledger has no other members, and its gateway seals what leaves it.
+    if source.gateway().await?.is_some() {
+        return Ok(None);
+    }
+    let (author, other) = if is_recall { (original.payer, original.payee) } else { (original.payee, original.payer) };
+    let query = DepositAddressQuery::new(InstitutionText(other.institution), AssetText(original.asset));
+    let address = visible(source.deposit_address(query).await)?;
+    let is_settlement_account = address.as_ref().is_some_and(|address| address.account.0 == other);
+    if !is_for_customer(source, original, is_recall).await?.unwrap_or(is_settlement_account) {
+        return Ok(None);
+    }
+    let mut readers = Vec::new();
+    if let Some(address) = address
+        && can_attach(source, author, signers).await?
+    {
+        readers.extend(address.readers.iter().map(|key| key.0.to_string()));
+    }
+    Ok(Some(readers))
 }
 
 /// Whether a recalled payment is a deposit, or a returned one a direct credit. None if the node does not show it.

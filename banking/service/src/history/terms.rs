@@ -3,11 +3,12 @@
 use syndic_api_schema::uetr::Uetr;
 use syndic_storage::Term;
 use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
 use syndic_types::calendar::DAY;
 use syndic_types::codec::Encode;
 use syndic_types::families::kyc::Event;
 use syndic_types::hash::{self, Context};
-use syndic_types::instruction::Actor;
+use syndic_types::instruction::{Actor, FamilyInstruction, Instruction};
 use syndic_types::receipt::{EventKind, Receipt};
 use syndic_types::transaction::TransactionId;
 
@@ -94,6 +95,20 @@ pub(crate) fn consent_term(account: AccountId, to: AccountId) -> Term {
 /// Those in which the holder withdrew that consent.
 pub(crate) fn withdrawal_term(account: AccountId, to: AccountId) -> Term {
     term((23u8, account, to))
+}
+
+/// The transactions that converted these points into others, or others into these.
+pub(crate) fn conversion_term(points: AssetCode) -> Term {
+    term((24u8, points))
+}
+
+/// The points that an instruction converts, and those that it gives for them.
+pub(crate) fn converted_points(instruction: &Instruction) -> Option<[AssetCode; 2]> {
+    use syndic_types::families::settlement::Instruction::Convert;
+    match instruction.family() {
+        FamilyInstruction::Settlement(Convert { from_asset, to_asset, .. }) => Some([*from_asset, *to_asset]),
+        _ => None,
+    }
 }
 
 /// A transaction's events about customer checks.

@@ -12,8 +12,8 @@ use crate::state::ledger_view::LedgerView;
 use std::sync::Arc;
 use syndic_api_schema::auction::AuctionStatus;
 use syndic_api_schema::catalogue::{
-    CATALOGUE_LIMIT_MAX, CatalogueAsset, CatalogueItem, CataloguePage, CatalogueQuery, SEARCH_BYTES_MAX,
-    SEARCH_WORDS_MAX, VoucherStatus,
+    CATALOGUE_LIMIT_MAX, CatalogueAsset, CatalogueItem, CataloguePage, CatalogueQuery, CatalogueSection,
+    SEARCH_BYTES_MAX, SEARCH_WORDS_MAX, VoucherStatus,
 };
 use syndic_api_schema::duplicates::spelling::fold_accents;
 use syndic_api_schema::number::Whole;
@@ -54,7 +54,8 @@ fn key_of(cursor: &str) -> Option<SortKey<'_>> {
 /// Whether an item meets a query, as far as the index knows.
 fn matches(index: &Index, item: &Item, query: &CatalogueQuery, words: &[String]) -> bool {
     let has = |test: &dyn Fn(&Good) -> bool| item.goods.iter().filter_map(|place| index.goods.get(*place)).any(test);
-    query.includes.as_ref().is_none_or(|asset| has(&|good| good.code == asset.0))
+    query.sale.as_ref().is_none_or(|sale| item.sale == Some(sale.0))
+        && query.includes.as_ref().is_none_or(|asset| has(&|good| good.code == asset.0))
         && query
             .shop
             .as_ref()
@@ -97,12 +98,18 @@ impl Cards<'_> {
                     let is_open = !offers::has_redeemed_leg(snapshot, &state)?;
                     listed.offer =
                         Some(offers::describe(&id, &state)).filter(|own| is_open && own.status == OfferStatus::Open);
+                    let good = item.goods.first().and_then(|place| index.goods.get(*place));
+                    let priced = good.and_then(|good| good.unit_price(&state.offer));
+                    (listed.unit, listed.unit_price) =
+                        priced.map(|(unit, price)| (Whole(unit.get()), Whole(price.get()))).unzip();
                     (given, is_divisible) = (state.left.to_vec(), state.offer.is_divisible);
                 }
                 (_, Some(StateValue::Auction(state))) => {
                     let auction = auctions::describe(&self.service.shared, &id, &state);
                     listed.auction = Some(auction)
                         .filter(|own| matches!(own.status, AuctionStatus::Open | AuctionStatus::Revealing));
+                    listed.unit = Some(Whole(state.auction.lot.amount.get()));
+                    listed.unit_price = state.least_bid(snapshot.head().timestamp).map(|least| Whole(least.get()));
                     (given, is_divisible) = (vec![state.auction.lot.amount], false);
                 }
                 _ => {}
@@ -153,7 +160,12 @@ pub async fn list_catalogue(
             item.buyer.is_none() || item.buyer.iter().chain(&item.seller).any(|own| caller.scope.has(*own))
         };
         let seller = query.seller.as_ref().map(|seller| seller.0);
-        let found = index.items(query.section.unwrap_or_default(), order, seller, after).filter(is_shown);
+        let (section, wants_auctions) = match query.section.unwrap_or_default() {
+            CatalogueSection::Auctions => (CatalogueSection::Offers, Some(true)),
+            section => (section, (query.with_auctions != Some(true)).then_some(false)),
+        };
+        let found = index.items(section, order, seller, after).filter(is_shown);
+        let found = found.filter(|item| wants_auctions.is_none_or(|wanted| wanted == item.is_auction));
         let mut found =
             found.filter(|item| (with_ended || now < item.ends) && matches(&index, item, &query, &words)).peekable();
         let mut page = CataloguePage::default();

@@ -9,7 +9,7 @@ use crate::failure::Failure;
 use crate::objects::shop_grants::SHOPS_TAG;
 use crate::objects::shops::public_name;
 use std::collections::hash_map::Entry;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use syndic_api_schema::catalogue::{CatalogueOrder, CatalogueSection};
@@ -21,8 +21,8 @@ use syndic_types::families::rights;
 use syndic_types::families::staff::shop_prefix;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::PaymentId;
-use syndic_types::numbers::{Height, Timestamp};
-use syndic_types::offer::Leg;
+use syndic_types::numbers::{Amount, Height, Timestamp};
+use syndic_types::offer::{Leg, Offer};
 use syndic_types::state::{AssetState, KeyPrefix, StateKey, StateValue};
 use syndic_types::voucher::Worth;
 use tokio::time::Instant;
@@ -38,6 +38,9 @@ const ORDERS: [CatalogueOrder; 4] =
 pub(super) struct Good {
     pub(super) code: AssetCode,
     name: String,
+    decimals: u8,
+    is_points: bool,
+    is_stored_balance: bool,
     /// All that a search finds it by, folded.
     pub(super) text: String,
     /// The shop that owes the voucher, or issues the points.
@@ -60,7 +63,16 @@ pub(super) struct Item {
     pub(super) text: Box<str>,
     created: Timestamp,
     pub(super) ends: Timestamp,
+    /// The price of one unit.
     price: Option<Leg>,
+    pub(super) is_auction: bool,
+}
+
+impl Good {
+    /// The unit of an offer that gives this first, and its price.
+    pub(super) fn unit_price(&self, offer: &Offer) -> Option<(Amount, Amount)> {
+        syndic_rules::market::unit_price(offer, self.decimals, self.is_stored_balance)
+    }
 }
 
 /// An item's place in an order.
@@ -78,6 +90,7 @@ pub(super) struct Section {
 #[derive(Default)]
 pub(super) struct Index {
     pub(super) goods: Vec<Good>,
+    /// The auctions are among the offers.
     sections: BTreeMap<CatalogueSection, Section>,
 }
 
@@ -179,8 +192,16 @@ impl Builder<'_> {
 
     fn add_asset(&mut self, code: AssetCode, state: &AssetState) -> Result<(), Failure> {
         let place = self.index.goods.len();
-        let mut good =
-            Good { code, name: fold_accents(state.name.as_str()), text: String::new(), owner: None, shops: Vec::new() };
+        let mut good = Good {
+            code,
+            name: fold_accents(state.name.as_str()),
+            decimals: state.decimals,
+            is_points: state.kind == AssetKind::Points,
+            is_stored_balance: false,
+            text: String::new(),
+            owner: None,
+            shops: Vec::new(),
+        };
         let mut item = Item {
             name: code.as_str().into(),
             sale: None,
@@ -191,6 +212,7 @@ impl Builder<'_> {
             created: Timestamp::ZERO,
             ends: Timestamp::MAX,
             price: None,
+            is_auction: false,
         };
         let (section, words) = match (state.kind, self.snapshot.get(&StateKey::VoucherTerms(code))?) {
             (_, Some(StateValue::VoucherTerms(kind))) => {
@@ -199,6 +221,7 @@ impl Builder<'_> {
                     good.shops.push((shop, shop == terms.fund || consent(self.snapshot, shop, code)?.until.is_some()));
                 }
                 good.owner = Some(terms.fund);
+                good.is_stored_balance = terms.worth == Worth::Balance;
                 (item.created, item.ends) = (terms.from, terms.until);
                 let (value, words) = match terms.worth {
                     Worth::Face(face) => (Some(face), "vouchers coupons 代金券 优惠券"),
@@ -249,32 +272,35 @@ impl Builder<'_> {
             created,
             ends,
             price,
+            is_auction: false,
         })
     }
 
     fn add_sales(&mut self) -> Result<(), Failure> {
         let (snapshot, now) = (self.snapshot, self.snapshot.head().timestamp);
         for entry in snapshot.scan(StatePrefix::Offers, None)?.chain(snapshot.scan(StatePrefix::Auctions, None)?) {
-            let (section, item) = match entry? {
+            let item = match entry? {
                 (StateKey::Offer(id), StateValue::Offer(state))
                     if !state.left.is_empty() && now < state.offer.until =>
                 {
                     let offer = &state.offer;
                     let names = (id, offer.from, offer.note.as_str());
                     let legs = offer.give.iter().chain(&offer.want);
-                    let item = self.sale(names, legs, (state.created, offer.until), offer.want.first().copied())?;
-                    (CatalogueSection::Offers, Item { buyer: offer.to, ..item })
+                    let item = self.sale(names, legs, (state.created, offer.until), None)?;
+                    let unit = item.goods.first().and_then(|place| self.index.goods.get(*place)?.unit_price(offer));
+                    let price = offer.want.first().zip(unit).map(|(want, (_, amount))| Leg { amount, ..*want });
+                    Item { buyer: offer.to, price, ..item }
                 }
                 (StateKey::Auction(id), StateValue::Auction(state)) if !state.is_settled && now < state.end() => {
                     let auction = &state.auction;
                     let names = (id, auction.from, auction.note.as_str());
                     let price = state.least_bid(now).map(|amount| Leg { asset: auction.least.asset, amount });
                     let legs = [&auction.lot, &auction.least].into_iter();
-                    (CatalogueSection::Auctions, self.sale(names, legs, (state.created, state.end()), price)?)
+                    Item { is_auction: true, ..self.sale(names, legs, (state.created, state.end()), price)? }
                 }
                 _ => continue,
             };
-            self.index.sections.entry(section).or_default().items.push(item);
+            self.index.sections.entry(CatalogueSection::Offers).or_default().items.push(item);
         }
         Ok(())
     }
@@ -309,6 +335,21 @@ impl Cache {
     /// The vouchers that a shop owes, and its points.
     pub(crate) fn assets_of(&self, service: &Service, shop: AccountId) -> Result<Vec<AssetCode>, Failure> {
         Ok(self.index(service)?.goods.iter().filter(|good| good.owner == Some(shop)).map(|good| good.code).collect())
+    }
+
+    /// The shops that issue the points among some assets.
+    pub(crate) fn shops_of_points(
+        &self,
+        service: &Service,
+        assets: &BTreeSet<AssetCode>,
+    ) -> Result<Vec<AccountId>, Failure> {
+        let index = self.index(service)?;
+        Ok(index
+            .goods
+            .iter()
+            .filter(|good| good.is_points && assets.contains(&good.code))
+            .filter_map(|good| good.owner)
+            .collect())
     }
 
     pub(super) fn index(&self, service: &Service) -> Result<Arc<Index>, Failure> {

@@ -8,6 +8,8 @@ use std::sync::Arc;
 use syndic_api_schema::families::key_recovery::KeyRecovery;
 use syndic_api_schema::families::restricted_key::{RestrictedKey, RestrictedKeyPage, RestrictedKeysQuery};
 use syndic_api_schema::families::rights::{RecoveryProgress, RecoveryQuery, RecoveryTerms};
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::tenders::{PaymentCodeQuery, PaymentCodeTerms};
 use syndic_api_schema::text::PublicKeyText;
 use syndic_node_core::process::clock;
 use syndic_types::account::AccountId;
@@ -51,6 +53,27 @@ pub async fn list_restricted_keys(
         Ok(RestrictedKeyPage { keys, next })
     };
     service.long_read(read).await
+}
+
+/// Returns the terms of a payment code to a caller who knows its key. The answer does not reveal whether the account exists.
+pub async fn get_payment_code(
+    service: Arc<Service>,
+    key: String,
+    query: PaymentCodeQuery,
+) -> Result<PaymentCodeTerms, Failure> {
+    let key = restricted_key::Key { owner: Actor::Account(query.account.0), key: parsed("key", &key)? };
+    let unknown = || Failure::not_found("the account has no payment code with this key");
+    let Some(StateValue::RestrictedKey(state)) = service.shared.store.state(&StateKey::RestrictedKey(key))? else {
+        return Err(unknown());
+    };
+    let is_code = state.terms.permissions.contains(&restricted_key::Permission::PayOnce);
+    let limit = state.terms.daily_limits.first().filter(|_| is_code).ok_or_else(unknown)?;
+    let mut terms = PaymentCodeTerms::default();
+    terms.asset = limit.asset.to_string();
+    terms.limit = Whole(limit.amount.get());
+    terms.until = Whole(state.terms.until.get());
+    terms.is_used = !state.spent.is_empty();
+    Ok(terms)
 }
 
 /// Returns the pending key recovery of an account, or 404 if there is none.

@@ -2,6 +2,7 @@
 
 mod vouchers;
 
+use super::point_records::{value_of, values_of};
 use super::tills::Tills;
 use super::too_many;
 use crate::Service;
@@ -15,8 +16,8 @@ use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use syndic_api_schema::number::Whole;
-use syndic_api_schema::points::AWARD_RUN;
-use syndic_api_schema::shop_report::{REPORT_READS_MAX, SaleChannel, SaleTender, ShopLine, ShopLineKind};
+use syndic_api_schema::points::{AWARD_RUN, PointsValue};
+use syndic_api_schema::shop_report::{PointsWorth, REPORT_READS_MAX, SaleChannel, SaleTender, ShopLine, ShopLineKind};
 use syndic_api_schema::text::{AccountText, AssetText};
 use syndic_rules::sale_numbers::{sale_number, tag_in};
 use syndic_types::account::AccountId;
@@ -42,7 +43,7 @@ pub(super) struct Content {
 }
 
 impl Content {
-    fn of(posted: &Posted<'_>) -> Option<Self> {
+    pub(super) fn of(posted: &Posted<'_>) -> Option<Self> {
         let is_applied = matches!(posted.receipt.outcome, Outcome::Applied { .. });
         let (instructions, payments) =
             if is_applied { (posted.instructions?.to_vec(), posted.payments()?) } else { Default::default() };
@@ -56,12 +57,32 @@ impl Content {
         Ok(BookingReader::new(service).any_at((at.height, at.position), Self::of)?.flatten())
     }
 
-    /// The instruction that pays money, or a request, after redemptions in the same transaction.
+    /// The last instruction of a payment in several parts: it pays money, points or a request after redemptions, or money after points.
     pub(super) fn combined_payment(&self) -> Option<PaymentId> {
-        let first = self.instructions.iter().position(|each| redeemed_by(each).is_some())?;
-        let pays = |each: &Instruction| matches!(each, Instruction::RequestPay { .. } | Instruction::Transfer(_));
-        let (index, _) = self.instructions.iter().enumerate().skip(first).find(|(_, each)| pays(each))?;
-        Some(PaymentId { transaction: self.id, instruction: u8::try_from(index).ok()? })
+        let id = |index: usize| Some(PaymentId { transaction: self.id, instruction: u8::try_from(index).ok()? });
+        let mut all = (0..self.instructions.len()).filter_map(id);
+        let Some(first) = self.instructions.iter().position(|each| redeemed_by(each).is_some()) else {
+            return all.find(|id| self.other_asset_before(*id).is_some());
+        };
+        let pays = |id: &PaymentId| {
+            matches!(self.instruction(*id), Some(Instruction::RequestPay { .. } | Instruction::Transfer(_)))
+        };
+        let mut later = all.skip(first);
+        let paying = later.find(pays)?;
+        Some(later.next().filter(|next| self.other_asset_before(*next).is_some()).unwrap_or(paying))
+    }
+
+    /// The transfer that directly precedes a till's transfer, between the same accounts and for the same sale, in another asset.
+    pub(super) fn other_asset_before(&self, id: PaymentId) -> Option<&Payment> {
+        let transfer = |index: u8| {
+            let id = PaymentId { instruction: index, ..id };
+            let is_transfer = matches!(self.instruction(id), Some(Instruction::Transfer(_)));
+            self.payments.iter().find(|each| is_transfer && each.id.instruction == id)
+        };
+        let (own, earlier) = (transfer(id.instruction)?, transfer(id.instruction.checked_sub(1)?)?);
+        let sale = |each: &Payment| (each.originator, each.beneficiary, each.references.remittance.clone());
+        let is_at_till = own.references.remittance.as_deref().and_then(tag_in).is_some();
+        (is_at_till && sale(own) == sale(earlier) && own.asset != earlier.asset).then_some(earlier)
     }
 
     pub(super) fn instruction(&self, id: PaymentId) -> Option<&Instruction> {
@@ -91,6 +112,7 @@ pub(super) struct LedgerLines<'a> {
     shop: AccountId,
     pub(super) tills: Tills,
     fee_accounts: BTreeSet<AccountId>,
+    values: Vec<(u64, Option<PointsValue>)>,
     /// Whether a transaction, or a gift card that it names, could not be read.
     pub(super) is_incomplete: Cell<bool>,
 }
@@ -99,7 +121,8 @@ impl<'a> LedgerLines<'a> {
     pub(super) fn new(service: &'a Service, shop: AccountId) -> Result<Self, Failure> {
         let (offers, _) = offers_of(&service.shared.store.snapshot()?, shop.institution)?;
         let fee_accounts = offers.iter().map(|each| each.offer.account).collect();
-        Ok(Self { service, shop, tills: Tills::of(service, shop)?, fee_accounts, is_incomplete: Cell::new(false) })
+        let (tills, values) = (Tills::of(service, shop)?, values_of(service, shop)?);
+        Ok(Self { service, shop, tills, fee_accounts, values, is_incomplete: Cell::new(false) })
     }
 
     /// This node's blocks of a period.
@@ -261,7 +284,16 @@ impl<'a> LedgerLines<'a> {
             if line.channel != Some(SaleChannel::Market) {
                 line.refundable = self.refundable(content, payment)?;
             }
-            let combined = content.combined_payment().filter(|id| *id == payment.id.instruction);
+            let value =
+                value_of(&self.values, payment, content.time).filter(|_| line.channel == Some(SaleChannel::Till));
+            let worth = |value| Whole(syndic_rules::points::worth(value, amount.get()));
+            line.worth = value.map(|value| PointsWorth::new(value.currency.clone(), worth(value)));
+            let own = payment.id.instruction;
+            let is_part = |id: &PaymentId| {
+                *id == own
+                    || (value.is_some() && content.other_asset_before(*id).is_some_and(|each| each.id == payment.id))
+            };
+            let combined = content.combined_payment().filter(is_part).or(value.map(|_| own));
             line.combined_payment = combined.map(|id| id.to_string());
         }
         line.text = line.text.take().filter(|text| Some(text) != line.sale.as_ref());
@@ -287,6 +319,10 @@ impl<'a> LedgerLines<'a> {
             (ShopLineKind::PaidToPartner, true) => ShopLineKind::ReturnedByPartner,
             _ => return Ok(()),
         };
+        line.worth = original.worth.map(|whole| {
+            let share = u128::from(whole.amount.0) * u128::from(line.amount.0) / u128::from(original.amount.0.max(1));
+            PointsWorth::new(whole.currency, Whole(u64::try_from(share).unwrap_or(u64::MAX)))
+        });
         line.tender = original.tender;
         line.channel = original.channel;
         line.sale = original.sale;
@@ -298,7 +334,7 @@ impl<'a> LedgerLines<'a> {
     }
 
     fn refundable(&self, content: &Content, payment: &Payment) -> Result<Option<Whole>, Failure> {
-        let money = super::refund_plan::money_left(self.service, payment, content.time)?;
+        let money = super::refund_parts::money_left(self.service, payment, content.time)?;
         Ok(money.filter(|money| money.is_refundable).map(|money| Whole(money.left.get())))
     }
 }

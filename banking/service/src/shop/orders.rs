@@ -3,13 +3,17 @@
 //! Each link claims the next of the order's idempotency keys, so of two transactions that follow one link only one is applied. That
 //! transaction also cancels the link if it is open, which the ledger refuses once it is paid.
 
+use super::invalid;
 use super::ledger_lines::Content;
-use super::refund_plan::Parts;
+use super::refund_parts::{Parts, money_left};
+use super::refund_plan::{deliveries, find};
 use crate::Service;
 use crate::access::caller::{Caller, Scope};
 use crate::failure::Failure;
 use crate::history::missing::missing_history;
 use crate::objects::checkouts::{CheckoutReader, checkout_of};
+use crate::source::NodeSource;
+use crate::statuses::other_banks::other_banks;
 use crate::statuses::tracking::Tracker;
 use http::StatusCode;
 use std::sync::Arc;
@@ -50,10 +54,6 @@ struct Links {
     newest: Option<(PaymentId, RequestState)>,
     /// None if all keys are in use.
     next_key: Option<IdempotencyKeyText>,
-}
-
-fn invalid(field: &str, reason: impl std::fmt::Display) -> Failure {
-    Failure::malformed(format!("{field}: {reason}")).with_field(field)
 }
 
 fn links(snapshot: &StateSnapshot<'_>, account: AccountId, order: &str) -> Result<Links, Failure> {
@@ -211,25 +211,50 @@ pub async fn get_order(
     query: ShopOrderQuery,
     public_url: Option<String>,
 ) -> Result<ShopOrder, Failure> {
-    let read = move |service: &Service| -> Result<ShopOrder, Failure> {
-        let snapshot = service.shared.store.snapshot()?;
-        let mut order = ShopOrder::default();
-        let Some((id, state)) = links(&snapshot, query.account.0, &query.order)?.newest else { return Ok(order) };
-        let reader = CheckoutReader { service, snapshot: &snapshot, public_url: public_url.as_deref() };
-        let checkout = reader.read(id, &state)?;
-        order.status = match (checkout.status, checkout.kind) {
-            (CheckoutStatus::Open, _) => ShopOrderStatus::Open,
-            (CheckoutStatus::Done, CheckoutKind::Mandate) => ShopOrderStatus::Authorised,
-            (CheckoutStatus::Done, _) => match add_parts(service, &checkout, &state, &mut order)? {
-                Some(status) => status,
-                None => add_amounts(service, &snapshot, &caller.scope, (&checkout, &state), &mut order)?,
-            },
-            _ => ShopOrderStatus::Unpaid,
-        };
-        order.checkout = Some(checkout);
-        Ok(order)
+    let (shop, scope) = (query.account.0, caller.scope.clone());
+    let read = move |service: &Service| {
+        let order = read_order(service, &scope, shop, &query.order, public_url.as_deref())?;
+        // Only a refund from a private ledger can be on its way, or come back.
+        let Some(id) = order.payment.as_deref().filter(|_| order.refundable.0 > 0) else { return Ok((order, None)) };
+        if other_banks(service)?.is_none() {
+            return Ok((order, None));
+        }
+        let (content, payment) = find(service, id, |payee| payee == shop)?;
+        let money = payment.map(|payment| money_left(service, &payment, content.time)).transpose()?.flatten();
+        Ok::<_, Failure>((order, money))
     };
-    service.long_read(read).await
+    let (mut order, money) = service.long_read(read).await?;
+    if let Some(all) = deliveries(&NodeSource::new(service, caller), money.as_ref()).await? {
+        order.refund_pending = Whole(all.sent().saturating_sub(order.refunded.0));
+        order.refund_returned = Whole(all.came_back().iter().map(|back| back.amount.0).fold(0, u64::saturating_add));
+        order.refundable = Whole(order.refundable.0.saturating_sub(order.refund_pending.0));
+    }
+    Ok(order)
+}
+
+/// The same without the refunds that have not arrived.
+pub(super) fn read_order(
+    service: &Service,
+    scope: &Scope,
+    shop: AccountId,
+    name: &str,
+    public_url: Option<&str>,
+) -> Result<ShopOrder, Failure> {
+    let snapshot = service.shared.store.snapshot()?;
+    let mut order = ShopOrder::default();
+    let Some((id, state)) = links(&snapshot, shop, name)?.newest else { return Ok(order) };
+    let checkout = CheckoutReader { service, snapshot: &snapshot, public_url }.read(id, &state)?;
+    order.status = match (checkout.status, checkout.kind) {
+        (CheckoutStatus::Open, _) => ShopOrderStatus::Open,
+        (CheckoutStatus::Done, CheckoutKind::Mandate) => ShopOrderStatus::Authorised,
+        (CheckoutStatus::Done, _) => match add_parts(service, &checkout, &state, &mut order)? {
+            Some(status) => status,
+            None => add_amounts(service, &snapshot, scope, (&checkout, &state), &mut order)?,
+        },
+        _ => ShopOrderStatus::Unpaid,
+    };
+    order.checkout = Some(checkout);
+    Ok(order)
 }
 
 fn lacks_history(service: &Service) -> Failure {
@@ -239,8 +264,7 @@ fn lacks_history(service: &Service) -> Failure {
         .with_hint(MISSING_HISTORY_HINT)
 }
 
-/// Fills in the amounts of a paid order, and gives its status. None if vouchers cannot have paid a part of it: the order does
-/// not accept them, or another bank's credit paid it.
+/// Fills in the amounts of a paid order, and gives its status. None unless vouchers paid a part of it.
 fn add_parts(
     service: &Service,
     checkout: &Checkout,
@@ -253,14 +277,25 @@ fn add_parts(
     let paying: PaymentId =
         checkout.payment.as_deref().and_then(|id| id.parse().ok()).ok_or_else(|| lacks_history(service))?;
     let content = Content::read(service, paying.transaction)?.ok_or_else(|| lacks_history(service))?;
-    let Some(Parts { all: parts, .. }) = Parts::of(service, state.request.to, &content, paying)? else {
+    if !matches!(content.instruction(paying), Some(Instruction::RequestPay { .. })) {
         return Ok(None);
+    }
+    let shop = state.request.to;
+    let payment = content.payments.iter().find(|each| each.id.instruction == paying && each.beneficiary == Some(shop));
+    // Without vouchers, only the payment's history tells whether its refunds have arrived.
+    let parts = Parts::of(service, shop, &content, (paying, payment))?;
+    let is_by_vouchers = |parts: &Parts| {
+        parts
+            .money
+            .as_ref()
+            .is_none_or(|money| Some(money.original.amount.get()) != checkout.amount.map(|whole| whole.0))
     };
-    let left = parts.iter().map(|part| part.left.0).fold(0, u64::saturating_add);
+    let Some(parts) = parts.filter(is_by_vouchers) else { return Ok(None) };
+    let left = parts.left();
     order.payment = Some(paying.to_string());
     order.paid = checkout.amount.unwrap_or_default();
     order.refunded = Whole(order.paid.0.saturating_sub(left));
-    order.refundable = Whole(syndic_rules::tenders::refundable(&parts));
+    order.refundable = Whole(syndic_rules::tenders::refundable(&parts.all));
     Ok(Some(if left == 0 { ShopOrderStatus::Refunded } else { ShopOrderStatus::Paid }))
 }
 

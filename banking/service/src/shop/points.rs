@@ -1,51 +1,41 @@
-//! A shop's rule for points, and the awards that its tills have to make.
+//! The awards of points: those that a shop has to make, and those that a customer can expect.
 
-use super::ledger_lines::LedgerLines;
+use super::ledger_lines::{Content, LedgerLines};
+use super::point_records::{rules_of, values_of};
 use super::till_lines::TillBooks;
 use super::too_many;
 use crate::Service;
 use crate::duplicates::order_keys::paid_order;
 use crate::failure::{Failure, unreadable};
+use crate::history::bookings::BookingReader;
 use crate::history::terms::pair_term;
+use crate::objects::shops::public_name;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 use syndic_api_schema::number::Whole;
-use syndic_api_schema::points::{AWARD_RUN, EarningRule, PointsAward, PointsQuery, ShopPoints};
+use syndic_api_schema::points::{
+    AWARD_RUN, CustomerPoints, CustomerPointsQuery, PointsAtShop, PointsAward, PointsQuery, ShopPoints,
+};
 use syndic_api_schema::shop_report::{REPORT_READS_MAX, ShopLine};
-use syndic_api_schema::text::AssetText;
+use syndic_api_schema::text::AccountText;
 use syndic_node_core::process::clock;
-use syndic_rules::points::{self, POINTS_PERIOD, Rules};
+use syndic_rules::points::{self, Rules};
+use syndic_storage::StatePrefix;
 use syndic_types::account::AccountId;
-use syndic_types::asset::AssetKind;
+use syndic_types::calendar::DAY;
 use syndic_types::families::payment_order::OrderKind;
-use syndic_types::instruction::{Actor, DocumentHash, Order};
+use syndic_types::instruction::Order;
 use syndic_types::numbers::Timestamp;
-use syndic_types::state::{AccountStatus, StateKey, StateValue};
+use syndic_types::state::{AccountStatus, StateKey};
 
-/// The most rules that a shop can set.
-const RULES_MAX: u32 = 1_000;
 /// An answer ends with the customer whose awards reach this number.
 const AWARDS_MAX: usize = 100;
 
-/// A shop's rules, oldest first. A record that names no points and no currency ends the earning.
-fn rules_of(service: &Service, shop: AccountId) -> Result<Vec<(u64, Option<EarningRule>)>, Failure> {
-    let snapshot = service.shared.store.snapshot()?;
-    let is = |asset: &AssetText, kind: AssetKind| -> Result<bool, Failure> {
-        Ok(matches!(snapshot.get(&StateKey::Asset(asset.0))?, Some(StateValue::Asset(state)) if state.kind == kind))
-    };
-    let mut rules = Vec::new();
-    for number in 0..RULES_MAX {
-        let key = StateKey::Record(Actor::Account(shop), DocumentHash::Blake3(points::rule_document(number)));
-        let Some(StateValue::Record(record)) = snapshot.get(&key)? else { break };
-        let rule = match points::read_rule(record.topic.as_str()) {
-            Some(rule) if is(&rule.asset, AssetKind::Points)? && is(&rule.currency, AssetKind::Currency)? => Some(rule),
-            _ => None,
-        };
-        rules.push((record.recorded.get(), rule));
-    }
-    Ok(rules)
-}
+/// How many of a customer's newest transactions are searched for its shops.
+const RECENT_TRANSACTIONS: usize = 100;
+/// The most shops of a customer's answer.
+const SHOPS_MAX: usize = 50;
 
 /// Whether an account is a customer's on this ledger, and open. Other payers stand for the customers of a bank.
 fn can_earn(service: &Service, shop: AccountId, customer: AccountId, now: Timestamp) -> Result<bool, Failure> {
@@ -100,14 +90,14 @@ async fn of_customer(
         lines.extend(ledger.cards_paid_out(&lines)?);
         let mut all = purchases(service, shop, &rules, &lines)?;
         all.retain(|each| each.customer.0 == customer);
-        points::set_off(&mut all);
+        points::set_off(&mut all, clock::now().get());
         all.retain(|each| each.time.0 >= awarded_from);
         Ok(all)
     };
     service.scan(read).await
 }
 
-/// The customers with a purchase in a period that has earned points and got none.
+/// The customers with a purchase in a period that has earned points, has got none, and no longer waits.
 async fn waiting_customers(
     service: &Arc<Service>,
     shop: AccountId,
@@ -119,28 +109,38 @@ async fn waiting_customers(
         let mut lines = LedgerLines::new(service, shop)?.of_period(&period)?;
         lines.extend(tills.take_lines().filter(|line| period.contains(&line.time.0)));
         let all = purchases(service, shop, &rules, &lines)?;
-        Ok(all.iter().filter(|each| each.awarded.0 == 0 && each.earned.0 > 0).map(|each| each.customer.0).collect())
+        let now = clock::now().get();
+        let is_open = |each: &&PointsAward| each.awarded.0 == 0 && each.earned.0 > 0 && !points::is_waiting(each, now);
+        Ok(all.iter().filter(is_open).map(|each| each.customer.0).collect())
     };
     service.scan(read).await
 }
 
-/// Returns a shop's rule for points, and the awards that are due.
+/// The times of the purchases that can still be awarded; none if the shop has never had a rule.
+fn award_period(service: &Service, rules: &Rules) -> Option<Range<u64>> {
+    let length = super::point_records::award_time(service);
+    Some(clock::now().get().saturating_sub(length).max(rules.first()?.0)..u64::MAX)
+}
+
+/// Returns a shop's rule and value for points, and the awards that are due.
 pub async fn get_points(service: Arc<Service>, query: PointsQuery) -> Result<ShopPoints, Failure> {
     let shop = query.account.0;
-    let rules: Arc<Rules> = service.long_read(move |service| rules_of(service, shop)).await?.into();
+    let read = move |service: &Service| Ok::<_, Failure>((rules_of(service, shop)?, values_of(service, shop)?));
+    let (rules, mut values) = service.long_read(read).await?;
+    let rules: Arc<Rules> = rules.into();
+    let next = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
     let mut answer = ShopPoints::default();
     answer.rule = rules.last().and_then(|(_, rule)| rule.clone());
-    answer.next_record = hex::encode(points::rule_document(u32::try_from(rules.len()).unwrap_or(RULES_MAX)));
-    let Some((first, _)) = rules.first() else { return Ok(answer) };
-    let now = clock::now().get();
-    // An order key must outlast its purchase here, or the purchase could be awarded again.
-    let length = POINTS_PERIOD.min(service.shared.epoch().terms.parameters.order_retention);
-    let period = now.saturating_sub(length).max(*first)..u64::MAX;
+    answer.next_record = hex::encode(points::rule_document(next(rules.len())));
+    answer.next_value_record = hex::encode(points::value_document(next(values.len())));
+    answer.value = values.pop().and_then(|(_, value)| value);
+    let Some(period) = award_period(&service, &rules) else { return Ok(answer) };
     if let Some(customer) = query.customer {
         answer.awards = of_customer(&service, (shop, customer.0), rules, period).await?;
-        answer.awards.retain(|each| each.due.0 > 0 || query.from.is_some_and(|from| from.0 <= each.time.0));
+        answer.awards.retain(|each| is_owed(each) || query.from.is_some_and(|from| from.0 <= each.time.0));
     } else if let Some(from) = query.from {
-        for customer in waiting_customers(&service, shop, rules.clone(), from.0.max(period.start)..period.end).await? {
+        let from = points::earliest_purchase(&rules, from.0);
+        for customer in waiting_customers(&service, shop, rules.clone(), from.max(period.start)..period.end).await? {
             if answer.awards.len() >= AWARDS_MAX {
                 answer.has_more = true;
                 break;
@@ -149,6 +149,58 @@ pub async fn get_points(service: Arc<Service>, query: PointsQuery) -> Result<Sho
             answer.awards.extend(own.into_iter().filter(|each| each.due.0 > 0));
         }
         answer.awards.sort_by_key(|each| each.time.0);
+    }
+    Ok(answer)
+}
+
+const fn is_owed(award: &PointsAward) -> bool {
+    award.due.0 > 0 || award.pending.0 > 0
+}
+
+/// The accounts that a customer has paid lately, newest first, and then the shops whose points it holds.
+fn shops_of(service: &Service, customer: AccountId) -> Result<Vec<AccountId>, Failure> {
+    let (mut shops, mut reader) = (Vec::new(), BookingReader::new(service));
+    for place in service.indexed_store()?.history(&customer, None, RECENT_TRANSACTIONS)? {
+        let payments = reader.any_at(place, Content::of)?.flatten().into_iter().flat_map(|content| content.payments);
+        shops.extend(payments.filter(|each| each.originator == Some(customer)).filter_map(|each| each.beneficiary));
+    }
+    let mut held = BTreeSet::new();
+    for entry in service.shared.store.snapshot()?.scan(StatePrefix::HoldingsOf(customer), None)? {
+        if let (StateKey::Holding(_, asset), _) = entry? {
+            held.insert(asset);
+        }
+    }
+    shops.extend(service.catalogue.shops_of_points(service, &held)?);
+    let mut seen = BTreeSet::new();
+    shops.retain(|shop| seen.insert(*shop));
+    Ok(shops)
+}
+
+/// Returns what a customer's shops give and take for points, and its awards there.
+pub async fn get_customer_points(service: Arc<Service>, query: CustomerPointsQuery) -> Result<CustomerPoints, Failure> {
+    let customer = query.account.0;
+    let read = move |service: &Service| {
+        let mut found = Vec::new();
+        for shop in query.shop.map_or_else(|| shops_of(service, customer), |shop| Ok(vec![shop.0]))? {
+            let (rules, values) = (rules_of(service, shop)?, values_of(service, shop)?);
+            if found.len() < SHOPS_MAX && !(rules.is_empty() && values.is_empty()) {
+                let mut own = PointsAtShop::new(AccountText(shop));
+                own.shop_name = public_name(service, shop)?;
+                own.rule = rules.last().and_then(|(_, rule)| rule.clone());
+                let is_set = |(since, _): &(u64, _)| query.at.is_none_or(|at| *since <= at.0);
+                own.value = values.into_iter().rfind(is_set).and_then(|(_, value)| value);
+                found.push((own, rules));
+            }
+        }
+        Ok::<_, Failure>(found)
+    };
+    let (mut answer, yesterday) = (CustomerPoints::default(), clock::now().get().saturating_sub(DAY));
+    for (mut own, rules) in service.long_read(read).await? {
+        if let Some(period) = award_period(&service, &rules) {
+            own.awards = of_customer(&service, (own.shop.0, customer), rules.into(), period).await?;
+            own.awards.retain(|each| is_owed(each) || yesterday <= each.time.0);
+        }
+        answer.shops.push(own);
     }
     Ok(answer)
 }

@@ -1,166 +1,292 @@
-//! The refund of a payment that vouchers, gift cards and money made together. Each part goes back to where it came from.
+//! The one plan for every refund: of an order or a payment, however it was paid, and on whichever ledger.
+//!
+//! - each part goes back to where it came from;
+//! - a key makes one refund, and its plan then says whether that has arrived;
+//! - a refund that came back from another bank is sent again, instead of being made a second time;
+//! - words about a customer in a bank's own books are never in the instructions.
 
 use super::ledger_lines::Content;
+use super::refund_keys::Keys;
+use super::refund_parts::{MoneyLeft, Parts, Reason};
+use super::{invalid, orders};
 use crate::Service;
-use crate::failure::Failure;
-use crate::history::references::redeemed_by;
-use crate::objects::vouchers::{asset_of, kind_of};
+use crate::access::caller::{Caller, Scope};
+use crate::failure::{Failure, parsed};
+use crate::history::missing::missing_history;
+use crate::objects::vouchers::asset_of;
+use crate::source::NodeSource;
+use crate::statuses::tracking::Tracker;
 use std::sync::Arc;
-use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
+use syndic_api_schema::families::idempotency::CONFLICT;
 use syndic_api_schema::instruction::InstructionFields;
 use syndic_api_schema::number::Whole;
-use syndic_api_schema::tenders::{RefundPart, RefundPlan, RefundPlanQuery, RefundPlanStatus, RefundTender};
-use syndic_api_schema::text::{DigestText, PublicKeyText};
-use syndic_node_core::process::clock;
+use syndic_api_schema::payment_record::PaymentRecordKind;
+use syndic_api_schema::payment_status::PaymentStatus;
+use syndic_api_schema::tenders::{RefundDelivery, RefundPlan, RefundPlanStatus, RefundQuery};
+use syndic_api_schema::text::{AccountText, DigestText};
+use syndic_rules::findings;
+use syndic_rules::returns::Deliveries;
+use syndic_rules::review::readers_of_words;
+use syndic_rules::source::Error;
 use syndic_rules::tenders::{refundable, share_refund};
 use syndic_types::account::AccountId;
-use syndic_types::asset::AssetCode;
 use syndic_types::codec::{self, List};
-use syndic_types::families::payment_return::{self, Action, Original};
-use syndic_types::families::{card, idempotency};
-use syndic_types::hash::{self, Context};
-use syndic_types::instruction::{Actor, Instruction, PaymentId};
-use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::instruction::{Instruction, PaymentId};
+use syndic_types::numbers::Amount;
 use syndic_types::payment_record::Payment;
-use syndic_types::state::{StateKey, StateValue};
-use syndic_types::transaction::INSTRUCTIONS_MAX;
-use syndic_types::voucher::{Shown, Worth};
+use syndic_types::signature::PublicKey;
+use syndic_types::transaction::{INSTRUCTIONS_MAX, TransactionId};
 
-/// The first protocol in which a part of a gift card's payment can be refunded.
-const CARDS_SINCE: u32 = 5;
+/// The codes of a refund that cannot be made. The ledger refuses with the first three too.
+pub(super) const TOO_LATE: &str = "return_too_late";
+const ALL_RETURNED: &str = "already_returned";
+const TOO_MUCH: &str = "return_exceeds_payment";
+const SPLITS: &str = "refund_splits_voucher";
+const NOT_PAID: &str = "order_not_paid";
 
-/// What the ledger still lets a payee return of a payment.
-pub(super) struct MoneyLeft {
-    original: Original,
-    pub(super) left: Amount,
-    /// The number of the last return.
-    sequence: u32,
-    pub(super) is_refundable: bool,
+/// A plan, and what its entrances need beside the JSON.
+#[derive(Default)]
+pub(super) struct Planned {
+    pub(super) plan: RefundPlan,
+    pub(super) instructions: Vec<Instruction>,
 }
 
-pub(super) fn money_left(service: &Service, payment: &Payment, time: Timestamp) -> Result<Option<MoneyLeft>, Failure> {
-    let Some(original) = payment.original(time) else { return Ok(None) };
-    let key = if payment.is_repeat { payment_return::Key::of_part(&original, payment.id.part) } else { original.key() };
-    let (returned, sequence) = match service.shared.store.state(&StateKey::PaymentReturn(key))? {
-        Some(StateValue::PaymentReturn(state)) => (state.returned, state.sequence),
-        _ => (Amount::ZERO, 0),
+impl Planned {
+    fn refuse(mut self, status: RefundPlanStatus, code: &str, message: String) -> Self {
+        (self.plan.status, self.plan.code, self.plan.message) = (status, Some(code.to_owned()), Some(message));
+        self
+    }
+}
+
+pub(super) fn unknown_payment() -> Failure {
+    Failure::not_found("payment: there is no such payment that this account can give back")
+        .with_field("payment")
+        .with_hint("GET /v1/payments lists an account's payments with their ids")
+}
+
+/// The transaction of a payment's id, and the one payment to a payee that the id names in full or by its beginning.
+pub(super) fn find(
+    service: &Service,
+    id: &str,
+    is_payee: impl Fn(AccountId) -> bool,
+) -> Result<(Content, Option<Payment>), Failure> {
+    let transaction = id.split(':').next().unwrap_or_default().parse();
+    let transaction = transaction
+        .map_err(|_| invalid("payment", "expected TRANSACTION, TRANSACTION:INDEX or TRANSACTION:INDEX.PART"))?;
+    let Some(content) = Content::read(service, transaction)? else {
+        let may_lack = missing_history(&service.shared.store)?.is_some() || service.locate(&transaction)?.is_some();
+        return Err(if may_lack { Error::MissingHistory.into() } else { unknown_payment() });
     };
-    let is_refundable = clock::now() < time.saturating_add(service.shared.epoch().terms.parameters.order_retention);
-    Ok(Some(MoneyLeft { left: original.amount.saturating_sub(returned.get()), original, sequence, is_refundable }))
-}
-
-/// The parts of one payment to a shop.
-pub(super) struct Parts {
-    asset: AssetCode,
-    pub(super) all: Vec<RefundPart>,
-    money: Option<MoneyLeft>,
-}
-
-impl Parts {
-    /// None unless the instruction is a transfer to the shop or pays its request.
-    pub(super) fn of(
-        service: &Service,
-        shop: AccountId,
-        content: &Content,
-        id: PaymentId,
-    ) -> Result<Option<Self>, Failure> {
-        if !matches!(content.instruction(id), Some(Instruction::RequestPay { .. } | Instruction::Transfer(_))) {
-            return Ok(None);
-        }
-        let payment = content.payments.iter().find(|each| each.id.instruction == id && each.beneficiary == Some(shop));
-        let money = payment.map(|payment| money_left(service, payment, content.time)).transpose()?.flatten();
-        let mut asset = money.as_ref().map(|money| money.original.asset);
-        let part =
-            |money: &MoneyLeft| RefundPart::new(RefundTender::Money, Whole(money.left.get()), money.is_refundable);
-        let mut all = Vec::from_iter(money.as_ref().map(part));
-        let earlier = content.instructions.iter().take(usize::from(id.instruction)).rev();
-        let redeeming =
-            earlier.filter(|each| !matches!(each, Instruction::VoucherShow { .. } | Instruction::Idempotency(_)));
-        for (code, _) in redeeming.map_while(redeemed_by) {
-            let Some(StateValue::Shown(state)) = service.shared.store.state(&StateKey::Shown(code))? else { continue };
-            let (Shown::Redeemed(redemption) | Shown::Reversed(redemption)) = &state.shown else { continue };
-            let terms = kind_of(service, state.asset)?.terms;
-            if (redemption.by, redemption.at) != (shop, content.time)
-                || *asset.get_or_insert(terms.currency) != terms.currency
-            {
-                continue;
-            }
-            let is_divisible =
-                terms.worth == Worth::Balance && service.shared.epoch().terms.parameters.protocol >= CARDS_SINCE;
-            let tender = if is_divisible { RefundTender::GiftCard } else { RefundTender::Voucher };
-            let left = if matches!(state.shown, Shown::Redeemed(_)) { redemption.paid.get() } else { 0 };
-            // An expired voucher would give the customer nothing.
-            let is_refundable = clock::now() < redemption.at.saturating_add(terms.reversible).min(terms.until);
-            let mut part = RefundPart::new(tender, Whole(left), is_refundable);
-            part.name = Some(asset_of(service, state.asset)?.name.to_string());
-            part.code = Some(PublicKeyText(code));
-            all.push(part);
-        }
-        Ok(asset.map(|asset| Self { asset, all, money }))
+    let is_meant = |each: &&Payment| {
+        let is_named =
+            each.id.to_string().strip_prefix(id).is_some_and(|rest| rest.is_empty() || rest.starts_with([':', '.']));
+        is_named && each.original(content.time).is_some_and(|original| is_payee(original.payee))
+    };
+    let found: Vec<&Payment> = content.payments.iter().filter(is_meant).collect();
+    if found.len() > 1 {
+        let ids: Vec<String> = found.iter().map(|each| each.id.to_string()).collect();
+        return Err(invalid("payment", format_args!("name one of these payments: {}", ids.join(", "))));
     }
-
-    fn instruction(&self, part: &RefundPart) -> Option<Instruction> {
-        let amount = Some(Amount::new(part.amount.0)).filter(|amount| !amount.is_zero())?;
-        Some(match (&part.code, part.tender) {
-            (Some(code), RefundTender::GiftCard) => {
-                card::Instruction::Refund { code: code.0, amount, paid: Amount::new(part.left.0) }.into()
-            }
-            (Some(code), _) => Instruction::VoucherReverse { code: code.0 },
-            (None, _) => {
-                let money = self.money.as_ref()?;
-                let action = Action::Return { amount, sequence: money.sequence.saturating_add(1) };
-                let (code, reason) = Default::default();
-                payment_return::Instruction { original: money.original.clone(), action, code, reason }.into()
-            }
-        })
-    }
+    let payment = found.first().copied().cloned();
+    Ok((content, payment))
 }
 
-/// The caller's key, and a second one that only the same request claims.
-fn claims_of(query: &RefundPlanQuery) -> Option<[idempotency::Instruction; 2]> {
-    let key = query.idempotency_key.as_ref()?.0.clone();
-    let request = ("refund", key.as_str(), query.payment.0, query.amount.map(|amount| amount.0));
-    let fingerprint = hash::hash_of(Context::Name, &request).to_string().parse().ok()?;
-    let (by, date) = (Actor::Account(query.account.0), query.key_date.as_ref().map(|date| date.0));
-    Some([key, fingerprint].map(|key| idempotency::Instruction::new(by, date, key)))
+/// The parts of what a query means; none for an order that no payment has paid.
+fn parts_of(service: &Service, scope: &Scope, query: &RefundQuery) -> Result<Option<Parts>, Failure> {
+    let shop = query.account.0;
+    let id = match (&query.order, &query.payment) {
+        (Some(order), None) => orders::read_order(service, scope, shop, order, None)?.payment,
+        (None, Some(payment)) => Some(payment.clone()),
+        _ => return Err(invalid("payment", "give either `order` or `payment`")),
+    };
+    let Some(id) = id else { return Ok(None) };
+    let (content, payment) = find(service, &id, |payee| payee == shop)?;
+    let paying = payment.as_ref().map(|own| own.id.instruction).or_else(|| id.parse::<PaymentId>().ok());
+    let parts = match (query.only_payment, paying) {
+        (Some(true), _) => payment.map(|payment| Parts::alone(service, &content, &payment)).transpose()?.flatten(),
+        (_, Some(paying)) => Parts::of(service, shop, &content, (paying, payment.as_ref()))?,
+        (_, None) => None,
+    };
+    parts.ok_or_else(unknown_payment).map(Some)
 }
 
-/// Says what a shop has to send to refund all or some of a payment.
-pub async fn plan_refund(service: Arc<Service>, query: RefundPlanQuery) -> Result<RefundPlan, Failure> {
+/// The returns of a payment from another bank; none for a payer on this ledger.
+pub(super) async fn deliveries(source: &NodeSource, money: Option<&MoneyLeft>) -> Result<Option<Deliveries>, Failure> {
+    let Some(money) = money else { return Ok(None) };
+    Ok(Deliveries::of(source, &money.original, money.part).await?)
+}
+
+/// Says what to send to refund all or some of an order or a payment, or what became of the refund that a key has made.
+pub async fn plan_refund(service: Arc<Service>, caller: Caller, query: RefundQuery) -> Result<RefundPlan, Failure> {
+    plan(service, caller, query).await.map(|planned| planned.plan)
+}
+
+pub(super) async fn plan(service: Arc<Service>, caller: Caller, query: RefundQuery) -> Result<Planned, Failure> {
     if query.key_date.is_some() && query.idempotency_key.is_none() {
-        return Err(Failure::malformed("key_date: it needs `idempotency_key`").with_field("key_date"));
+        return Err(invalid("key_date", "it needs `idempotency_key`"));
     }
-    let read = move |service: &Service| {
-        // The parts are read first: a refund that is applied in between then shows as done, and not as too much.
-        let (shop, id) = (query.account.0, query.payment.0);
-        let unknown =
-            || Failure::not_found(format!("payment: this node has no such payment to {shop}")).with_field("payment");
-        let content =
-            Content::read(service, id.transaction)?.ok_or_else(|| unknown().with_hint(MISSING_HISTORY_HINT))?;
-        let mut parts = Parts::of(service, shop, &content, id)?.ok_or_else(unknown)?;
-        let mut plan = RefundPlan::default();
-        plan.asset = parts.asset.to_string();
-        plan.decimals = asset_of(service, parts.asset)?.decimals;
-        plan.refundable = Whole(refundable(&parts.all));
-        let claims = claims_of(&query);
-        if let Some([key, fingerprint]) = &claims
-            && let Some(first) = service.first_use(key)?
-        {
-            let is_repeat = service.first_use(fingerprint)? == Some(first);
-            plan.status = if is_repeat { RefundPlanStatus::Done } else { RefundPlanStatus::KeyConflict };
-            plan.transaction = Some(DigestText(first.0));
-        } else {
-            plan.status = share_refund(&mut parts.all, query.amount.map(|amount| amount.0));
-        }
-        if plan.status == RefundPlanStatus::Ready {
-            let refunds = parts.all.iter().filter_map(|part| parts.instruction(part));
-            let instructions: Vec<Instruction> = claims.into_iter().flatten().map(Into::into).chain(refunds).collect();
-            plan.instructions = instructions.iter().map(InstructionFields::from).collect();
-            let list = List::<Instruction, INSTRUCTIONS_MAX>::try_from(instructions).ok();
-            plan.encoded = list.map(|list| hex::encode(codec::encode(&list)));
-        }
-        plan.parts = parts.all;
-        Ok(plan)
+    // The key is read last: a refund that is applied in between then shows as done, and not as too much.
+    let (scope, asked) = (caller.scope.clone(), query.clone());
+    let Some(parts) = service.long_read(move |service| parts_of(service, &scope, &asked)).await? else {
+        let message = "no payment has paid this order".to_owned();
+        return Ok(Planned::default().refuse(RefundPlanStatus::TooMuch, NOT_PAID, message));
     };
-    service.long_read(read).await
+    let source = NodeSource::new(service.clone(), caller.clone());
+    let mut plan = RefundPlan::default();
+    let reason = reason_of(&source, &query, &parts, &mut plan).await?;
+    let deliveries = deliveries(&source, parts.money.as_ref()).await?;
+    let refund = Refund { query, parts, reason, deliveries };
+    service.long_read(move |service| refund.decide(service, &caller.scope, plan)).await
+}
+
+/// The reason that the instructions state. The plan says what to do with words that cannot be there.
+async fn reason_of(
+    source: &NodeSource,
+    query: &RefundQuery,
+    parts: &Parts,
+    plan: &mut RefundPlan,
+) -> Result<Reason, Failure> {
+    let code = query.reason_code.clone().map(|code| code.0).unwrap_or_default();
+    let words = query.reason.clone().map(|words| words.0).unwrap_or_default();
+    if query.has_reason != Some(true) && words.as_str().is_empty() {
+        return Ok((code, words));
+    }
+    let signers = query.signers.as_deref().unwrap_or_default().split(',').filter(|key| !key.is_empty());
+    let signers = signers.map(|key| parsed::<PublicKey>("signers", key)).collect::<Result<Vec<_>, _>>()?;
+    plan.is_reason_public = Some(true);
+    let Some(MoneyLeft { original, .. }) = &parts.money else { return Ok((code, words)) };
+    let Some(readers) = readers_of_words(source, original, false, &signers).await? else { return Ok((code, words)) };
+    plan.is_reason_public = Some(false);
+    // A caller that sends the words here does not seal them.
+    if readers.is_empty() || query.has_reason != Some(true) {
+        plan.findings.push(findings::words_left_out(original.payer.institution));
+    } else {
+        plan.readers = readers;
+    }
+    Ok((code, Default::default()))
+}
+
+/// A request, with the facts that decide it.
+struct Refund {
+    query: RefundQuery,
+    parts: Parts,
+    reason: Reason,
+    deliveries: Option<Deliveries>,
+}
+
+impl Refund {
+    fn decide(mut self, service: &Service, scope: &Scope, mut plan: RefundPlan) -> Result<Planned, Failure> {
+        plan.payment = Some(self.parts.id.to_string());
+        plan.asset = self.parts.asset.to_string();
+        plan.decimals = asset_of(service, self.parts.asset)?.decimals;
+        plan.refundable = Whole(refundable(&self.parts.all));
+        let payer = self.parts.money.as_ref().map(|money| AccountText(money.original.payer));
+        plan.remote_payee = payer.filter(|_| self.deliveries.is_some());
+        let keys = Keys::of(&self.query, &self.parts);
+        let claims = keys.as_ref().map(|keys| keys.claims(&self.reason)).unwrap_or_default();
+        let has_hidden_words = plan.is_reason_public == Some(false);
+        let first = keys.map(|keys| keys.first_use(service, &self.reason, has_hidden_words)).transpose()?.flatten();
+        let mut planned = Planned { plan, instructions: claims };
+        planned = match first {
+            Some((first, is_same)) => self.repeated(service, scope, planned, first, is_same)?,
+            None => self.share(planned),
+        };
+        if planned.plan.status == RefundPlanStatus::Ready {
+            planned.plan.instructions = planned.instructions.iter().map(InstructionFields::from).collect();
+            let list = List::<Instruction, INSTRUCTIONS_MAX>::try_from(planned.instructions.clone()).ok();
+            planned.plan.encoded = list.map(|list| hex::encode(codec::encode(&list)));
+        }
+        planned.plan.parts = self.parts.all;
+        Ok(planned)
+    }
+
+    /// The answer if a transaction has used the key.
+    fn repeated(
+        &self,
+        service: &Service,
+        scope: &Scope,
+        mut planned: Planned,
+        first: TransactionId,
+        is_same: bool,
+    ) -> Result<Planned, Failure> {
+        planned.plan.transaction = Some(DigestText(first.0));
+        if !is_same {
+            let message = format!("transaction {first} has used this idempotency key for another request");
+            return Ok(planned.refuse(RefundPlanStatus::KeyConflict, CONFLICT, message));
+        }
+        let plan = &mut planned.plan;
+        let (delivery, message) = match self.deliveries.as_ref().map(|all| all.failure_of(first)) {
+            Some(Some(back)) => {
+                let finding = findings::after_failed_return(back.reason_code.as_deref());
+                let message = format!(", but {}; the amount came back as the payment {}", finding.message, back.id);
+                plan.reason_code.clone_from(&back.reason_code);
+                plan.findings.push(finding);
+                (RefundDelivery::Returned, message)
+            }
+            Some(None) if !is_settled(service, scope, first)? => {
+                (RefundDelivery::Pending, ", and the customer's bank has not accepted it yet".to_owned())
+            }
+            _ => (RefundDelivery::Delivered, String::new()),
+        };
+        (plan.status, plan.delivery) = (RefundPlanStatus::Done, Some(delivery));
+        plan.message = Some(format!("transaction {first} has made this refund{message}"));
+        Ok(planned)
+    }
+
+    /// Adds the instructions of a new refund, or says why there can be none.
+    fn share(&mut self, mut planned: Planned) -> Planned {
+        let asked = self.query.amount.map(|amount| amount.0);
+        let is_return = self.query.only_payment == Some(true);
+        let (asset, decimals) = (self.parts.asset, planned.plan.decimals);
+        let text = |units: u64| format!("{} {asset}", Amount::new(units).to_decimal(decimals));
+        let came_back = self.deliveries.as_ref().map(Deliveries::came_back).unwrap_or_default();
+        // A refund that came back can be all that is left.
+        let last =
+            came_back.first().filter(|_| came_back.len() == 1 && self.parts.left() == 0).map(|back| back.amount.0);
+        let again = self.deliveries.as_ref().and_then(|all| all.to_send_again(asked.or(last).map(Amount::new)));
+        // Without an amount, the caller takes the plan for a refund of everything.
+        let leaves_some = !is_return && asked.is_none() && !came_back.is_empty() && (last.is_none() || again.is_none());
+        if let Some(back) = again.filter(|_| !leaves_some) {
+            planned.plan.resends = Some(back.id.to_string());
+            self.parts.all.iter_mut().for_each(|part| part.amount = Whole(back.amount.get()));
+            let back = MoneyLeft::whole(back);
+            planned.instructions.push(back.next_return(back.left, self.reason.clone()));
+            return planned;
+        }
+        let status = if leaves_some { RefundPlanStatus::TooMuch } else { share_refund(&mut self.parts.all, asked) };
+        let (most, left) = (planned.plan.refundable.0, self.parts.left());
+        let (code, mut message) = match status {
+            RefundPlanStatus::Ready => {
+                planned.instructions.extend(self.parts.instructions(&self.reason));
+                return planned;
+            }
+            RefundPlanStatus::SplitsVoucher => {
+                (SPLITS, format!("a voucher or a point goes back only whole: refund less, or all {}", text(most)))
+            }
+            _ if is_return && self.parts.all.iter().any(|part| !part.is_refundable) => {
+                (TOO_LATE, "the time in which the payment could be returned has ended".to_owned())
+            }
+            _ if is_return && left == 0 => (ALL_RETURNED, "all of it has been returned".to_owned()),
+            _ if most < left => (
+                TOO_MUCH,
+                format!("only {} can still be refunded: the time has ended for {}", text(most), text(left - most)),
+            ),
+            _ => (TOO_MUCH, format!("only {} can still be refunded", text(most))),
+        };
+        if let Some(back) = came_back.first() {
+            let (amount, id) = (text(back.amount.0), &back.id);
+            message += &format!(
+                "; a refund of {amount} came back from the other bank: to send it again, refund the payment {id}"
+            );
+        }
+        planned.refuse(status, code, message)
+    }
+}
+
+/// Whether the other bank has accepted the return that a transaction made.
+fn is_settled(service: &Service, scope: &Scope, transaction: TransactionId) -> Result<bool, Failure> {
+    let made = Tracker::new(service, scope)?.gross_payments(transaction, false)?;
+    Ok(made
+        .iter()
+        .any(|each| each.payment.kind == PaymentRecordKind::Return && each.payment.status != PaymentStatus::Pending))
 }

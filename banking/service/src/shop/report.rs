@@ -1,9 +1,9 @@
 //! A shop's report for a period.
 
 use super::ledger_lines::LedgerLines;
-use super::papers_of;
+use super::liabilities::{cards_of, points_of, vouchers_of};
 use super::till_lines::TillBooks;
-use super::tills::{sale_in_note, tag_of};
+use super::tills::tag_of;
 use crate::Service;
 use crate::failure::Failure;
 use crate::objects::vouchers::asset_of;
@@ -13,18 +13,13 @@ use std::sync::Arc;
 use syndic_api_schema::fees::FeesQuery;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
-use syndic_api_schema::shop_report::{
-    CardTotals, ReportGap, ShopLine, ShopLineKind, ShopReport, ShopReportQuery, TillName,
-};
+use syndic_api_schema::shop_report::{ReportGap, ShopLine, ShopLineKind, ShopReport, ShopReportQuery, TillName};
 use syndic_api_schema::text::{AccountText, AssetText};
 use syndic_node_core::process::clock;
 use syndic_rules::period::Zone;
-use syndic_rules::sale_numbers::tag_in;
 use syndic_rules::sales;
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
-use syndic_types::state::{StateKey, StateValue};
-use syndic_types::voucher::Worth;
 
 /// A card without a record that is taken back whole within so many milliseconds was removed from an open bill.
 const OPEN_BILL_MAX: u64 = 60 * 60_000;
@@ -52,11 +47,14 @@ pub async fn get_report(
         }
         let ledger = LedgerLines::new(service, shop)?;
         let mut lines = merged(ledger.of_period(&period)?, tills.take_lines().collect(), &period);
+        let points = points_of(service, shop, ledger.heights(&period)?)?;
         tills.gaps.extend(ledger.is_incomplete.get().then_some(ReportGap::History));
         tills.names.extend(ledger.tills.names.into_iter().map(|(key, name)| (tag_of(&key.to_string()), name)));
 
         let mut report = ShopReport::default();
         report.cards = cards_of(service, shop, &lines)?;
+        report.vouchers = vouchers_of(service, shop)?;
+        report.points = points;
         let (step, starts) = sales::steps(&period, &zone);
         let owing = report.cards.iter().filter(|card| card.owed != "0").filter_map(|card| card.currency.parse().ok());
         for asset in lines.iter().map(|line| line.asset.0).chain(owing).collect::<BTreeSet<AssetCode>>() {
@@ -166,59 +164,4 @@ fn add_fees(
         line.net = fee.map(|fee| (gross - fee).to_string());
     }
     Ok(fees.map(|fees| fees.values().sum()))
-}
-
-/// A shop's gift card campaigns. It owes every unit but those in its own holding, where only printed cards and
-/// the links that tills have sold are customers'.
-fn cards_of(service: &Service, shop: AccountId, lines: &[ShopLine]) -> Result<Vec<CardTotals>, Failure> {
-    let assets = service.catalogue.assets_of(service, shop)?;
-    let snapshot = service.shared.store.snapshot()?;
-    let now = snapshot.head().timestamp;
-    let mut printed: BTreeMap<AssetCode, u64> = BTreeMap::new();
-    for (_, paper) in papers_of(&snapshot, shop)?.into_iter().filter(|(_, paper)| paper.ended.is_none()) {
-        let sum = printed.entry(paper.asset).or_default();
-        *sum = sum.saturating_add(paper.left.get());
-    }
-    let mut after = None;
-    loop {
-        // Gifts come first among an account's reservations.
-        let (keys, next) = service.shared.reservations.of_account(&service.shared.store, shop, after, 500)?;
-        for key in keys {
-            if let Some(StateValue::Gift(gift)) = snapshot.get(&key)?
-                && !gift.left.is_empty()
-                && tag_in(sale_in_note(gift.note.as_str())).is_some()
-            {
-                let sum = printed.entry(gift.asset).or_default();
-                *sum = sum.saturating_add(gift.amount.get());
-            }
-        }
-        after = next.filter(|key| matches!(key, StateKey::Gift(_)));
-        if after.is_none() {
-            break;
-        }
-    }
-    let mut all = Vec::new();
-    for asset in assets {
-        let (Some(StateValue::VoucherTerms(kind)), Some(StateValue::Asset(state))) =
-            (snapshot.get(&StateKey::VoucherTerms(asset))?, snapshot.get(&StateKey::Asset(asset))?)
-        else {
-            continue;
-        };
-        if kind.terms.worth != Worth::Balance {
-            continue;
-        }
-        let own = match snapshot.get(&StateKey::Holding(shop, asset))? {
-            Some(StateValue::Holding(holding)) => holding.available.saturating_add(holding.held.get()).get(),
-            _ => 0,
-        };
-        let owed = state.supply.saturating_sub(own).saturating_add(printed.get(&asset).copied().unwrap_or(0));
-        let mut totals = CardTotals::default();
-        totals.asset = asset.to_string();
-        totals.name = state.name.to_string();
-        totals.currency = kind.terms.currency.to_string();
-        totals.sold = sales::cards_sold(lines.iter().filter(|line| line.voucher == Some(AssetText(asset)))).to_string();
-        totals.owed = if now < kind.terms.until { owed.get() } else { 0 }.to_string();
-        all.push(totals);
-    }
-    Ok(all)
 }

@@ -67,6 +67,13 @@ pub const KEYS: &[Key] = &[
         default: Some(""),
         meaning: "where customers pay for a top-up, such as an IBAN and its holder; without it, the pages name a branch",
     },
+    Key { name: "brand_name", default: Some(""), meaning: "the bank's name on every page; at most 60 characters" },
+    Key { name: "brand_colour", default: Some(""), meaning: "the bank's colour on every page, as #RRGGBB" },
+    Key {
+        name: "brand_logo",
+        default: Some(""),
+        meaning: "file with the bank's logo for every page: PNG or WebP, at most 256 KiB and 1024 pixels a side",
+    },
     Key {
         name: "public_proxies",
         default: Some("127.0.0.1,::1"),

@@ -1073,6 +1073,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/customer-points": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns the rules and values of a customer's shops, and its awards there. */
+        get: operations["get_customer_points"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/deposit-address": {
         parameters: {
             query?: never;
@@ -2145,6 +2162,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/payment-codes/{key}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns what a payment code may pay. */
+        get: operations["get_payment_code"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/payment-details": {
         parameters: {
             query?: never;
@@ -2571,6 +2605,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/refund": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Says what to send to refund an order or a payment, or whether the refund that a key has made has arrived. */
+        get: operations["get_refund"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/refund-plan": {
         parameters: {
             query?: never;
@@ -2578,7 +2629,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Says what a shop has to send to refund a payment to the gift cards, money and vouchers that made it. */
+        /** Does the same as `GET /v1/refund` for all parts of a payment, without a reason. */
         get: operations["plan_refund"];
         put?: never;
         post?: never;
@@ -2918,7 +2969,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns a shop's rule for points, and the awards that are due. */
+        /** Returns a shop's rule and value for points, and the awards that are due. */
         get: operations["get_shop_points"];
         put?: never;
         post?: never;
@@ -5475,6 +5526,13 @@ export interface components {
             offer?: components["schemas"]["Offer"];
             /** @description The public name of the seller, if it is a shop. */
             seller_name?: string;
+            /**
+             * @description The quantity that `unit_price` buys, in minor units of the first asset: one voucher, gift card or whole unit of a
+             *     divisible offer, and otherwise all.
+             */
+            unit?: components["schemas"]["Whole"];
+            /** @description Its price, or the least next bid, in minor units of the first asset that is wanted. */
+            unit_price?: components["schemas"]["Whole"];
         };
         /**
          * @description The order of a section.
@@ -6268,6 +6326,11 @@ export interface components {
             /** @description Why records may be missing, if they may. */
             partial?: string;
         };
+        /** @description A customer's points at the shops that have ever set a rule or a value. */
+        CustomerPoints: {
+            /** @description At most 50. */
+            shops: components["schemas"]["PointsAtShop"][];
+        };
         /** @description A search. It is a body, so that no log has the name. */
         CustomerSearch: {
             /** @description The `next` of the page before. */
@@ -6984,6 +7047,11 @@ export interface components {
             per: components["schemas"]["Whole"];
             /** @description How many, in minor units. */
             points: components["schemas"]["Whole"];
+            /**
+             * @description For how many milliseconds an award waits, so that a void or a refund can cancel it. A rule with a wait covers every channel;
+             *     one without covers only tills.
+             */
+            wait?: components["schemas"]["Whole"];
         };
         /** @description A validator that would be elected. */
         Elected: {
@@ -10905,6 +10973,17 @@ export interface components {
             /** @description Whether a payee's invoice references never recur, so that a payment of any age counts. */
             unique_references?: boolean;
         };
+        /** @description What a payment code may pay. */
+        PaymentCodeTerms: {
+            /** @description The currency or the points. */
+            asset: string;
+            /** @description Whether it has paid. */
+            is_used: boolean;
+            /** @description The most that it pays, in minor units. */
+            limit: components["schemas"]["Whole"];
+            /** @description When it expires, in milliseconds since 1970. */
+            until: components["schemas"]["Whole"];
+        };
         /** @description The details of a payment between banks. A name has at most 140 characters. */
         PaymentDetails: {
             /** @description The UETR of the pull that the payment answers. */
@@ -12017,6 +12096,28 @@ export interface components {
             /** @description The tariffs from and to points that it issues. */
             tariffs: components["schemas"]["ListedTariff"][];
         };
+        /** @description One of a shop's kinds of points. */
+        PointTotals: {
+            /** @description Its asset. */
+            asset: string;
+            /** @description The points that customers got for other points in the period; absent if the node cannot search its history now. */
+            converted_in?: string;
+            /** @description Those that they gave for other points. */
+            converted_out?: string;
+            /** @description What the outstanding points would pay at their present value; absent if they have none. */
+            cost?: string;
+            /** @description The currency of `cost`. */
+            currency?: string;
+            /**
+             * Format: int32
+             * @description Its number of decimal places.
+             */
+            decimals: number;
+            /** @description Its name. */
+            name: string;
+            /** @description The points in customers' hands now, whatever the period is. */
+            outstanding: string;
+        };
         /** @description When points expire. */
         PointValidity: {
             /** @description The calendar period. */
@@ -12032,6 +12133,19 @@ export interface components {
              */
             utc_offset: number;
         };
+        /** @description A shop's points, as one customer sees them. */
+        PointsAtShop: {
+            /** @description The customer's awards that are pending or due, and its other purchases of the last day; oldest first. */
+            awards: components["schemas"]["PointsAward"][];
+            /** @description The rule in force. */
+            rule?: components["schemas"]["EarningRule"];
+            /** @description The shop's account. */
+            shop: components["schemas"]["AccountText"];
+            /** @description Its public name. */
+            shop_name?: string;
+            /** @description What the points pay now. */
+            value?: components["schemas"]["PointsValue"];
+        };
         /** @description What one payment has earned. Amounts are in minor units of the points. */
         PointsAward: {
             /** @description The points. */
@@ -12042,16 +12156,44 @@ export interface components {
             customer: components["schemas"]["AccountText"];
             /** @description What the shop has to transfer. */
             due: components["schemas"]["Whole"];
+            /** @description When that wait ends, in milliseconds since 1970. */
+            due_at?: components["schemas"]["Whole"];
             /** @description What it earns, less its own refunds. */
             earned: components["schemas"]["Whole"];
             /** @description The order id, under the run `points`, of the transfer that awards them. */
             order: string;
+            /** @description The id of the purchase's line in the shop's report. */
+            payment?: string;
+            /** @description What it will have to transfer when the rule's wait has ended. */
+            pending?: components["schemas"]["Whole"];
             /** @description The sale number. */
             sale?: string;
             /** @description The part of that which makes up for refunds of other purchases. */
             set_off: components["schemas"]["Whole"];
             /** @description The time of the purchase. */
             time: components["schemas"]["Whole"];
+        };
+        /** @description What a shop's points pay of a bill. Amounts are in minor units. */
+        PointsValue: {
+            /** @description What they pay. */
+            amount: components["schemas"]["Whole"];
+            /** @description The points. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The currency of the bill. */
+            currency: components["schemas"]["AssetText"];
+            /** @description How many, as the shop has stated it. */
+            points: components["schemas"]["Whole"];
+            /** @description What one step pays. */
+            step_amount: components["schemas"]["Whole"];
+            /** @description The fewest points that pay an exact amount. Points pay only in such steps. */
+            step_points: components["schemas"]["Whole"];
+        };
+        /** @description The part of a bill that some points stood for. */
+        PointsWorth: {
+            /** @description The amount, in its minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The currency of the bill. */
+            currency: components["schemas"]["AssetText"];
         };
         /**
          * @description Burns all available units of an account, even frozen ones, without payment. The account must be closed later in the
@@ -12350,7 +12492,7 @@ export interface components {
             key_date?: components["schemas"]["KeyDateText"];
             /** @description The payment, as `TRANSACTION`, `TRANSACTION:INDEX` or `TRANSACTION:INDEX.PART`. It must name exactly one. */
             payment: string;
-            /** @description Why, in words. They are public; see the finding `public_words`. */
+            /** @description Why, in words. They are public, and so are left out for a customer in a bank's own books: see the finding `words_left_out`. */
             reason?: components["schemas"]["ReasonText"];
             /** @description Why, as an ISO 20022 code. */
             reason_code?: components["schemas"]["ReasonCode"];
@@ -12921,6 +13063,11 @@ export interface components {
             price: components["schemas"]["Whole"];
         };
         /**
+         * @description How far a refund has come.
+         * @enum {string}
+         */
+        RefundDelivery: "delivered" | "pending" | "returned";
+        /**
          * @description Returns all or part of a refundable transfer. Its payee signs.
          * @example {
          *       "amount": "2500",
@@ -12967,8 +13114,10 @@ export interface components {
             is_refundable: boolean;
             /** @description What has not been refunded of it. */
             left: components["schemas"]["Whole"];
-            /** @description The name of the voucher or gift card. */
+            /** @description The name of the voucher, gift card or points. */
             name?: string;
+            /** @description The points, if they paid it. */
+            points?: components["schemas"]["RefundPoints"];
             /** @description What paid it. */
             tender: components["schemas"]["RefundTender"];
         };
@@ -12976,22 +13125,42 @@ export interface components {
         RefundPlan: {
             /** @description The payment's asset. */
             asset: string;
+            /** @description Unless the status is `ready` or `done`: why, as a code such as `return_exceeds_payment`. */
+            code?: string;
             /**
              * Format: int32
              * @description Its number of decimal places.
              */
             decimals: number;
+            /** @description With the status `done`: how far that refund has come. */
+            delivery?: components["schemas"]["RefundDelivery"];
             /** @description The same as a list in the wire format, in hexadecimal digits. */
             encoded?: string;
+            /** @description What the caller should know, such as `words_left_out`. */
+            findings?: components["schemas"]["Finding"][];
             /**
              * @description The transaction's instructions, if the status is `ready`. A restricted key needs `refund` for money, and `reverse` for the
              *     other parts.
              */
             instructions: components["schemas"]["InstructionFields"][];
+            /** @description With a reason: whether its words may be public. If not, seal them to `readers`; without readers, leave them out. */
+            is_reason_public?: boolean;
+            /** @description Unless the status is `ready`: the same in English. */
+            message?: string;
             /** @description The parts, in the order in which they are refunded. */
             parts: components["schemas"]["RefundPart"][];
+            /** @description The payment, as `TRANSACTION:INDEX`; absent if none has paid the order. */
+            payment?: string;
+            /** @description The sealing keys of the customer's bank, in hexadecimal digits. */
+            readers?: string[];
+            /** @description With the delivery `returned`: the ISO 20022 reason code. */
+            reason_code?: string;
             /** @description What can still be refunded of all parts. */
             refundable: components["schemas"]["Whole"];
+            /** @description The proxy account of a customer on another ledger. A refund to it is complete only when its payment is settled. */
+            remote_payee?: components["schemas"]["AccountText"];
+            /** @description The payment, as `TRANSACTION:INDEX`, in which an earlier attempt came back. The plan returns that one. */
+            resends?: string;
             /** @description What to do. */
             status: components["schemas"]["RefundPlanStatus"];
             /** @description The transaction that has used the idempotency key. */
@@ -13002,6 +13171,24 @@ export interface components {
          * @enum {string}
          */
         RefundPlanStatus: "ready" | "done" | "key-conflict" | "too-much" | "splits-voucher";
+        /** @description The points that paid a part. Amounts are in minor units. */
+        RefundPoints: {
+            /** @description How many this refund gives back. */
+            amount: components["schemas"]["Whole"];
+            /** @description Their asset. */
+            asset: string;
+            /**
+             * Format: int32
+             * @description Its number of decimal places.
+             */
+            decimals: number;
+            /** @description How many have not been refunded. */
+            left: components["schemas"]["Whole"];
+            /** @description each of which stands for this amount of the bill. */
+            step_amount: components["schemas"]["Whole"];
+            /** @description They go back in steps of so many, */
+            step_points: components["schemas"]["Whole"];
+        };
         /**
          * @description What paid a part.
          * @enum {string}
@@ -14164,7 +14351,7 @@ export interface components {
             channel?: components["schemas"]["SaleChannel"];
             /** @description The public key of the redemption code, or of the card that was sold. */
             code?: string;
-            /** @description The instruction to ask `GET /v1/refund-plan` about, if this is a part of a payment with vouchers. */
+            /** @description The instruction to ask `GET /v1/refund-plan` about, if this is a part of a payment with vouchers or points. */
             combined_payment?: string;
             /** @description The customer, or the other party of a payment that is no sale. */
             customer?: components["schemas"]["AccountText"];
@@ -14204,6 +14391,8 @@ export interface components {
             time: components["schemas"]["Whole"];
             /** @description The voucher or gift card. */
             voucher?: components["schemas"]["AssetText"];
+            /** @description For points that paid a part of a bill, or went back: what they stood for. */
+            worth?: components["schemas"]["PointsWorth"];
         };
         /**
          * @description What a line records.
@@ -14227,7 +14416,11 @@ export interface components {
             paid: components["schemas"]["Whole"];
             /** @description The payment or the capture to refund. */
             payment?: string;
-            /** @description The amount left to refund. */
+            /** @description The refunds that are on their way to another bank. They are neither in `refunded` nor in `refundable`. */
+            refund_pending?: components["schemas"]["Whole"];
+            /** @description The refunds that came back from another bank, and were not sent again. */
+            refund_returned?: components["schemas"]["Whole"];
+            /** @description The amount left to refund, including `refund_returned`. */
             refundable: components["schemas"]["Whole"];
             /** @description The amount refunded. */
             refunded: components["schemas"]["Whole"];
@@ -14241,17 +14434,21 @@ export interface components {
         ShopOrderStatus: "unpaid" | "open" | "authorised" | "paid" | "refunded" | "released";
         /** @description A shop's rule and awards. */
         ShopPoints: {
-            /** @description The awards that are due, oldest first. For one customer, also the other purchases since `from`. */
+            /** @description The awards that are due, oldest first. For one customer, also those that are pending, and the other purchases since `from`. */
             awards: components["schemas"]["PointsAward"][];
             /** @description Whether more are due than are listed. Make these, and ask again. */
             has_more: boolean;
             /**
-             * @description The BLAKE3 document hash of the record that sets the next rule. Its topic is `earn POINTS ASSET per AMOUNT CURRENCY`, in
-             *     minor units, or `earn nothing`.
+             * @description The BLAKE3 document hash of the record that sets the next rule. Its topic is `earn POINTS ASSET per AMOUNT CURRENCY after SECONDS`,
+             *     in minor units, or `earn nothing`. Without `after SECONDS`, the rule has no wait.
              */
             next_record: string;
+            /** @description The hash of the record that sets the next value. Its topic is `worth POINTS ASSET AMOUNT CURRENCY`, or `worth nothing`. */
+            next_value_record?: string;
             /** @description The rule in force. */
             rule?: components["schemas"]["EarningRule"];
+            /** @description What the points pay now. */
+            value?: components["schemas"]["PointsValue"];
         };
         /** @description A shop's report. Each event counts at its own time, so a later refund does not change an earlier period. */
         ShopReport: {
@@ -14270,6 +14467,8 @@ export interface components {
             line_count: number;
             /** @description The newest of them, newest first. */
             lines: components["schemas"]["ShopLine"][];
+            /** @description Its points. */
+            points?: components["schemas"]["PointTotals"][];
             /** @description The length of the steps of `by_time`. */
             step: components["schemas"]["ReportStep"];
             /** @description The names of its present tills, and of former ones with records in the period. */
@@ -14280,6 +14479,8 @@ export interface components {
             totals: components["schemas"]["SalesTotals"][];
             /** @description When it ends (exclusive). */
             until: components["schemas"]["Whole"];
+            /** @description Its other vouchers. */
+            vouchers?: components["schemas"]["VoucherTotals"][];
         };
         /**
          * @description The status of a redemption code.
@@ -15627,6 +15828,19 @@ export interface components {
             kind: "voucher-terms";
             /** @description The voucher's terms. */
             terms: components["schemas"]["VoucherTerms"];
+        };
+        /** @description One of a shop's campaigns of vouchers that have not expired. */
+        VoucherTotals: {
+            /** @description Its asset. */
+            asset: string;
+            /** @description The most that they can cost the shop. */
+            cost: string;
+            /** @description The currency of its value. */
+            currency: string;
+            /** @description Its name. */
+            name: string;
+            /** @description The number of vouchers in customers' hands now. */
+            outstanding: string;
         };
         /**
          * @description Withdraws a presented voucher. The holder signs until the code expires.
@@ -24773,6 +24987,10 @@ export interface operations {
             query?: {
                 /** @description The section; `vouchers` by default. */
                 section?: components["schemas"]["CatalogueSection"];
+                /** @description With the section `offers`: whether to list the auctions among them. */
+                with_auctions?: boolean;
+                /** @description Only this offer or auction. */
+                sale?: components["schemas"]["PaymentText"];
                 /**
                  * @description Up to 8 words in 100 bytes. Each must occur in an asset's name or code, its kind in English or Chinese, the public name
                  *     of its shop or of the seller, or the note.
@@ -26384,6 +26602,180 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ContractRecord"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_customer_points: {
+        parameters: {
+            query: {
+                /** @description The customer's account. */
+                account: components["schemas"]["AccountText"];
+                /** @description Only this shop. By default, the shops whose points the customer holds, and those that its last 100 transactions paid. */
+                shop?: components["schemas"]["AccountText"];
+                /** @description The time of `value`, in milliseconds since 1970, such as that of a payment. By default, now. */
+                at?: components["schemas"]["Whole"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The shops. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CustomerPoints"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -36376,6 +36768,179 @@ export interface operations {
             };
         };
     };
+    get_payment_code: {
+        parameters: {
+            query: {
+                /** @description The customer's account. */
+                account: components["schemas"]["AccountText"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The public key of the code. */
+                key: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The terms. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PaymentCodeTerms"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     query_payment_details: {
         parameters: {
             query?: never;
@@ -40217,6 +40782,196 @@ export interface operations {
             };
         };
     };
+    get_refund: {
+        parameters: {
+            query: {
+                /** @description The account that was paid. */
+                account: components["schemas"]["AccountText"];
+                /** @description The shop's name for the order. Give either this or `payment`. */
+                order?: string;
+                /** @description The payment, as `TRANSACTION`, `TRANSACTION:INDEX` or `TRANSACTION:INDEX.PART`. It must name exactly one. */
+                payment?: string;
+                /** @description Whether to leave out the vouchers and points that paid together with the payment. */
+                only_payment?: boolean;
+                /** @description How much to give back, in minor units. By default, all that is left. */
+                amount?: components["schemas"]["Whole"];
+                /** @description Names this refund, so that it is made once. Without it, the plan has no claims. */
+                idempotency_key?: components["schemas"]["IdempotencyKeyText"];
+                /** @description The date of `idempotency_key`, if that is a dated key. Needs protocol 7. */
+                key_date?: components["schemas"]["KeyDateText"];
+                /** @description Why, as an ISO 20022 code. */
+                reason_code?: components["schemas"]["ReasonCode"];
+                /** @description Whether there is a reason in words. The plan then has `is_reason_public`, without the node seeing the words. */
+                has_reason?: boolean;
+                /** @description The words. The plan leaves them out unless they may be public. */
+                reason?: components["schemas"]["ReasonText"];
+                /** @description The public keys that will sign, separated by commas. They decide whether words can be sealed. */
+                signers?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The plan. It changes nothing. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RefundPlan"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     plan_refund: {
         parameters: {
             query: {
@@ -43367,7 +44122,7 @@ export interface operations {
                 account: components["schemas"]["AccountText"];
                 /** @description This customer's. */
                 customer?: components["schemas"]["AccountText"];
-                /** @description Those of every customer with a purchase since this time, in milliseconds since 1970. */
+                /** @description Those of every customer with a purchase whose wait has ended since this time, in milliseconds since 1970. */
                 from?: components["schemas"]["Whole"];
             };
             header?: {

@@ -69,8 +69,14 @@ pub struct ShopOrder {
     pub paid: Whole,
     /// The amount refunded.
     pub refunded: Whole,
-    /// The amount left to refund.
+    /// The amount left to refund, including `refund_returned`.
     pub refundable: Whole,
+    /// The refunds that are on their way to another bank. They are neither in `refunded` nor in `refundable`.
+    #[serde(default)]
+    pub refund_pending: Whole,
+    /// The refunds that came back from another bank, and were not sent again.
+    #[serde(default)]
+    pub refund_returned: Whole,
     /// The payment or the capture to refund.
     pub payment: Option<String>,
 }
