@@ -1,7 +1,18 @@
-// Two tabs that confirm the same payment at the same moment, with each way of coordinating them.
+// Two tabs that confirm the same action: at the same moment, with each way of coordinating them, and one after the other.
 import assert from 'node:assert/strict';
-import { balanceOf, browserTest, newAccount, type OpenOptions } from './harness/index.ts';
-import { button, fill, press, shows } from './shop-steps.ts';
+import type { Page } from 'playwright-core';
+import { enrol, PIN, sign } from './console-steps.ts';
+import {
+  api,
+  balanceOf,
+  browserTest,
+  checkScreen,
+  eventually,
+  newAccount,
+  newMerchant,
+  type OpenOptions,
+} from './harness/index.ts';
+import { button, fill, press, shows, SUBMISSIONS } from './shop-steps.ts';
 
 const BROWSERS: Record<string, OpenOptions> = {
   'without Web Locks': { legacyBrowser: true },
@@ -49,3 +60,61 @@ for (const [name, options] of Object.entries(BROWSERS)) {
     assert.equal(await balanceOf(payee.account), 300n);
   });
 }
+
+const NOTHING_SENT = 'Nothing new was sent';
+
+browserTest('the desk shows no success for what a closed tab did, and acts when started again', async ({ open }) => {
+  const shop = await newMerchant({ funds: 5000n });
+  const { page, newTab, loseAnswers } = await open('merchant#/pay-out', { identity: shop });
+  const confirm = (tab: Page) => tab.getByRole('dialog').locator('.button-primary');
+  const begin = async (tab: Page): Promise<void> => {
+    await fill(tab, 'Amount', '10');
+    await fill(tab, 'Where to pay it', 'Savings book 12');
+    await tab.locator('form [type=submit]').click();
+    await confirm(tab).waitFor();
+  };
+  await page.getByLabel('Amount', { exact: true }).waitFor();
+  const closed = await newTab('merchant#/pay-out');
+  await begin(closed);
+  const restore = await loseAnswers(SUBMISSIONS);
+  await confirm(closed).click();
+  await eventually(async () => assert.equal(await balanceOf(shop.account), 4000n));
+  await closed.close();
+  await restore();
+
+  await begin(page);
+  // The notice comes so fast that the second tap of a double tap finds it.
+  for (let taps = 0; taps < 2; taps++) {
+    await confirm(page).click();
+    await shows(page, NOTHING_SENT);
+  }
+  await checkScreen(page, 'desk-repeat');
+  assert.equal(await balanceOf(shop.account), 4000n);
+
+  await page.keyboard.press('Escape');
+  await begin(page);
+  await confirm(page).click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  assert.equal(await balanceOf(shop.account), 3000n);
+});
+
+browserTest('the console shows no success for what another tab did while it asked', async ({ open }) => {
+  const [{ page, newTab }, { account }] = await Promise.all([
+    enrol(open, { role: 'teller', label: 'Teller 9' }),
+    newAccount(),
+  ]);
+  const other = await newTab('console');
+  await fill(other, 'PIN', PIN);
+  await press(other, 'Unlock');
+  for (const tab of [page, other]) {
+    await tab.getByRole('navigation').waitFor();
+    await tab.evaluate((route) => (location.hash = route), `#/accounts/${account}`);
+    await press(tab, 'Freeze');
+    await press(tab, 'Continue');
+    await tab.getByRole('dialog').getByRole('button', { name: 'Freeze', exact: true }).waitFor();
+  }
+  await sign(other, 'Freeze');
+  assert.ok((await api.get('/v1/accounts/{account}', { path: { account } })).freeze_grade);
+  await press(page, 'Freeze');
+  await shows(page, NOTHING_SENT);
+});

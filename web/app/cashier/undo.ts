@@ -3,7 +3,7 @@ import type { Instruction } from '@syndic/sdk';
 import { errorCode, UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledger } from '../shared/ledger.ts';
-import { acknowledge, type Outcome, type Submission, submitOnce } from '../shared/once.ts';
+import { acknowledge, type Outcome, requireOwnSuccess, type Submission, submitOnce } from '../shared/once.ts';
 import { checkSimilar } from '../shared/similar.ts';
 import { type Amendment, keepAmendment } from './amendments.ts';
 import { amend } from './bank-copy.ts';
@@ -129,6 +129,7 @@ async function apply(till: Till, id: string, build: Submission['build'], note?: 
   const outcome = await submitOnce<UndoNote>({ scope: 'cashier', id, note, build });
   await conclude(till, outcome);
   if (outcome.state !== 'applied') throw explained(outcome.error);
+  requireOwnSuccess(outcome);
 }
 
 /** Stores the cards that a submission cancelled and the cash that is owed for it, also after a reload. */

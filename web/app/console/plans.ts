@@ -4,7 +4,7 @@ import { UserError } from '../shared/errors.ts';
 import { dateTime, money } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow, unitOf } from '../shared/ledger.ts';
-import { acknowledge, submitOnce } from '../shared/once.ts';
+import { submitNow } from '../shared/once.ts';
 import { effectsOf, requireNoObstacle } from './effects.ts';
 import { grantedKeys, grantsOf, revokeKey } from './grants.ts';
 import { approvalRoute, onlyRevokes, openApprovals } from './queues.ts';
@@ -153,22 +153,19 @@ export interface Note {
   route?: string;
 }
 
-/** Signs the instructions unless this browser already has, and throws unless the ledger applies them. */
+/** Signs the instructions unless this browser already has, and throws unless this confirmation has them applied. */
 export async function signOnce(
   { signer }: Staff,
   submission: { id: string; since: number; note: Note },
   build: () => Promise<sdk.Instruction[]>,
 ): Promise<Note> {
-  const id = `${signer.publicKey}:${submission.id}`;
-  const { state, error, note } = await submitOnce<Note>({
+  await submitNow({
     ...submission,
-    id,
+    id: `${signer.publicKey}:${submission.id}`,
     scope: SCOPE,
     build: async () => ({ instructions: await build(), signers: [signer] }),
   });
-  await acknowledge(SCOPE, id);
-  if (state !== 'applied') throw error;
-  return note;
+  return submission.note;
 }
 
 export function carryOut(staff: Staff, plan: Plan, since: number): Promise<Note> {

@@ -1,7 +1,8 @@
 // Submits each intent once. The signed transaction is stored before it is sent, and the ledger executes the same bytes
 // only once, so sending them again after a reload, from another tab or after a lost answer is always safe.
-import { type Api, type Instruction, ProblemError, type Signed, type Signer } from '@syndic/sdk';
+import { type Api, type Instruction, ProblemError, randomBytes, type Signed, type Signer, toHex } from '@syndic/sdk';
 import { CodedError, RefusalError, UserError } from './errors.ts';
+import { dateTime } from './format.ts';
 import { currentRoute } from './hooks.ts';
 import { defineMessages } from './i18n.ts';
 import { chainId, type Ledger, ledgerNow, ownLedger } from './ledger.ts';
@@ -10,9 +11,19 @@ import type { Refusal } from './refusals.ts';
 import { store, withLock } from './store.ts';
 
 const t = defineMessages(
-  { unknown: 'It is no longer possible to tell whether this went through. Check the history before you try again.' },
-  { unknown: '暂时无法确认该操作是否成功，请先查看账单再重试。' },
+  {
+    unknown: 'It is no longer possible to tell whether this went through. Check the history before you try again.',
+    repeat: (time: string) =>
+      `Nothing new was sent: the same was already done on ${time}, in another tab or on an earlier visit. To do it once more, close this and start again.`,
+  },
+  {
+    unknown: '暂时无法确认该操作是否成功，请先查看账单再重试。',
+    repeat: (time) => `本次没有提交：相同的操作已于 ${time} 在其他标签页或上次访问时完成。如需再做一次，请关闭后重新发起。`,
+  },
 );
+
+/** Another confirmation has already caused what this one asks for, so this one has done nothing. */
+export class RepeatError extends UserError {}
 
 export interface Draft {
   instructions: Instruction[];
@@ -40,6 +51,8 @@ export interface Outcome<Note = unknown> {
   transaction: string;
   /** Whether this is the outcome of a transaction that was signed by an earlier call. */
   isRepeat: boolean;
+  /** Whether this confirmation signed it: in this call, or in an earlier one of this visit with the same `since`. */
+  isOwn: boolean;
   state: 'applied' | 'refused' | 'unknown';
   status?: Api['TransactionStatus'];
   error?: unknown;
@@ -56,11 +69,15 @@ interface Entry {
   note: unknown;
   /** The screen that submitted it. Absent in entries of release 0.3.0. */
   route?: string;
+  /** The confirmation that signed it. Absent in entries of releases up to 0.5.0. */
+  confirmation?: string;
   signed: Signed;
   /** How many times a tab has begun to send it. */
   senders: number;
   result?: Result;
   finishedAt?: number;
+  /** When another confirmation was last told of it. That one stays answered, so its second tap signs nothing either. */
+  repeatedAt?: number;
   /** A screen has displayed the result. It is still resumed until it is acknowledged, so that a reload keeps it. */
   isShown?: boolean;
   isAcknowledged?: boolean;
@@ -71,6 +88,7 @@ const VALID_FOR = 90_000;
 /** Every node remembers a transaction for at least this long. */
 const NODE_MEMORY = 3 * 3_600_000;
 const KEEP_ACKNOWLEDGED = 24 * 3_600_000;
+const VISIT = toHex(randomBytes(8));
 
 const prefixOf = async (scope: string, on: Ledger): Promise<string> => `once.${await on.chain()}.${scope}.`;
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 1000));
@@ -81,7 +99,7 @@ function answers(entry: Entry | undefined, since: number): entry is Entry {
   if (!entry.result) return true;
   const mayHavePaid = entry.result.state === 'applied' || entry.result.state === 'unknown';
   const isSeen = entry.isAcknowledged === true || entry.isShown === true;
-  return mayHavePaid && (!isSeen || (entry.finishedAt ?? 0) >= since);
+  return mayHavePaid && (!isSeen || Math.max(entry.finishedAt ?? 0, entry.repeatedAt ?? 0) >= since);
 }
 
 /** Edits the stored entry, unless another transaction has taken its place. */
@@ -146,7 +164,7 @@ async function outcomeOf<Note>(
   scope: string,
   key: string,
   entry: Entry,
-  isRepeat: boolean,
+  origin: Pick<Outcome, 'isRepeat' | 'isOwn'>,
 ): Promise<Outcome<Note>> {
   const transaction = entry.signed.id;
   let { result } = entry;
@@ -155,7 +173,7 @@ async function outcomeOf<Note>(
     settling.set(transaction, running);
     ({ result } = await running);
   }
-  const known = { scope, id: entry.id, note: entry.note as Note, transaction, isRepeat };
+  const known = { scope, id: entry.id, note: entry.note as Note, transaction, ...origin };
   switch (result?.state) {
     case 'applied':
       return { ...known, state: 'applied', status: result.status };
@@ -173,14 +191,22 @@ export async function submitOnce<Note = unknown>(submission: Submission<Note>): 
   const { scope, id, note, since = Date.now(), on = ownLedger } = submission;
   const route = currentRoute();
   const key = (await prefixOf(scope, on)) + id;
+  const confirmation = `${VISIT}:${since}`;
+  const repeat = async (entry: Entry): Promise<Outcome<Note>> => {
+    const isOwn = entry.confirmation === confirmation;
+    const outcome = await outcomeOf<Note>(on, scope, key, entry, { isRepeat: true, isOwn });
+    if (!isOwn) await edit(key, entry, (stored) => ({ ...stored, repeatedAt: Date.now() })).catch(() => undefined);
+    return outcome;
+  };
   const earlier = await store.get<Entry>(key);
-  if (answers(earlier, since)) return outcomeOf(on, scope, key, earlier, true);
+  if (answers(earlier, since)) return repeat(earlier);
   const { instructions, signers } = await submission.build();
   const signed = await on.client.sign(instructions, signers, { validFor: VALID_FOR });
   // If another call has stored its transaction in the meantime, this one is dropped without ever being sent.
-  const fresh = { id, note, route, signed, senders: 0 };
+  const fresh = { id, note, route, confirmation, signed, senders: 0 };
   const entry = await store.update<Entry>(key, (old) => (answers(old, since) ? old : fresh));
-  return outcomeOf(on, scope, key, entry, entry.signed.id !== signed.id);
+  const isStored = entry.signed.id === signed.id && entry.confirmation === confirmation;
+  return isStored ? outcomeOf(on, scope, key, entry, { isRepeat: false, isOwn: true }) : repeat(entry);
 }
 
 /** Records that a result is on a visible screen. A confirmation that begins later is then a new intent. */
@@ -197,12 +223,18 @@ export async function acknowledge(scope: string, id: string, on = ownLedger): Pr
   );
 }
 
-/** Submits an action that has no result screen. Throws unless it was applied. */
-export async function submitNow(submission: Submission): Promise<Api['TransactionStatus']> {
-  const { status, error } = await submitOnce(submission);
-  await acknowledge(submission.scope, submission.id, submission.on);
+/** The way from an outcome to a success message. Throws unless this confirmation's own transaction was applied. */
+export function requireOwnSuccess({ status, error, isOwn }: Outcome): Api['TransactionStatus'] {
   if (!status) throw error;
+  if (!isOwn) throw new RepeatError(t.repeat(dateTime(status.time ?? ledgerNow())));
   return status;
+}
+
+/** Submits an action that has no result screen. Throws unless this confirmation has caused it to be applied. */
+export async function submitNow(submission: Submission): Promise<Api['TransactionStatus']> {
+  const outcome = await submitOnce(submission);
+  await acknowledge(submission.scope, submission.id, submission.on);
+  return requireOwnSuccess(outcome);
 }
 
 export interface Unfinished<Note = unknown> {
@@ -234,7 +266,7 @@ export async function unfinished<Note = unknown>(scope: string, on = ownLedger):
   for (const [key, entry] of await store.entries<Entry>(prefix)) {
     if (isStale(entry)) await store.update<Entry | undefined>(key, (old) => (isStale(old) ? undefined : old));
     if (entry.isAcknowledged) continue;
-    const outcome = outcomeOf<Note>(on, scope, key, entry, true);
+    const outcome = outcomeOf<Note>(on, scope, key, entry, { isRepeat: true, isOwn: false });
     const { id, note, isShown = false } = entry;
     found.push({ id, note: note as Note, outcome, precedesLink: precedesLink(entry), isShown });
   }
