@@ -10,9 +10,18 @@ const CACHE = FAMILY + VERSION;
 /** A connection can be too weak to fail. */
 const PATIENCE_MILLISECONDS = 4000;
 const paths = new Set(FILES.map((file) => new URL(file, self.location.href).pathname));
+/** The bank may add, change or remove it without a new build. The page itself stores the rest of the brand. */
+const LOGO = new URL('pages/logo', self.location.href);
+
+async function keepLogo() {
+  const [cache, response] = await Promise.all([caches.open(CACHE), fetch(LOGO)]);
+  if (response.ok) await cache.put(LOGO, response);
+  else if (response.status === 404) await cache.delete(LOGO);
+}
 
 async function install() {
   await (await caches.open(CACHE)).addAll(FILES);
+  await keepLogo().catch(() => undefined);
   await self.skipWaiting();
 }
 
@@ -35,7 +44,8 @@ self.addEventListener('install', (event) => event.waitUntil(install()));
 self.addEventListener('activate', (event) => event.waitUntil(activate()));
 self.addEventListener('fetch', (event) => {
   const { origin, pathname } = new URL(event.request.url);
-  if (event.request.method === 'GET' && origin === self.location.origin && paths.has(pathname)) {
-    event.respondWith(answer(event.request));
-  }
+  if (event.request.method !== 'GET' || origin !== self.location.origin) return;
+  const isLogo = pathname === LOGO.pathname;
+  if (isLogo) event.waitUntil(keepLogo().catch(() => undefined));
+  if (isLogo || paths.has(pathname)) event.respondWith(answer(event.request));
 });

@@ -1,5 +1,6 @@
 import { normalizeAccount } from '@syndic/sdk';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { setTitle } from '../shared/brand.ts';
 import { isChatBrowser } from '../shared/chat-browser.ts';
 import { dateTime, money, shortAccount, unitName } from '../shared/format.ts';
 import { type Action, useAction, useLoad } from '../shared/hooks.ts';
@@ -213,8 +214,8 @@ export function GiftScreen(props: { secret: Uint8Array; sender: string; view: Gi
   // A chat app takes the document's title for the message that its menu forwards.
   const title = view.voucher ? t.voucherTitle(view.voucher.name) : t.packetTitle;
   useEffect(() => {
-    document.title = title;
-    return () => void (document.title = t.title);
+    setTitle(title);
+    return () => setTitle(t.title);
   }, [title]);
   return (
     <>

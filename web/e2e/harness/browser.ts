@@ -64,19 +64,21 @@ const browser = (): Promise<Browser> => (launching ??= launchChromium());
 
 after(async () => (await launching)?.close());
 
-/** Serves the pages from a directory, with the Content Security Policy that the node sends. */
+/** Serves the pages from a directory, with the Content Security Policy that the node sends. The brand is the node's. */
 async function servePages(context: BrowserContext, directory: string, node = network.loopbackUrl): Promise<void> {
-  const policyOf = async (page: string) =>
-    (await fetch(`${node}/${page}`)).headers.get('content-security-policy') ?? '';
-  const [usual, treasury] = await Promise.all([policyOf('gift'), policyOf('treasury')]);
+  const policyAt = async (url: string) => (await fetch(url)).headers.get('content-security-policy') ?? '';
+  const [usual, treasury] = await Promise.all([policyAt(`${node}/gift`), policyAt(`${node}/treasury`)]);
   const pattern =
-    /^https?:\/\/[^/]+(?:\/ledger|\/start\/[\w-]+)?\/(|gift|wallet|cashier|merchant|checkout|console|start|treasury|service-worker\.js|pages\/[\w.-]+)(?:[?#].*)?$/;
+    /^https?:\/\/[^/]+(?:\/ledger|\/start\/[\w-]+)?\/(|gift|wallet|cashier|merchant|checkout|console|start|treasury|service-worker\.js|pages\/(?!brand\.json|logo)[\w.-]+)(?:[?#].*)?$/;
   await context.route(pattern, async (route) => {
-    const name = pattern.exec(route.request().url())?.[1] || 'explorer';
+    const url = route.request().url();
+    const name = pattern.exec(url)?.[1] || 'explorer';
     const path = join(directory, name.includes('.') ? name : `${name}.html`);
     const contentType = name.endsWith('.js') ? 'text/javascript' : undefined;
     if (!existsSync(path)) return route.fulfill({ status: 404 });
-    const policy = name === 'treasury' ? treasury : usual;
+    // The start page and its roles have policies of their own. A test may just have stopped their node.
+    const isOfStart = !name.includes('.') && new URL(url).pathname.startsWith('/start');
+    const policy = isOfStart ? await policyAt(url).catch(() => usual) : name === 'treasury' ? treasury : usual;
     await route.fulfill({ path, contentType, headers: { 'content-security-policy': policy } });
   });
 }

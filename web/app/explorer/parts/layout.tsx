@@ -2,6 +2,7 @@
 import { InputError } from '@syndic/sdk';
 import type { ComponentChildren, VNode } from 'preact';
 import { useContext, useEffect } from 'preact/hooks';
+import { setTitle } from '../../shared/brand.ts';
 import { errorText, isNotFound } from '../../shared/errors.ts';
 import type { Load } from '../../shared/hooks.ts';
 import { defineMessages } from '../../shared/i18n.ts';
@@ -38,7 +39,7 @@ interface ScreenProps {
 export function Screen({ title, subtitle, actions, children }: ScreenProps): VNode {
   const network = useContext(SessionContext)?.status.name ?? w.explorer;
   useEffect(() => {
-    document.title = title === network ? title : `${title} · ${network}`;
+    setTitle(title === network ? title : `${title} · ${network}`);
   });
   return (
     <>
