@@ -127,7 +127,7 @@ browserTest('two banks agree on a tariff, grant a credit line and end it, each w
   assert.equal(await button(page, `Accept: ${title}`).count(), 0);
 
   await follow(theirs, /^积分$/);
-  await shows(theirs, 'Bank AB（AB）提议', '本行未给Bank AB（AB）授信额度');
+  await shows(theirs, 'AB 银行（AB）提议', '本行未给AB 银行（AB）授信额度');
   await checkScreen(theirs, 'console-points-proposed');
   await press(theirs, `接受: ${title}`);
   await shows(theirs, '账本将拒绝此方案下的所有兑换');
@@ -136,7 +136,7 @@ browserTest('two banks agree on a tariff, grant a credit line and end it, each w
   await shows(theirs, '生效中');
   await assert.rejects(convert(), /credit_line_exceeded/);
 
-  await press(theirs, `调整: Bank AB（AB） · ${currency}`);
+  await press(theirs, `调整: AB 银行（AB） · ${currency}`);
   await fill(theirs, '新的授信额度', '-1');
   await press(theirs, '继续');
   await shows(theirs, '请输入金额');

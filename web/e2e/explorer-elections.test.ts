@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import type { Api } from '@syndic/sdk';
 import type { Page } from 'playwright-core';
 import { edit, MARKUP, shows, visit } from './explorer-steps.ts';
-import { browserTest, checkScreen } from './harness/index.ts';
+import { browserTest, checkScreen, network, newAccount, operator, send } from './harness/index.ts';
 import { startTest } from './start-steps.ts';
 
 const PORT_OFFSET = 70;
@@ -40,7 +40,7 @@ browserTest('says why an election would fail and why candidates are left out', a
     weight_total: '3',
     is_quorum: false,
     sitting_go_on: true,
-    failure: 'only 3 candidates are ready',
+    failure: 'only 3 candidates are ready and have stake delegated to them, and 4 are needed',
     left_out: [{ institution: 'GH', reason: 'barred', advice: `lift the ban ${MARKUP}` }],
   }));
   await edit(page, '/v1/institutions', ({ institutions }: Api['InstitutionList']) => ({
@@ -67,7 +67,24 @@ browserTest('says why an election would fail and why candidates are left out', a
   await visit(page, 'institution/GH', 'Next election Banned lift the ban', 'Banned for signing conflicting messages');
   await visit(page, 'validators', /CD Bank CD Voting 1 25% Declined its leader slots/, 'would fail');
   await page.getByRole('button', { name: '中文' }).click();
-  await visit(page, 'election', '选举将失败', '因冲突签名被封禁', '其权益不计入');
+  await visit(page, 'election', '选举将失败', '候选节点只有 3 个，至少需要 4 个', 'CD 银行', '因冲突签名被封禁', '其权益不计入');
+});
+
+browserTest('lists the validators’ declarations that they are ready only on request', async ({ open }) => {
+  const { page } = await open('#verify', { ...LOOPBACK, language: 'zh' });
+  const { id } = await send([{ type: 'Sponsor', by: network.institution, accounts: 10_000 }], [await operator()]);
+  await newAccount();
+  const ready = { kind: 'ready', institution: 'AB', epoch: '0', protocol: 7 };
+  await edit(page, `/v1/transactions/${id}`, (status: Api['TransactionStatus']) => ({
+    ...status,
+    content: { instructions: [ready] },
+  }));
+  const row = page.locator(`a[href="#transaction/${id}"]`);
+  await visit(page, 'transactions', '成功');
+  assert.equal(await row.count(), 0);
+  await checkScreen(page, 'explorer-transactions-routine');
+  await page.getByLabel('同时显示“节点就绪”').check();
+  await row.waitFor();
 });
 
 browserTest('says that a replica cannot tell who is online', async ({ open }) => {

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { errorText } from '../shared/errors.ts';
+import { givenName } from '../shared/format.ts';
 import { useLoad, useRoute } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { profile } from '../shared/profile.ts';
@@ -126,7 +127,7 @@ export function Frame({ error, onLock }: { error: unknown; onLock: () => void })
   return (
     <Page
       wide
-      title={<Text>{staff.bank.name}</Text>}
+      title={<Text>{givenName(staff.bank.name)}</Text>}
       subtitle={
         <>
           <Text>{nameOfKey(staff, staff.signer.publicKey)}</Text> · {w[staff.role]}

@@ -1,6 +1,6 @@
 // Tariffs between two banks' points, and credit lines: reading them, and explaining their instructions.
 import type { Api, SettlementInstruction, SettlementTariff } from '@syndic/sdk';
-import { assetText, money, type Unit, type Whole } from '../shared/format.ts';
+import { assetText, givenName, money, type Unit, type Whole } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { cached, unitOf } from '../shared/ledger.ts';
 import type { Effect, Pair } from './effects.ts';
@@ -108,7 +108,7 @@ export async function loadTerms({ client, bank }: Staff): Promise<Terms> {
   ]);
   const bankName = (code: string): string => {
     const name = list.institutions.find((each) => each.code === code)?.name;
-    return name ? t.named(name, code) : code;
+    return name ? t.named(givenName(name), code) : code;
   };
   return { ...terms, bankName };
 }

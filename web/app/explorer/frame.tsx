@@ -1,6 +1,7 @@
 // What surrounds every screen: the network's name, the search box, the credential and the menu.
 import type { ComponentChildren, VNode } from 'preact';
 import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { givenName } from '../shared/format.ts';
 import { useObservable } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { isConnected } from '../shared/ledger.ts';
@@ -136,8 +137,9 @@ export function Frame({ route: { place, argument }, onSignOut, children }: Frame
         <button type="button" class="skip" onClick={focusHeading}>
           {t.skip}
         </button>
-        <a class="brand" href="#overview">
-          <bdi>{session?.status.name ?? 'Syndic'}</bdi>
+        {/* Accessibility tools take the links to `#NAME` that precede a page's first other link for skip links. */}
+        <a class="brand" href="#/overview">
+          <bdi>{givenName(session?.status.name ?? 'Syndic')}</bdi>
         </a>
         {session !== undefined && <SearchBox isPublic={session.credential === undefined} />}
         <div class="masthead-tools">

@@ -3,7 +3,7 @@ import type { Api, Instruction } from '@syndic/sdk';
 import { useState } from 'preact/hooks';
 import { loadBank } from '../shared/bank.ts';
 import { UserError } from '../shared/errors.ts';
-import { money, type Unit } from '../shared/format.ts';
+import { givenName, money, type Unit } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import {
@@ -223,7 +223,7 @@ export function Cash(props: Desk & { kind: CashKind }) {
     <Loaded of={bank}>
       {({ institution, name, cash_account }) =>
         cash_account && institution === props.shop.institution ? (
-          <Counter {...props} bank={name || institution} cashAccount={cash_account} />
+          <Counter {...props} bank={givenName(name || institution)} cashAccount={cash_account} />
         ) : (
           <Notice>{t.notOffered}</Notice>
         )

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { Pairing } from '../cashier/pairing.ts';
 import { loadBank } from '../shared/bank.ts';
 import { isTransient, UserError } from '../shared/errors.ts';
-import { dateTime } from '../shared/format.ts';
+import { dateTime, givenName } from '../shared/format.ts';
 import { useAction, useLoad, useRoute } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { addAccount, ensureKey, type Identity, loadKey, unlockKey } from '../shared/keystore.ts';
@@ -123,7 +123,7 @@ function SignUpForm({ earlier, onSent, onBack }: { earlier?: Fields; onSent: () 
       <h2>{t.signUp}</h2>
       {bank && (
         <p class="muted">
-          <Text>{t.bank(bank.name || bank.institution)}</Text>
+          <Text>{t.bank(givenName(bank.name || bank.institution))}</Text>
         </p>
       )}
       <Form onSubmit={() => send.run()}>

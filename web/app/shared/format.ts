@@ -37,10 +37,20 @@ const chineseCurrencyNames = new Intl.DisplayNames('zh-CN', { type: 'currency' }
 /** Whether an asset's code is that of an ISO 4217 currency. */
 export const isCurrency = (asset: string): boolean => /^[A-Z]{3}$/.test(asset) && currencyNames.of(asset) !== asset;
 
+const TEST_NAMES = new Map([
+  ['Demonstration money', '演示货币'],
+  ['Test money', '测试货币'],
+  ['Test network', '测试网络'],
+]);
+
+/** The name of a network, bank or currency. Those that a test network gives itself, such as "Bank AB", are translated. */
+export const givenName = (name: string): string =>
+  language() === 'zh' ? (TEST_NAMES.get(name) ?? name.replace(/^Bank ([A-Z]{2})$/, '$1 银行')) : name;
+
 /** An asset's name. A currency that has its standard English name is translated. */
 export function unitName({ asset, name = asset }: Pick<Unit, 'asset' | 'name'>): string {
   const isStandard = isCurrency(asset) && currencyNames.of(asset)?.toLowerCase() === name.toLowerCase();
-  return isStandard && language() === 'zh' ? (chineseCurrencyNames.of(asset) ?? name) : name;
+  return isStandard && language() === 'zh' ? (chineseCurrencyNames.of(asset) ?? name) : givenName(name);
 }
 
 const NAME_SHOWN = 24;

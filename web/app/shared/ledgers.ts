@@ -1,6 +1,7 @@
 // The other ledgers of the consortium. A link names one only by its id, which is a bank's code or `shared-ledger`.
 // Addresses come from this node's copy of the bank directory, and no ledger is asked about another's objects.
 import { type Api, Client } from '@syndic/sdk';
+import { givenName } from './format.ts';
 import { defineMessages } from './i18n.ts';
 import { cached, type Ledger, ledger, ownLedger } from './ledger.ts';
 import { bankOf } from './other-banks.ts';
@@ -38,7 +39,7 @@ const bankLists = new Map<string, Promise<Api['BankList'] | undefined>>();
 /** A bank's name in this node's directory, or else its code. */
 export async function bankName(code: string): Promise<string> {
   const list = await cached(bankLists, '', () => ledger.find('/v1/banks')).catch(() => undefined);
-  return list?.banks.find(({ institution }) => institution === code)?.name ?? code;
+  return givenName(list?.banks.find(({ institution }) => institution === code)?.name ?? code);
 }
 
 export const profileOf = ({ banks }: Directory, bank: string): Bank['profile'] =>

@@ -2,7 +2,7 @@
 import type { Api } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { loadBank, shortReference } from '../shared/bank.ts';
-import { dateTime } from '../shared/format.ts';
+import { dateTime, givenName } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledger } from '../shared/ledger.ts';
@@ -68,7 +68,7 @@ function HowToPay({ sum, reference = '' }: CashLine): JSX.Element {
           <Facts
             items={[
               [words.amount, sumText(sum)],
-              [t.where, <Text key="where">{instructions?.text ?? t.branch(bank.name)}</Text>],
+              [t.where, <Text key="where">{instructions?.text ?? t.branch(givenName(bank.name))}</Text>],
               [t.quote, shortReference(reference)],
             ]}
           />

@@ -33,7 +33,9 @@ export async function saveScreenshot(page: Page, name: string): Promise<void> {
 async function seriousViolations(): Promise<string[]> {
   const engine = (window as unknown as { axe: typeof axe & { _audit: { rules: axe.Rule[] } } }).axe;
   // A rule's impact is fixed, so the lesser rules cannot find anything that counts here.
-  const lesser = engine._audit.rules.filter(({ impact }) => impact === 'minor' || impact === 'moderate');
+  const lesser = engine._audit.rules.filter(
+    ({ id, impact }) => id !== 'skip-link' && (impact === 'minor' || impact === 'moderate'),
+  );
   const { violations } = await engine.run({
     // Preloading would fetch style sheets in a way that the pages' policy forbids.
     preload: false,
@@ -41,7 +43,7 @@ async function seriousViolations(): Promise<string[]> {
     rules: Object.fromEntries(lesser.map(({ id }) => [id, { enabled: false }])),
   });
   return violations
-    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+    .filter(({ id, impact }) => id === 'skip-link' || impact === 'serious' || impact === 'critical')
     .flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html}: ${node.failureSummary ?? ''}`));
 }
 

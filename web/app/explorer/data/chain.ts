@@ -1,5 +1,6 @@
 // Recent blocks and transactions. The API lists transactions only by block.
 import type { Api, Client } from '@syndic/sdk';
+import { instructionsOf } from '../../shared/instructions.ts';
 import { cached } from './cache.ts';
 
 const WINDOW_BLOCKS = 240;
@@ -34,23 +35,43 @@ export interface TransactionPage {
   next: string | undefined;
 }
 
+/** Every candidate declares in every epoch that it is ready, which would bury the payments of a quiet network. */
+function isRoutine({ state, content }: Api['TransactionStatus']): boolean {
+  const instructions = instructionsOf(content);
+  return state === 'applied' && instructions.length > 0 && instructions.every(({ kind }) => kind === 'ready');
+}
+
+/** `range` is `HEIGHT:FROM:LIMIT`. Newest first. */
+const transactionsIn = cached(Infinity, async (client, range) => {
+  const [height = '', from, limit] = range.split(':');
+  const query = { from: Number(from), limit: Number(limit) };
+  const { transactions } = await client.get('/v1/blocks/{height}', { path: { height }, query });
+  return Promise.all(transactions.map(({ id }) => executedTransaction(client, id)).reverse());
+});
+
+interface Selection {
+  limit: number;
+  cursor?: string | undefined;
+  /** Includes the validators' declarations that they are ready. */
+  withRoutine?: boolean;
+}
+
 /** Up to `limit` transactions of `blocks` (newest first) that come before `cursor` and that the credential may see. */
 export async function transactionsOf(
   client: Client,
   blocks: Api['Block'][],
-  limit: number,
-  cursor?: string,
+  { limit, cursor, withRoutine = false }: Selection,
 ): Promise<TransactionPage> {
   const [cursorHeight, cursorPosition] = cursor?.split(':') ?? [];
-  const ids: string[] = [];
+  const found: Api['TransactionStatus'][] = [];
   let next: string | undefined;
   let opened = 0;
   for (const { height, transactions } of blocks) {
     let end = height === cursorHeight ? Math.min(Number(cursorPosition ?? 0), transactions) : transactions;
-    while (end > 0 && ids.length < limit && opened < OPENED_BLOCKS) {
-      const from = Math.max(0, end - (limit - ids.length));
-      const page = await client.get('/v1/blocks/{height}', { path: { height }, query: { from, limit: end - from } });
-      ids.push(...page.transactions.map(({ id }) => id).reverse());
+    while (end > 0 && found.length < limit && opened < OPENED_BLOCKS) {
+      const from = Math.max(0, end - (limit - found.length));
+      const page = await transactionsIn(client, `${height}:${from}:${end - from}`);
+      found.push(...page.filter((each) => withRoutine || !isRoutine(each)));
       end = from;
       opened += 1;
     }
@@ -59,13 +80,14 @@ export async function transactionsOf(
       break;
     }
   }
-  return { transactions: await Promise.all(ids.map((id) => executedTransaction(client, id))), next };
+  return { transactions: found, next };
 }
 
 /** A page of the chain's transactions, newest first. It can be empty while older ones follow. */
-export async function transactionPage(client: Client, limit: number, cursor?: string): Promise<TransactionPage> {
+export async function transactionPage(client: Client, selection: Selection): Promise<TransactionPage> {
+  const { cursor } = selection;
   const before = cursor === undefined ? undefined : String(Number(cursor.split(':')[0]) + 1);
   const { blocks, next } = await client.get('/v1/blocks', { query: { before, limit: SEARCHED_BLOCKS } });
-  const page = await transactionsOf(client, blocks, limit, cursor);
+  const page = await transactionsOf(client, blocks, selection);
   return { ...page, next: page.next ?? (next === undefined ? undefined : `${next}:0`) };
 }

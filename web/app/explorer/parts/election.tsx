@@ -12,6 +12,9 @@ const t = defineMessages(
       `An election held now would elect ${number} validators for epoch ${epoch}: ${codes}.`,
     fails: 'An election held now would fail, and the current validators would stay in place.',
     reason: 'Reason:',
+    tooFew: (ready: string, needed: string) =>
+      `only ${ready} candidates are ready and have stake delegated to them, and ${needed} are needed`,
+    halted: 'the chain was halted near the end of the epoch, so candidates had no time to declare that they are ready',
     away: (codes: string) => `Not connected to this node: ${codes}.`,
     noQuorum: (heard: string, total: string) =>
       `The next validators would have no quorum: their voting weight online is ${heard} of ${total}.`,
@@ -19,7 +22,9 @@ const t = defineMessages(
   {
     elects: (number, epoch, codes) => `若现在选举，将为第 ${epoch} 纪元选出 ${number} 个验证节点：${codes}。`,
     fails: '若现在选举，选举将失败，现任验证节点继续留任。',
-    reason: '原因（节点原文）：',
+    reason: '原因：',
+    tooFew: (ready, needed) => `已就绪且获得权益委托的候选节点只有 ${ready} 个，至少需要 ${needed} 个`,
+    halted: '本链在纪元临近结束时曾停止出块，候选节点来不及声明就绪',
     away: (codes) => `未与本节点连接：${codes}。`,
     noQuorum: (heard, total) => `下届验证节点将无法达成共识：在线投票权重为 ${heard}，总权重为 ${total}。`,
   },
@@ -54,6 +59,13 @@ export function LeftOutBadge({ reason }: { reason: Api['LeftOutReason'] }): VNod
   return <Badge tone={reason === 'barred' ? 'danger' : 'warning'}>{reasons[reason]}</Badge>;
 }
 
+/** The node gives the reason only in English. One that is not known here is shown as it is. */
+export function ElectionFailure({ reason }: { reason: string }): VNode {
+  const [, ready, needed] = /^only (\d+) candidates are ready .* (\d+) are needed$/.exec(reason) ?? [];
+  if (ready && needed) return <>{t.tooFew(ready, needed)}</>;
+  return reason.startsWith('the chain was halted') ? <>{t.halted}</> : <NodeText>{reason}</NodeText>;
+}
+
 interface VerdictProps {
   election: Api['TrialElection'];
   /** The tone of an election that succeeds. Beside a proposal, a green tick would look like a recommendation. */
@@ -70,7 +82,7 @@ export function ElectionVerdict({ election, tone = 'success' }: VerdictProps): V
         <div>{election.sitting_go_on ? t.fails : t.elects(validators.length, count(epoch), codes(validators))}</div>
         {failure !== undefined && (
           <div>
-            {t.reason} <NodeText>{failure}</NodeText>
+            {t.reason} <ElectionFailure reason={failure} />
           </div>
         )}
         {away !== '' && <div>{t.away(away)}</div>}

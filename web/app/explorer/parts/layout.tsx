@@ -4,6 +4,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useContext, useEffect } from 'preact/hooks';
 import { setTitle } from '../../shared/brand.ts';
 import { errorText, isNotFound } from '../../shared/errors.ts';
+import { givenName } from '../../shared/format.ts';
 import type { Load } from '../../shared/hooks.ts';
 import { defineMessages } from '../../shared/i18n.ts';
 import { Empty, ErrorNotice, Loading, Notice } from '../../shared/ui/index.ts';
@@ -37,7 +38,7 @@ interface ScreenProps {
 }
 
 export function Screen({ title, subtitle, actions, children }: ScreenProps): VNode {
-  const network = useContext(SessionContext)?.status.name ?? w.explorer;
+  const network = givenName(useContext(SessionContext)?.status.name ?? w.explorer);
   useEffect(() => {
     setTitle(title === network ? title : `${title} · ${network}`);
   });

@@ -1,7 +1,7 @@
 // Single values: links, amounts, times and states.
 import type { Api } from '@syndic/sdk';
 import type { ComponentChildren, VNode } from 'preact';
-import { assetText, count, money, relativeTime, type Unit } from '../../shared/format.ts';
+import { assetText, count, givenName, money, relativeTime, type Unit } from '../../shared/format.ts';
 import { useLoad, useNow } from '../../shared/hooks.ts';
 import { locale } from '../../shared/i18n.ts';
 import { internalName } from '../../shared/internal-accounts.ts';
@@ -95,7 +95,7 @@ export function InstitutionLink({ code }: { code: string }): VNode {
           {code}
         </a>
       }
-      name={name.data}
+      name={name.data && givenName(name.data)}
     />
   );
 }

@@ -1,6 +1,6 @@
 // What a member of the public sees first.
 import type { VNode } from 'preact';
-import { count } from '../../shared/format.ts';
+import { count, givenName } from '../../shared/format.ts';
 import { useLoad } from '../../shared/hooks.ts';
 import { defineMessages } from '../../shared/i18n.ts';
 import { Icon, Stat } from '../../shared/ui/index.ts';
@@ -46,7 +46,7 @@ export function Landing(): VNode {
     { href: '#verify', icon: 'check', title: w.verify, hint: t.verify },
   ] as const;
   return (
-    <Screen title={status.name} subtitle={t.welcome}>
+    <Screen title={givenName(status.name)} subtitle={t.welcome}>
       <div class="doors">
         {doors.map(({ href, icon, title, hint }) => (
           <a key={href} class="door" href={href}>

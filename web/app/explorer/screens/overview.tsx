@@ -157,7 +157,7 @@ export function Overview(): VNode {
   const recent = useLive(
     async () => {
       const blocks = await recentBlocks(client, status.height);
-      return { blocks, ...(await transactionsOf(client, blocks, LATEST)) };
+      return { blocks, ...(await transactionsOf(client, blocks, { limit: LATEST })) };
     },
     [client],
     status.height,

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { count, date, dateTime, money, unitName } from '../../shared/format.ts';
+import { count, date, dateTime, givenName, money, unitName } from '../../shared/format.ts';
 import { useLoad } from '../../shared/hooks.ts';
 import { common } from '../../shared/i18n.ts';
 import { Button, Field, Form, Notice, Stat, Text } from '../../shared/ui/index.ts';
@@ -163,7 +163,7 @@ function Sheets({ statement, label, created }: { statement: Statement; label?: s
             [w.name, label !== undefined && label !== '' && <Text>{label}</Text>],
             [t.period, `${date(startOfDay(period.first))} – ${date(startOfDay(period.last))}`],
             [t.zone, Intl.DateTimeFormat().resolvedOptions().timeZone],
-            [t.network, <Text>{status.name}</Text>],
+            [t.network, <Text>{givenName(status.name)}</Text>],
             [t.created, dateTime(created)],
           ]}
         />

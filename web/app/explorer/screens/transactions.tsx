@@ -1,8 +1,9 @@
 import type { VNode } from 'preact';
 import { count } from '../../shared/format.ts';
-import { useLoad } from '../../shared/hooks.ts';
+import { useLoad, useObservable } from '../../shared/hooks.ts';
 import { defineMessages } from '../../shared/i18n.ts';
-import { Button, Notice } from '../../shared/ui/index.ts';
+import { Observable } from '../../shared/observable.ts';
+import { Button, Checkbox, Notice } from '../../shared/ui/index.ts';
 import { transactionPage } from '../data/chain.ts';
 import { Answer, Pager, Panel, Screen } from '../parts/layout.tsx';
 import { PaymentTable, TransactionTable } from '../parts/lists.tsx';
@@ -14,11 +15,20 @@ const t = defineMessages(
     refresh: 'Refresh',
     scoped: 'Only those that concern the accounts in your scope.',
     none: 'No transactions to show in these blocks.',
+    routine: 'Also show “Validator ready”',
   },
-  { refresh: '刷新', scoped: '仅显示与授权范围内账户相关的记录。', none: '这些区块中没有可显示的交易。' },
+  {
+    refresh: '刷新',
+    scoped: '仅显示与授权范围内账户相关的记录。',
+    none: '这些区块中没有可显示的交易。',
+    routine: '同时显示“节点就绪”',
+  },
 );
 
 const PAGE = 25;
+
+/** The choice outlasts the screen, which is made anew for each page of the list. */
+const showsRoutine = new Observable(false);
 
 function Refresh({ onClick }: { onClick: () => void }): VNode {
   return (
@@ -31,13 +41,18 @@ function Refresh({ onClick }: { onClick: () => void }): VNode {
 export function Transactions({ argument }: { argument: string }): VNode {
   const session = useSession();
   const cursor = argument === '' ? undefined : argument;
-  const page = useLoad(() => transactionPage(session.client, PAGE, cursor), [session.client, cursor]);
+  const withRoutine = useObservable(showsRoutine);
+  const page = useLoad(
+    () => transactionPage(session.client, { limit: PAGE, cursor, withRoutine }),
+    [session.client, cursor, withRoutine],
+  );
   return (
     <Screen
       title={w.transactions}
       subtitle={seesEverything(session) ? undefined : t.scoped}
       actions={cursor === undefined && <Refresh onClick={page.reload} />}
     >
+      <Checkbox label={t.routine} checked={withRoutine} onValue={(isOn) => showsRoutine.set(isOn)} />
       <Answer of={page}>
         {({ transactions, next }) => (
           <Panel>

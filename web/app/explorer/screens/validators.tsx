@@ -1,6 +1,6 @@
 import type { Api } from '@syndic/sdk';
 import type { VNode } from 'preact';
-import { count } from '../../shared/format.ts';
+import { count, givenName } from '../../shared/format.ts';
 import { useLoad } from '../../shared/hooks.ts';
 import { defineMessages } from '../../shared/i18n.ts';
 import { Empty, ErrorNotice, Stat, Text } from '../../shared/ui/index.ts';
@@ -224,7 +224,7 @@ export function Institution({ argument }: { argument: string }): VNode {
       </div>
     );
   return (
-    <Screen title={t.title(code)} subtitle={member && <Text>{member.name}</Text>}>
+    <Screen title={t.title(code)} subtitle={member && <Text>{givenName(member.name)}</Text>}>
       <Answer of={found}>
         {({ institutions }) =>
           member === undefined ? (

@@ -1,6 +1,7 @@
 // "Continue in my wallet". Each bank's pages have their own storage, so a link goes to the bank with the wallet.
 import { useState } from 'preact/hooks';
 import { loadBank } from '../bank.ts';
+import { givenName } from '../format.ts';
 import { useLoad } from '../hooks.ts';
 import { defineMessages } from '../i18n.ts';
 import { loadDirectory, otherLedgerIds, withMark } from '../ledgers.ts';
@@ -66,7 +67,7 @@ export function HandOff({ path }: { path: string }) {
     <>
       {usual && (
         <a class="button button-primary" href={linkAt(usual.public_url)}>
-          <Text>{t.continueAt(usual.name)}</Text>
+          <Text>{t.continueAt(givenName(usual.name))}</Text>
         </a>
       )}
       <Button kind="secondary" icon="bank" block onClick={() => setChoosing(true)}>
@@ -84,7 +85,7 @@ export function HandOff({ path }: { path: string }) {
                   <Row
                     key={institution}
                     icon="bank"
-                    title={<Text>{name}</Text>}
+                    title={<Text>{givenName(name)}</Text>}
                     detail={url.replace(/^https?:\/\//, '')}
                     href={linkAt(url)}
                     onClick={() => remember(institution)}
