@@ -9,7 +9,7 @@ import { tagOf } from '../app/cashier/till-keys.ts';
 import { showParts } from './desk-steps.ts';
 import { startDevNode } from './harness/dev-node.ts';
 import { api, browserTest, cli, eventually, network, newAccount, operator, operatorKeyFile, send } from './harness/index.ts';
-import { button, fill, press, review, shows } from './shop-steps.ts';
+import { button, enterTotal, fill, press, review, shows } from './shop-steps.ts';
 import { addTill, recordsOf, setUp } from './till-steps.ts';
 import * as treasury from './treasury-steps.ts';
 
@@ -43,7 +43,7 @@ browserTest('a shop accepts a tariff, and sees each sale once with its fee and i
   await fill(till, 'Value', '25');
   await press(till, 'Add to the bill');
   await shows(till, 'Birthday card');
-  await fill(till, 'Bill total', '12');
+  await enterTotal(till, '12');
   await press(till, 'Paid in cash');
   await eventually(async () => assert.equal((await recordsOf(shop)).length, 1));
   await till.close();

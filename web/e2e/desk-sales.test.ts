@@ -20,7 +20,7 @@ import {
   send,
   transfer,
 } from './harness/index.ts';
-import { button, fill, press, review, shows } from './shop-steps.ts';
+import { button, enterTotal, fill, press, review, shows } from './shop-steps.ts';
 import { addTill, recordsOf, sell } from './till-steps.ts';
 
 const DAY = 86_400_000;
@@ -75,7 +75,7 @@ browserTest('the owner sees takings without a void, that a till closed short, an
   const shop = await newMerchant();
   const { page: till } = await open((await addTill(shop, undefined, 'Front counter')).link);
   await sell(till, '90');
-  await fill(till, 'Bill total', '480');
+  await enterTotal(till, '480');
   await press(till, 'Paid in cash');
   await shows(till, 'Paid €480.00');
   for (const name of ['Void sale', 'Void the sale', 'Done']) await press(till, name);

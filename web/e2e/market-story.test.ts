@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { checkScreen } from './harness/index.ts';
-import { enterCode, fill, press, shows } from './shop-steps.ts';
+import { enterCode, enterTotal, fill, press, shows } from './shop-steps.ts';
 import { link, newTab, startTest } from './start-steps.ts';
 import { CHINESE, ENGLISH } from './story-words.ts';
 import { closeResult } from './wallet-steps.ts';
@@ -113,7 +113,7 @@ for (const words of [IN_ENGLISH, IN_CHINESE]) {
 
     // The customer pays 48.00 at the café, and earns 48 points.
     const till = await newTab(link(home, toTill));
-    await fill(till, words.total, '48');
+    await enterTotal(till, '48');
     await check(till, 'till-bill', '48.00');
     const payer = await newTab(link(home, toCode));
     await check(payer, 'new-code', words.showCode);

@@ -91,9 +91,20 @@ export async function openTill(open: Open, shop: Holder, options?: OpenOptions):
   return device;
 }
 
+/** Enters a till's bill total and goes on to the ways to pay, from its keypad or from a bill that has no lines. */
+export async function enterTotal(page: Page, total: string): Promise<void> {
+  const field = page.locator('[name=total]');
+  // The pencil beside a total that only the amount due follows.
+  const edit = page.locator('.till-bill .till-lines > :first-child:nth-last-child(2) button');
+  await field.or(edit).waitFor();
+  if (await edit.isVisible()) await edit.click();
+  await field.fill(total);
+  await field.press('Enter');
+}
+
 /** Types a code, after the bill total if there is one, and presses Enter. */
 export async function enterCode(page: Page, code: string, total?: string): Promise<void> {
-  if (total !== undefined) await page.locator('[name=total]').fill(total);
+  if (total !== undefined) await enterTotal(page, total);
   await page.locator('[name=code]').fill(code);
   await page.keyboard.press('Enter');
 }

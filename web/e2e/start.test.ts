@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { generateSigner, toHex } from '@syndic/sdk';
 import type { Page } from 'playwright-core';
 import { checkScreen, network } from './harness/index.ts';
-import { button, enterCode, fill, press, shows } from './shop-steps.ts';
+import { button, enterCode, enterTotal, fill, press, shows } from './shop-steps.ts';
 import { link, newTab, startTest } from './start-steps.ts';
 import { CHINESE, ENGLISH } from './story-words.ts';
 
@@ -46,7 +46,7 @@ for (const words of [
     clicks++;
     const till = await newTab(link(page, words.till));
     await till.locator('[name=total]:focus').pressSequentially('12.80');
-    await till.locator('[name=code]').click();
+    await till.getByRole('button', { name: /^(Continue|下一步)$/ }).click();
     await enterCode(till, code);
     await shows(till, words.accepted);
     assert.equal(clicks, 10);
@@ -163,7 +163,7 @@ startTest(
 startTest('an open till dates a sale by the advanced clock', async (open, start) => {
   const node = await start();
   const till = await newTab(link((await open(node.startPage)).page, 'Open the till'));
-  await fill(till, 'Bill total', '9');
+  await enterTotal(till, '9');
   const midyear = Date.UTC(new Date().getUTCFullYear() + 2, 6);
   await node.control('clock/advance', { by: `${Math.round((midyear - Date.now()) / 86_400_000)}d` });
   // The page sends the second request only after it has read the first one's answer.

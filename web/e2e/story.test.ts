@@ -169,6 +169,11 @@ async function topUp({ words, officers: [first, second] }: Story, { account, wal
   await wallet.locator('.wallet-balance').filter({ hasText: '€40.00' }).waitFor();
 }
 
+async function enterTotal({ words }: Story, { page }: Device, total: string): Promise<void> {
+  await fill(page, words.total, total);
+  await press(page, words.toTenders);
+}
+
 /** The till's camera sees the code only after the scanner's screen has been checked. */
 async function scan({ words }: Story, till: Device, code: Locator): Promise<void> {
   const text = await readQr(code);
@@ -179,13 +184,13 @@ async function scan({ words }: Story, till: Device, code: Locator): Promise<void
   await till.showToCamera(text);
 }
 
-/** The customer shows a payment code, and the till scans it for what is still due. */
-async function payByCode(story: Story, till: Device, { wallet }: Customer, due: string): Promise<void> {
+/** The customer shows a payment code, and the till scans it for what is still due of a bill. */
+async function payByCode(story: Story, till: Device, { wallet }: Customer, total: string, due = total): Promise<void> {
   const { words } = story;
   await follow(wallet, words.paymentCode);
   await press(wallet, words.showCode);
   await scan(story, till, wallet.getByRole('img', { name: words.paymentCode }));
-  await shows(till.page, `${words.received} ${due}`);
+  await shows(till.page, `${words.received} ${total}`, due);
   await shows(wallet, words.paid, due, words.shop);
   await check(story, wallet, 'paid');
   await press(wallet, words.done);
@@ -199,21 +204,21 @@ async function redeem(story: Story, till: Device, shop: string, customer: Custom
   await press(card, words.present);
   const shortCode = await card.getByTestId('short-code').innerText();
   await check(story, card, 'code');
-  await fill(till.page, words.total, '12.80');
+  await enterTotal(story, till, '12.80');
   await scan(story, till, card.getByRole('img', { name: words.code }));
   await shows(till.page, words.accepted, '−€5.00', '€7.80');
   await check(story, till.page, 'accepted');
   await shows(card, words.saved, words.shop);
   const sale = await till.page.locator('.sale-number').innerText();
   await press(till.page, words.takeCode);
-  await payByCode(story, till, customer, '€7.80');
+  await payByCode(story, till, customer, '€12.80', '€7.80');
 
   const { redemptions } = await api.get('/v1/redemptions', { query: { account: shop } });
   const { asset, paid, spend } = redemptions[0] ?? assert.fail('the ledger has no redemption');
   assert.deepEqual([paid, spend, await balanceOf(account, asset)], ['500', '1280', 0n]);
   assert.deepEqual([await balanceOf(shop), await balanceOf(account)], [780n, 3220n]);
 
-  await fill(till.page, words.total, '9');
+  await enterTotal(story, till, '9');
   await enterText(till.page.locator('[name=code]'), shortCode);
   await till.page.keyboard.press('Enter');
   await shows(till.page, words.refused, words.reused, sale);
@@ -289,7 +294,7 @@ async function play(story: Story): Promise<void> {
   await Promise.all(story.officers.map((page) => page.close()));
 
   const { asset, sale } = await redeem(story, till, shop, friend);
-  await fill(till.page, story.words.total, '20');
+  await enterTotal(story, till, '20');
   await payByCode(story, till, friend, '€20.00');
   await voidSale(story, till.page, sale, friend);
   // The till's node can be a block ahead of the node that the test reads.

@@ -14,7 +14,7 @@ import {
   readQr,
   send,
 } from './harness/index.ts';
-import { button, enterCode, fill, press, review, shows, SUBMISSIONS } from './shop-steps.ts';
+import { button, enterCode, enterTotal, fill, press, review, shows, SUBMISSIONS } from './shop-steps.ts';
 import { addCard, addTill, findSale, recordsOf, saleNumber, setUp } from './till-steps.ts';
 
 async function newestCard({ account }: Holder) {
@@ -34,7 +34,9 @@ browserTest('a printed card outlives its browser, pays without a phone, and is p
 
   const till = await open(link);
   const { page } = till;
-  await enterCode(page, typed);
+  await press(page, 'Card balance');
+  await fill(page, 'Code of the printed gift card', typed);
+  await press(page, 'Show the balance');
   await shows(page, 'Left on the card €100.00', 'Nothing was charged');
   await review(page, 'till-card-balance');
   await press(page, 'Close');
@@ -86,7 +88,7 @@ browserTest('a sold card’s price goes back once and only with the card, also f
   const { page } = await open(link);
   const sellAndFind = async (): Promise<void> => {
     await press(page, 'Sale');
-    await fill(page, 'Bill total', '4');
+    await enterTotal(page, '4');
     await addCard(page, '30');
     const number = await saleNumber(page);
     for (const name of ['Paid in cash', 'Next sale']) await press(page, name);

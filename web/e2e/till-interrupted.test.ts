@@ -2,14 +2,15 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { balanceOf, browserTest, eventually } from './harness/index.ts';
-import { button, enterCode, fill, press, review, shows } from './shop-steps.ts';
+import { button, enterCode, enterTotal, fill, press, review, shows } from './shop-steps.ts';
 import { addCard, count, findSale, paymentCodes, recordsOf, saleNumber, setUp } from './till-steps.ts';
 
 /** Goods of 20.00 and a card of 25.00, for 25.00 in cash and 20.00 by wallet. Ends under Returns. */
 async function sellSplit(page: Page, { shop, customer }: Awaited<ReturnType<typeof setUp>>): Promise<void> {
   const [code] = await paymentCodes(customer);
-  await fill(page, 'Bill total', '20');
+  await enterTotal(page, '20');
   await addCard(page, '25');
+  await press(page, 'Split or give change');
   await fill(page, 'Amount given', '25');
   await press(page, 'Paid in cash');
   await shows(page, 'Still due €20.00');

@@ -40,7 +40,7 @@ browserTest('one code pays with a discount, a gift card and money, once', async 
   await eventually(async () => assert.deepEqual(await holdings(), [8500n, 1n, 0n]));
   await page.reload();
   await restore();
-  await shows(page, 'Paid €35.00', 'Coffee voucher −€5.00 Birthday card −€20.00 Wallet €15.00');
+  await shows(page, 'Paid €40.00', 'Bill total €40.00 “Coffee voucher” €5.00 “Birthday card” €20.00 Wallet €15.00');
   await review(page, 'till-one-code');
   for (const name of ['Void sale', 'Void the sale', 'Done']) await press(page, name);
   assert.deepEqual(await holdings(), [10_000n, 2n, 2000n]);
@@ -117,7 +117,7 @@ browserTest('above the code’s limit, the wallet pays with vouchers, and each p
   await enterCode(page, first.text, '60');
   await shows(page, 'confirm on their phone', 'vouchers and gift cards can pay a part');
   await payRequest(shop, customer, [card, discount]);
-  await shows(page, 'Paid €55.00', 'Coffee voucher −€5.00 Birthday card −€20.00 Wallet €35.00');
+  await shows(page, 'Paid €60.00', '“Coffee voucher” €5.00 “Birthday card” €20.00 Wallet €35.00');
   const number = await saleNumber(page);
   await press(page, 'Next sale');
   const { page: other } = await open((await addTill(shop, undefined, 'Back counter')).link);

@@ -4,7 +4,7 @@ import { fromHex, type Instruction, revokeRestrictedKey } from '@syndic/sdk';
 import type { Page } from 'playwright-core';
 import { cardKeyOf } from '../app/cashier/till-keys.ts';
 import { api, balanceOf, browserTest, eventually, network, newAccount, newMerchant, send } from './harness/index.ts';
-import { button, enterCode, fill, press, review, shows, SUBMISSIONS } from './shop-steps.ts';
+import { button, enterCode, enterTotal, fill, press, review, shows, SUBMISSIONS } from './shop-steps.ts';
 import { addTill, findSale, paymentCodes, recordsOf, saleNumber } from './till-steps.ts';
 
 /** A shop that gives 1 point for each 1.00 EUR, and a customer with 100.00 EUR. */
@@ -26,7 +26,7 @@ async function setUp(stock: bigint) {
 }
 
 async function sellTo(page: Page, customer: string, total: string): Promise<void> {
-  await fill(page, 'Bill total', total);
+  await enterTotal(page, total);
   await press(page, 'Add customer');
   await fill(page, 'Customer’s payment code or account', customer);
   for (const name of ['Add to the sale', 'Paid in cash']) await press(page, name);
@@ -39,7 +39,7 @@ browserTest('a purchase earns points once, and a refund is set off against later
     paymentCodes(customer),
   ]);
   const { page } = await open(link);
-  await fill(page, 'Bill total', '12.50');
+  await enterTotal(page, '12.50');
   await shows(page, 'Earns 12 points', /^(?!.*Sell a gift card)/);
   const [cash, bar] = [await button(page, 'Paid in cash').boundingBox(), await page.locator('.tab-bar').boundingBox()];
   assert.ok(cash && bar && cash.y + cash.height <= bar.y, 'the tab bar covers “Paid in cash”');
@@ -59,6 +59,7 @@ browserTest('a purchase earns points once, and a refund is set off against later
   for (const name of ['Confirm the refund', 'Done', 'Sale']) await press(page, name);
   assert.deepEqual([await points(), await balanceOf(customer.account)], [12n, 9250n]);
 
+  await enterTotal(page, '20');
   await press(page, 'Add customer');
   for (const [text, fault] of [
     ['4006381333931', 'neither a payment code nor an account'],
@@ -112,11 +113,12 @@ browserTest('another till makes the awards of a lost till, and of one without th
   const { page, newTab, setOffline } = await open(spare.link);
   await eventually(async () => assert.equal(await points(), 9n));
   await send([mint(100n)], [shop.signer]);
-  await Promise.all([page.reload(), newTab('cashier').then((tab) => shows(tab, 'Earns points'))]);
+  await Promise.all([page.reload(), newTab('cashier').then((tab) => shows(tab, 'Bill total'))]);
   await eventually(async () => assert.equal(await points(), 39n));
 
   await page.bringToFront();
-  await shows(page, 'Earns points');
+  await enterTotal(page, '4');
+  await shows(page, 'Earns 4 points');
   await setOffline(true);
   await sellTo(page, customer.account, '4');
   await shows(page, 'Paid €4.00', 'Points pending');

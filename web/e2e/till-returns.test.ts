@@ -3,13 +3,13 @@ import assert from 'node:assert/strict';
 import { revokeRestrictedKey } from '@syndic/sdk';
 import { showParts } from './desk-steps.ts';
 import { balanceOf, browserTest, eventually, newVoucher, present, send, transfer } from './harness/index.ts';
-import { enterCode, fill, press, review, shows } from './shop-steps.ts';
+import { enterCode, enterTotal, fill, press, review, shows } from './shop-steps.ts';
 import { addCard, addTill, count, findSale, recordsOf, saleNumber, sell, setUp } from './till-steps.ts';
 
 browserTest('a refund says which cards it ends, and the desk pays out only a card that was paid', async ({ open }) => {
   const { shop, card, link } = await setUp();
   const { page } = await open(link);
-  await fill(page, 'Bill total', '35');
+  await enterTotal(page, '35');
   for (const value of ['25', '10']) await addCard(page, value);
   const number = await saleNumber(page);
   for (const name of ['Paid in cash', 'Next sale']) await press(page, name);
@@ -75,7 +75,8 @@ browserTest('a void counts no cash of an open sale, and never keeps a gift cardâ
   const asset = await newVoucher(shop, { storedBalance: true, terms: { reversible: 1n } });
   await transfer(shop, customer.account, asset, 500n);
   const { page } = await open(link);
-  await fill(page, 'Bill total', '40');
+  await enterTotal(page, '40');
+  await press(page, 'Split or give change');
   await fill(page, 'Amount given', '15');
   for (const name of ['Paid in cash', 'Void sale', 'Void the sale', 'Done']) await press(page, name);
   await eventually(async () => assert.equal(await page.locator('[name=total]').inputValue(), ''));

@@ -19,7 +19,7 @@ import {
   send,
   transfer,
 } from './harness/index.ts';
-import { button, enterCode, fill, press, review, shows, SUBMISSIONS } from './shop-steps.ts';
+import { button, enterCode, enterTotal, fill, press, review, shows, SUBMISSIONS } from './shop-steps.ts';
 import { addCard, addTill, count, findSale, paymentCodes, recordsOf, saleNumber, sell, setUp } from './till-steps.ts';
 
 browserTest('a payment code pays once, needs a confirmation above its limit, and is refunded', async ({ open }) => {
@@ -138,6 +138,7 @@ browserTest('a voucher that is returned or removed during its sale leaves the bi
 
   await enterCode(page, (await present(customer, card, 1000n)).shortCode);
   for (const name of ['Add another voucher', 'Edit the total', 'Give back and edit']) await press(page, name);
+  await press(page, 'Continue');
   await shows(page, 'Charge €80.00');
 
   await enterCode(page, codes[2].shortCode, '70');
@@ -172,7 +173,7 @@ browserTest('a voucher that is returned or removed during its sale leaves the bi
 browserTest('sells a gift card, prints its receipt, and closes the day by till and tender', async ({ open }) => {
   const { shop, customer, card, key, link } = await setUp();
   const [{ page }] = await Promise.all([open(link), transfer(customer, shop.account, network.currency, 1250n)]);
-  await fill(page, 'Bill total', '4');
+  await enterTotal(page, '4');
   await press(page, 'Sell a gift card');
   await fill(page, 'Value', '100.01');
   await press(page, 'Add to the bill');
@@ -188,7 +189,7 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
   assert.equal(await balanceOf(shop.account, card), 97_500n);
 
   await press(page, 'Receipt');
-  await shows(page, 'Corner Café', 'Bill total €4.00', 'Cash €29.00');
+  await shows(page, 'Corner Café', 'Bill total €29.00 Cash €29.00', 'Birthday card (in the total) €25.00');
   await review(page, 'till-receipt');
   const gift = readGiftLink(await readQr(page.getByRole('img', { name: 'Gift card QR code' })));
   await page.emulateMedia({ media: 'print' });
@@ -206,7 +207,7 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
   await press(page, 'Close');
   await press(page, 'Next sale');
 
-  await fill(page, 'Bill total', '7');
+  await enterTotal(page, '7');
   await press(page, 'Paid by card terminal');
   await press(page, 'Void sale');
   await shows(page, 'Refund on the card terminal €7.00');
@@ -214,7 +215,9 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
   await press(page, 'Done');
 
   await press(page, 'Today');
-  await shows(page, 'Wallet payments €12.50 1 payment');
+  await shows(page, 'Gross sales €41.50 2 sales · 1 voided, not counted', 'Wallet payments €12.50 1 payment');
+  await shows(page, 'Voided Card terminal', /^(?!.*Refunds paid)/);
+  await review(page, 'till-today-voided');
   await press(page, 'Close the day');
   await fill(page, 'Opening float', '50');
   await fill(page, 'Cash counted', '78');

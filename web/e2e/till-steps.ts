@@ -5,7 +5,7 @@ import { tillGrants } from '../app/cashier/till-keys.ts';
 import { derivePaymentCode, grantPaymentCode, voucherSeedsOf } from '../app/shared/payment-code.ts';
 import { publicKeyOf } from '../app/shared/secrets.ts';
 import { api, type Holder, network, newAccount, newMerchant, newVoucher, send } from './harness/index.ts';
-import { fill, press, shows } from './shop-steps.ts';
+import { enterTotal, fill, press, shows } from './shop-steps.ts';
 
 const REFUND_LIMIT = 5000n;
 
@@ -77,7 +77,7 @@ export async function findSale(page: Page, number: string): Promise<void> {
 
 /** Returns the number of a new cash sale. */
 export async function sell(page: Page, total: string): Promise<string> {
-  await fill(page, 'Bill total', total);
+  await enterTotal(page, total);
   await press(page, 'Paid in cash');
   await shows(page, `Paid €${total}.00`);
   const number = await saleNumber(page);

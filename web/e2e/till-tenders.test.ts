@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { revokeRestrictedKey } from '@syndic/sdk';
 import { balanceOf, browserTest, eventually, newVoucher, present, send, transfer } from './harness/index.ts';
-import { button, enterCode, fill, press, review, shows } from './shop-steps.ts';
+import { button, enterCode, enterTotal, fill, press, review, shows } from './shop-steps.ts';
 import { count, findSale, paymentCodes, recordsOf, saleNumber, sell, setUp } from './till-steps.ts';
 
 browserTest('splits a bill among four tenders after one discount, and gives change', async ({ open }) => {
@@ -23,12 +23,14 @@ browserTest('splits a bill among four tenders after one discount, and gives chan
   await press(page, 'Back to the sale');
 
   const give = (amount: string) => fill(page, 'Amount given', amount);
+  await press(page, 'Split or give change');
   await give('61');
   await press(page, 'Paid by card terminal');
   await shows(page, 'Only cash gives change');
   await give('1');
   for (const name of ['Paid by card terminal', 'Remove Card terminal', 'Remove']) await press(page, name);
   await shows(page, 'Still due €60.00');
+  await press(page, 'Split or give change');
   await give('10');
   await press(page, 'Paid by card terminal');
   await shows(page, 'Still due €50.00');
@@ -49,13 +51,13 @@ browserTest('splits a bill among four tenders after one discount, and gives chan
   await shows(page, 'Change for cash: €7.50');
   await review(page, 'till-split');
   await press(page, 'Paid in cash');
-  await shows(page, 'Paid €60.00', 'Change €7.50');
+  await shows(page, 'Paid €65.00', 'Change €7.50');
   await review(page, 'till-change');
   assert.deepEqual([await balanceOf(shop.account), await balanceOf(customer.account, card)], [2000n, 7750n]);
 
   const number = await saleNumber(page);
   await press(page, 'Receipt');
-  await shows(page, 'Cash €20.00 Change −€7.50');
+  await shows(page, 'Cash €12.50 Cash given €20.00 Change €7.50');
   for (const name of ['Close', 'Next sale', 'Today', 'Close the day']) await press(page, name);
   await shows(page, 'Paid by gift card (1) €12.50 Voucher discounts (1) €5.00', 'Cash expected €17.50');
   await press(page, 'Close');
@@ -70,16 +72,16 @@ browserTest('refuses a barcode, questions a large amount, and sells after an off
   const { page, setOffline } = await open(link, { listener: 'loopback', serviceWorker: true });
   for (const scanned of ['4006381333931', '00000017', '2.5096385074']) {
     await fill(page, 'Bill total', scanned);
-    await press(page, 'Paid in cash');
+    await press(page, 'Continue');
     await shows(page, 'looks like a product’s barcode');
   }
-  await fill(page, 'Bill total', '1250');
+  await enterTotal(page, '1250');
   await press(page, 'Paid in cash');
   await shows(page, 'Is this amount right? €1,250.00');
   await review(page, 'till-large-amount');
   await press(page, 'Close');
   for (const name of ['Paid by card terminal', 'Yes, continue', 'Next sale']) await press(page, name);
-  await fill(page, 'Bill total', '2000');
+  await enterTotal(page, '2000');
   for (const name of ['Paid by card terminal', 'Next sale']) await press(page, name);
   // The bill appears once the new sale is stored. A reload before that shows the paid sale again.
   await page.getByLabel('Bill total', { exact: true }).waitFor();

@@ -19,18 +19,7 @@ import {
   send,
   transfer,
 } from './harness/index.ts';
-import {
-  button,
-  enterCode,
-  fill,
-  newTillKey,
-  openTill,
-  press,
-  review,
-  shows,
-  storedKeys,
-  SUBMISSIONS,
-} from './shop-steps.ts';
+import { button, enterCode, enterTotal, fill, newTillKey, openTill, press, review, shows, storedKeys, SUBMISSIONS } from './shop-steps.ts';
 
 // EMVCo writes the CRC with four digits. `emvqr` compares it with two if it is below 0x0100, as one in 256 is.
 const { computeCRC } = crc;
@@ -71,7 +60,10 @@ browserTest(
     await review(page, 'till-bill');
 
     // The camera works without BarcodeDetector.
-    await fill(page, 'Bill total', '20');
+    for (const key of ['Decimal point', 'Delete the last digit', '2', '0', 'Decimal point', '0', '0', '7'])
+      await press(page, key);
+    assert.equal(await page.locator('[name=total]').inputValue(), '20.00');
+    await press(page, 'Continue');
     await till.showToCamera(coffee.hex);
     await press(page, 'Scan with camera');
     await shows(page, 'Accepted', '−€5.00', 'Still due €15.00');
@@ -94,7 +86,7 @@ browserTest(
     assert.equal(decode(payload)['54']?.data, '12.00');
     const request = readPaymentCode(payload, { chain: network.chain })?.request ?? assert.fail('no request');
     await send([{ type: 'RequestPay', request, by: customer.account, amount: 1200n }], [customer.signer]);
-    await shows(page, 'Paid €15.00', 'Wallet €12.00', customer.account);
+    await shows(page, 'Paid €20.00', 'Bill total €20.00', 'Wallet €12.00', customer.account);
     await review(page, 'till-paid');
     assert.equal(await balanceOf(shop.account), 1200n);
     await press(page, 'Next sale');
@@ -127,7 +119,7 @@ browserTest(
     await other.page.getByRole('listitem').filter({ hasText: 'Coffee voucher' }).getByRole('button').click();
     await review(other.page, 'till-return-confirmation');
     await press(page, 'Today');
-    await press(page, /^Coffee voucher/);
+    await press(page, /Coffee voucher €5.00 Birthday card €3.00 Wallet €12.00/);
     await page
       .getByRole('listitem')
       .filter({ hasText: 'Coffee voucher' })
@@ -146,6 +138,8 @@ browserTest(
     await press(page, 'Today');
     await shows(page, 'Paid by gift card €3.00 1 payment', 'Wallet payments €12.00 1 payment');
     await shows(page, 'Voucher discounts €5.00 1 voucher', 'Vouchers returned €5.00 1 voucher');
+    await shows(page, 'Gross sales €20.00 1 sale', '€5.00 refunded');
+    assert.equal(await page.getByRole('listitem').count(), 1);
     await review(page, 'till-today');
   },
 );
@@ -201,7 +195,7 @@ browserTest('explains each refusal in Chinese, and keeps marked-up names as text
     codeOf([shop.account]),
     openTill(open, shop, { language: 'zh' }),
   ]);
-  await enterCode(page, own.shortCode, '1,000');
+  await enterTotal(page, '1,000');
   await shows(page, '请输入优惠前的消费金额');
   await enterCode(
     page,
@@ -221,15 +215,15 @@ browserTest('explains each refusal in Chinese, and keeps marked-up names as text
     if (code === own.shortCode) await review(page, 'till-refused');
     await press(page, '返回本单');
   }
-  await press(page, '修改');
+  for (const name of ['修改金额', '修改']) await press(page, name);
   await fill(page, '自有单号', '小票/17');
   await review(page, 'till-sale-number');
   await enterCode(page, own.shortCode, '30');
   await shows(page, '核销成功', name, '还需支付 €25.00');
   await press(page, '现金收款');
-  await shows(page, '收款成功 €25.00');
+  await shows(page, '收款成功 €30.00', '现金 €25.00');
   await press(page, '小票');
-  await shows(page, name, '现金 €25.00');
+  await shows(page, name.slice(0, 20), '现金 €25.00');
   await review(page, 'till-receipt-long-name');
   await press(page, '关闭');
   await press(page, '下一单');
@@ -268,7 +262,7 @@ browserTest("takes a payment in the shop's points, and starts the next sale in i
   const { page } = await openTill(open, shop, { desktop: true });
   await press(page, 'Edit');
   await page.getByLabel('Currency or points').selectOption(asset);
-  await fill(page, 'Bill total', '60');
+  await enterTotal(page, '60');
   await press(page, 'Charge 60 “Beans” by QR code');
   await shows(page, 'Waiting for the payment');
   const { requests } = await api.get('/v1/requests', { query: { account: shop.account } });

@@ -13,7 +13,7 @@ const t = defineMessages(
     barcode:
       'This looks like a product’s barcode. Enter the amount; if it has eight digits or more, add a decimal point.',
     given: 'Amount given',
-    hint: 'Optional. Enter more to give change, or less to split the bill.',
+    hint: 'Enter more to give change, or less to split the bill.',
     change: (amount: string) => `Change for cash: ${amount}`,
     rest: (amount: string) => `Due after this payment: ${amount}`,
   },
@@ -22,7 +22,7 @@ const t = defineMessages(
     tendered: (example) => `请输入金额，例如 ${example}；也可以留空。`,
     barcode: '这像是商品条码。请输入金额；八位及以上的金额请加上小数点。',
     given: '本次支付',
-    hint: '选填。多于应付金额则找零，少于则组合支付。',
+    hint: '多于应付金额则找零，少于则组合支付。',
     change: (amount) => `现金找零 ${amount}`,
     rest: (amount) => `本次支付后还需 ${amount}`,
   },
@@ -57,7 +57,8 @@ export function AmountField({ name, sale, fault, onValue, onEnter }: AmountProps
         label={isTotal ? words.total : t.given}
         hint={isTotal ? undefined : tenderedHint(sale)}
         name={name}
-        inputMode="decimal"
+        // The keypad takes the place of the phone's own keyboard.
+        inputMode={isTotal ? 'none' : 'decimal'}
         placeholder={decimalText(isTotal || amountFault(sale) ? 0n : dueOf(sale), decimals)}
         suffix={assetText(sale.unit)}
         value={sale[name] ?? ''}

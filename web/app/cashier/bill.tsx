@@ -1,4 +1,4 @@
-// The till's home screen: the bill total, its lines so far, and the ways to finish the sale.
+// The till's home screen, in two steps: a keypad for the bill total, and then the bill with the ways to pay it.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { readCardSecret } from '../shared/cards.ts';
 import { assetText, money, unitName } from '../shared/format.ts';
@@ -12,13 +12,14 @@ import { AmountField } from './amount-field.tsx';
 import type { AmountName } from './amounts.ts';
 import type { Rule } from './awards.ts';
 import { useSteps } from './bill-steps.ts';
-import { BalanceSheet } from './card-balance.tsx';
+import { BalanceSheet, CardCodeSheet } from './card-balance.tsx';
 import { CustomerSheet, Earning } from './earning.tsx';
 import { splitScan, useKeyboardScanner } from './keyboard-scanner.ts';
-import { Lines, type Removal, RemoveSheet } from './lines.tsx';
+import { Keypad } from './keypad.tsx';
+import { Lines, type Removal, RemoveSheet, SaleNumber } from './lines.tsx';
 import { chargeOf, dueOf, isStarted, isTotalFixed, newSale, type Sale, type SoldCard, type Step, withOwnNumber } from './sale.ts';
 import { SellCardSheet } from './sell-card.tsx';
-import type { SaleUnit, Till } from './session.ts';
+import type { SaleUnit } from './session.ts';
 import { currentSale } from './standing.ts';
 import { type SaleProps, Tenders } from './tenders.tsx';
 import { VoidSale } from './void.tsx';
@@ -30,10 +31,11 @@ const t = defineMessages(
     unusual: 'It is unusually large for this till. Check the decimal point.',
     confirm: 'Yes, continue',
     code: 'Voucher, gift card or payment code',
-    codeHint: 'Scan or type the customer’s code. A payment code is charged at once.',
+    waiting: 'A code was scanned. Enter the bill total to go on with it.',
+    next: 'Continue',
+    balance: 'Card balance',
     redeem: 'Redeem',
-    take: (amount: string) => `Take ${amount} with this code`,
-    camera: 'Scan with camera',
+    take: (amount: string) => `Take ${amount}`,
     scanTitle: 'Scan a voucher or payment code',
     sell: 'Sell a gift card',
     changed: 'The bill has changed, because part of it was returned or refunded. Check the amount that is still due.',
@@ -49,10 +51,11 @@ const t = defineMessages(
     unusual: '该金额远高于本收银台的日常金额，请核对小数点。',
     confirm: '金额无误，继续',
     code: '券码、礼品卡卡密或付款码',
-    codeHint: '用扫码枪扫描，或输入顾客二维码下方的编码。扫描付款码将立即扣款。',
+    waiting: '已扫到顾客的码，请先输入消费金额。',
+    next: '下一步',
+    balance: '查卡余额',
     redeem: '核销',
-    take: (amount) => `付款码收款 ${amount}`,
-    camera: '扫一扫',
+    take: (amount) => `收款 ${amount}`,
     scanTitle: '扫描券码或付款码',
     sell: '出售礼品卡',
     changed: '本单有项目已退券或退款，账单已更新，请核对应付金额。',
@@ -78,23 +81,28 @@ interface BillProps extends SaleProps {
   setCode: (code: string) => void;
 }
 
-type OpenSheet = 'camera' | 'card' | 'void' | 'customer' | { balanceOf: string } | Removal;
+type OpenSheet = 'camera' | 'card' | 'void' | 'customer' | 'balance' | { balanceOf: string } | Removal;
 
 export function Bill(props: BillProps) {
   const { till, sale, units, rule, advance, edit, code, setCode } = props;
   const root = useRef<HTMLDivElement>(null);
   const [sheet, setSheet] = useState<OpenSheet>();
   const isFixed = isTotalFixed(sale);
-  const isGone = (earlier: string): boolean => !sale.vouchers.some((each) => each.code === earlier);
-  const reduced = sale.vouchers.find(({ reducedBy }) => reducedBy?.some(isGone));
   const focus = (name: string): void => {
     const input = root.current?.querySelector<HTMLInputElement>(`[name=${name}]`);
     input?.focus();
     input?.select();
   };
-  // Before the first paint: a later change of focus would split what a scanner is typing.
-  useLayoutEffect(() => focus(isFixed ? 'code' : 'total'), [isFixed, sale.payments.length]);
   const steps = useSteps(props, focus);
+  const isKeypad = !isFixed && (!sale.isEntered || steps.fault?.name === 'total');
+  const hasKeyboard = useRef(!matchMedia('(pointer: coarse)').matches);
+  // Before the first paint: a later change of focus would split what a scanner is typing.
+  useLayoutEffect(() => {
+    if (isKeypad) focus('total');
+    // A phone's keyboard would cover the tenders.
+    else if (hasKeyboard.current) focus('code');
+    else root.current?.querySelector('section')?.focus();
+  }, [isKeypad, isFixed, sale.payments.length]);
   const { question } = steps;
   useLedgerChanges(props, sheet !== undefined || question !== undefined);
 
@@ -115,60 +123,102 @@ export function Bill(props: BillProps) {
     edit(next);
     // A payment code or gift card that was scanned earlier could be another customer's, so it needs its own Enter.
     if (scan || (code && !isPaymentCode(code) && !readCardSecret(code))) scanned(scan?.code ?? code, next);
-    else if (!steps.isFaulty(next)) focus('code');
+    else if (!steps.isFaulty(next, next.cards.length === 0)) {
+      edit({ ...next, isEntered: true });
+      focus('code');
+    }
   };
   const type = (change: () => void): void => {
     steps.clear();
     change();
   };
-  const amountField = (name: AmountName) => (
+  const typeTotal = (total: string): void => type(() => edit({ ...sale, total, isEntered: false }));
+  const amountField = (name: AmountName, onValue: (text: string) => void) => (
     <AmountField
       name={name}
       sale={sale}
       fault={steps.fault}
-      onValue={(text) => type(() => edit({ ...sale, [name]: text }))}
-      onEnter={(text) => enterAmount(name, text)}
+      onValue={onValue}
+      onEnter={(text) => {
+        hasKeyboard.current = true;
+        enterAmount(name, text);
+      }}
     />
   );
   const isDue = !isFixed || dueOf(sale) > 0n;
+  const canSplit = isDue && sale.payments.length + 1 < PAYMENTS_MAX;
+  const isSplit = canSplit && (sale.tendered !== undefined || sale.payments.length > 0);
+  const split = (): void => {
+    edit({ ...sale, tendered: '' });
+    requestAnimationFrame(() => focus('tendered'));
+  };
+  const backToKeypad = (): void =>
+    type(() => {
+      setCode('');
+      edit({ ...sale, tendered: undefined, isEntered: false });
+    });
+  const action = (icon: 'gift' | 'card' | 'trash' | 'minus', label: string, act: () => void) => (
+    <Button kind="quiet" small icon={icon} onClick={once(act)}>
+      {label}
+    </Button>
+  );
+  const canSell = till.canSellCards && sale.payments.length === 0 && sale.cards.length < CARDS_MAX;
+  const sell = canSell && action('gift', t.sell, () => setSheet('card'));
 
   return (
-    <div class="till-bill" ref={root}>
-      <section class="card stack">
-        {sale.isChanged && <Notice tone="warning">{t.changed}</Notice>}
-        {reduced && (
-          <Notice tone="warning">
-            <Text>{t.reduced(reduced.name)}</Text>
-          </Notice>
-        )}
-        {!isFixed && amountField('total')}
-        {isStarted(sale) && <Lines sale={sale} isTotalEditable={!isFixed} onRemove={setSheet} />}
-        {isDue && sale.payments.length + 1 < PAYMENTS_MAX && amountField('tendered')}
-        {rule?.currency === sale.unit.asset && (
-          <Earning
-            sale={sale}
-            rule={rule}
-            onAdd={() => setSheet('customer')}
-            onRemove={() => edit({ ...sale, customer: undefined })}
-          />
-        )}
-        <SaleDetails till={till} sale={sale} units={units} edit={edit} />
-      </section>
-      <div class="stack">
-        {isDue && (
-          <CodeEntry
-            sale={sale}
-            code={code}
-            busy={steps.busy}
-            onValue={(text) => type(() => setCode(text))}
-            onCamera={() => setSheet('camera')}
-            onSubmit={() => scanned(splitScan(code)?.code ?? code)}
-          />
-        )}
-        <ErrorNotice error={steps.error} />
-        <Tenders till={till} sale={sale} busy={steps.busy} onChoose={steps.settle} />
-        <SaleActions till={till} sale={sale} onOpen={setSheet} />
-      </div>
+    <div class={isKeypad ? 'till-entry till-narrow stack' : 'till-bill'} ref={root}>
+      {isKeypad ? (
+        <>
+          <section key="total" class="card stack">
+            {code && !steps.error && <Notice>{t.waiting}</Notice>}
+            {amountField('total', typeTotal)}
+            <Keypad value={sale.total} decimals={sale.unit.decimals} onValue={typeTotal} />
+            <ErrorNotice error={steps.error} />
+            <Button block busy={steps.busy} onClick={once(() => enterAmount('total', sale.total))}>
+              {t.next}
+            </Button>
+            <SaleDetails till={till} sale={sale} units={units} edit={edit} />
+          </section>
+          <div class="till-pair">
+            {sell}
+            {action('card', t.balance, () => setSheet('balance'))}
+          </div>
+        </>
+      ) : (
+        <>
+          <section key="bill" class="card stack" tabIndex={-1}>
+            <BillNotices sale={sale} />
+            <Lines sale={sale} onEdit={isFixed ? undefined : backToKeypad} onRemove={setSheet} />
+            {isSplit && amountField('tendered', (tendered) => type(() => edit({ ...sale, tendered })))}
+            <Earning
+              sale={sale}
+              rule={rule}
+              onAdd={() => setSheet('customer')}
+              onRemove={() => edit({ ...sale, customer: undefined })}
+            />
+            <SaleNumber sale={sale} />
+          </section>
+          <div class="stack">
+            {isDue && (
+              <CodeEntry
+                sale={sale}
+                code={code}
+                busy={steps.busy}
+                onValue={(text) => type(() => setCode(text))}
+                onCamera={() => setSheet('camera')}
+                onSubmit={() => scanned(splitScan(code)?.code ?? code)}
+              />
+            )}
+            <ErrorNotice error={steps.error} />
+            <Tenders till={till} sale={sale} busy={steps.busy} onChoose={steps.settle} />
+            <div class="till-pair">
+              {canSplit && !isSplit && action('minus', words.split, split)}
+              {sell}
+              {isStarted(sale) && action('trash', words.voidSale, () => setSheet('void'))}
+            </div>
+          </div>
+        </>
+      )}
       {question && (
         <ConfirmSheet
           title={t.question}
@@ -189,6 +239,24 @@ export function Bill(props: BillProps) {
         />
       )}
     </div>
+  );
+}
+
+/** A new step or line moves another button under the second tap of a double tap. */
+const once = (act?: () => void) => (event: MouseEvent) => (event.detail < 2 ? act?.() : event.preventDefault());
+
+function BillNotices({ sale }: { sale: Sale }) {
+  const isGone = (earlier: string): boolean => !sale.vouchers.some((each) => each.code === earlier);
+  const reduced = sale.vouchers.find(({ reducedBy }) => reducedBy?.some(isGone));
+  return (
+    <>
+      {sale.isChanged && <Notice tone="warning">{t.changed}</Notice>}
+      {reduced && (
+        <Notice tone="warning">
+          <Text>{t.reduced(reduced.name)}</Text>
+        </Notice>
+      )}
+    </>
   );
 }
 
@@ -213,55 +281,36 @@ interface CodeProps {
 }
 
 function CodeEntry({ sale, code, busy, onValue, onCamera, onSubmit }: CodeProps) {
-  // A partial payment adds a line, which moves these buttons under the second tap of a double tap on its tender.
-  const once = (act?: () => void) => (event: MouseEvent) => (event.detail < 2 ? act?.() : event.preventDefault());
   return (
     <section class="card stack">
+      <Button icon="scan" block onClick={once(onCamera)}>
+        {words.camera}
+      </Button>
       <Form onSubmit={onSubmit}>
-        <Field
-          label={t.code}
-          name="code"
-          hint={t.codeHint}
-          autocapitalize="characters"
-          spellcheck={false}
-          placeholder="XXXX-XXXX-XXXX"
-          value={code}
-          onValue={onValue}
-        />
-        <div class="till-pair till-code-actions">
-          <Button type="submit" kind="secondary" busy={busy} onClick={once()}>
-            {isPaymentCode(code) ? t.take(money(chargeOf(sale), sale.unit)) : t.redeem}
-          </Button>
-          <Button kind={isStarted(sale) ? 'secondary' : 'primary'} icon="scan" onClick={once(onCamera)}>
-            {t.camera}
-          </Button>
+        <div class="till-code">
+          <Field
+            label={t.code}
+            name="code"
+            autocapitalize="characters"
+            spellcheck={false}
+            placeholder="XXXX-XXXX-XXXX"
+            value={code}
+            onValue={onValue}
+          />
+          {code.trim() !== '' && (
+            <Button type="submit" kind="secondary" busy={busy} onClick={once()}>
+              {isPaymentCode(code) ? t.take(money(chargeOf(sale), sale.unit)) : t.redeem}
+            </Button>
+          )}
         </div>
       </Form>
     </section>
   );
 }
 
-function SaleActions({ till, sale, onOpen }: { till: Till; sale: Sale; onOpen: (sheet: OpenSheet) => void }) {
-  const canSell = till.canSellCards && sale.payments.length === 0 && sale.cards.length < CARDS_MAX;
-  return (
-    <div class="till-pair">
-      {canSell && (
-        <Button kind="quiet" icon="gift" onClick={() => onOpen('card')}>
-          {t.sell}
-        </Button>
-      )}
-      {isStarted(sale) && (
-        <Button kind="quiet" icon="trash" onClick={() => onOpen('void')}>
-          {words.voidSale}
-        </Button>
-      )}
-    </div>
-  );
-}
-
 interface BillSheetProps extends SaleProps, Pick<BillProps, 'edit'> {
   sheet: OpenSheet;
-  setSheet: (sheet: undefined) => void;
+  setSheet: (sheet: OpenSheet | undefined) => void;
   onScan: (text: string) => void;
   begin: (step: Step, onEnd: () => void) => void;
 }
@@ -291,6 +340,7 @@ function BillSheet({ till, sale, advance, edit, sheet, setSheet, onScan, begin }
     const next = (): void => void advance(newSale(till, sale.currency)).then(close);
     return <VoidSale till={till} sale={sale} onClose={close} onVoided={next} />;
   }
+  if (sheet === 'balance') return <CardCodeSheet onCard={(balanceOf) => setSheet({ balanceOf })} onClose={close} />;
   if ('balanceOf' in sheet) return <BalanceSheet cardKey={sheet.balanceOf} onClose={close} />;
   return <RemoveSheet till={till} sale={sale} advance={advance} removal={sheet} onClose={close} />;
 }
@@ -302,12 +352,7 @@ function SaleDetails({ till, sale, units, edit }: Pick<BillProps, 'till' | 'sale
   if (!isOpen || !canChange) {
     return (
       <div class="spread">
-        <span class="muted">
-          {words.sale}{' '}
-          <span class="mono sale-number">
-            <Text>{sale.number}</Text>
-          </span>
-        </span>
+        <SaleNumber sale={sale} />
         {canChange && (
           <Button kind="quiet" small icon="edit" onClick={() => setOpen(true)}>
             {t.change}

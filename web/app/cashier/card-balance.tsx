@@ -1,10 +1,13 @@
 // Shows what is left on a printed gift card, or why it cannot pay.
-import { findCard } from '../shared/cards.ts';
+import { findCard, readCardSecret } from '../shared/cards.ts';
+import { UserError } from '../shared/errors.ts';
 import { date, money } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { publicKeyOf } from '../shared/secrets.ts';
 import { Facts, Loaded, Notice, Sheet, Text } from '../shared/ui/index.ts';
 import { Party } from '../shared/ui/party.tsx';
+import { CodeSheet } from './code-sheet.tsx';
 import { faultOf } from './redeem.ts';
 import type { CardFault } from './sale.ts';
 import { tenderNames, words } from './words.ts';
@@ -31,9 +34,34 @@ export const cardFaults = defineMessages<Record<CardFault, string>>(
 );
 
 const t = defineMessages(
-  { shop: 'Issued by', until: 'Valid until', how: 'Nothing was charged. To pay with it, enter the bill total first.' },
-  { shop: '发卡商家', until: '有效期至', how: '本次仅查询，没有扣款。如需用卡支付，请先输入消费金额。' },
+  {
+    shop: 'Issued by',
+    until: 'Valid until',
+    how: 'Nothing was charged. To pay with it, enter the bill total first.',
+    code: 'Code of the printed gift card',
+    hint: 'The card is not charged.',
+    show: 'Show the balance',
+    unreadable: 'This is not the code of a printed gift card. Scan or type it again.',
+  },
+  {
+    shop: '发卡商家',
+    until: '有效期至',
+    how: '本次仅查询，没有扣款。如需用卡支付，请先输入消费金额。',
+    code: '礼品卡卡密',
+    hint: '仅查询，不会扣款。',
+    show: '查询余额',
+    unreadable: '这不是礼品卡卡密，请重新扫描或输入。',
+  },
 );
+
+export function CardCodeSheet({ onCard, onClose }: { onCard: (key: string) => void; onClose: () => void }) {
+  const read = (text: string): void => {
+    const secret = readCardSecret(text);
+    if (!secret) throw new UserError(t.unreadable);
+    onCard(publicKeyOf(secret));
+  };
+  return <CodeSheet title={words.rest} label={t.code} hint={t.hint} confirm={t.show} onCode={read} onClose={onClose} />;
+}
 
 export function BalanceSheet({ cardKey, onClose }: { cardKey: string; onClose: () => void }) {
   const loaded = useLoad(async () => ({ card: await findCard(cardKey) }), [cardKey]);

@@ -7,7 +7,7 @@ import { Empty, Loaded, Notice, toast } from '../shared/ui/index.ts';
 import { Bill } from './bill.tsx';
 import { Requesting, Waiting } from './charge.tsx';
 import { Collecting, Declined } from './collect.tsx';
-import { useRule } from './earning.tsx';
+import { CustomerSheet, Earning, useRule } from './earning.tsx';
 import { recordIfPaid } from './journal.ts';
 import { useKeyboardScanner } from './keyboard-scanner.ts';
 import { Paid } from './paid.tsx';
@@ -55,6 +55,7 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
   const [sale, setSale] = useState(first);
   const [code, setCode] = useState('');
   const [notice, setNotice] = useState<'elsewhere' | 'dropped'>();
+  const [isNaming, setNaming] = useState(false);
   const rule = useRule(till);
   const ownRevision = useRef(first.revision);
   const { step } = sale;
@@ -87,6 +88,7 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
         if (stored.revision > ownRevision.current) setNotice('elsewhere');
         ownRevision.current = Math.max(ownRevision.current, stored.revision);
         setSale(stored);
+        if (stored.step.name !== 'accepted') setNaming(false);
       });
     addEventListener('focus', catchUp);
     return () => removeEventListener('focus', catchUp);
@@ -94,7 +96,7 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
 
   // A scan on a result screen could belong to the next customer, so it only fills in the code.
   useKeyboardScanner((scanned) => {
-    if (!RESULT_STEPS.includes(step.name)) return;
+    if (!RESULT_STEPS.includes(step.name) || isNaming) return;
     setCode(scanned);
     // The customer still needs the code of a sold card, which the next sale would hide.
     if (step.name !== 'paid') void advance(atBill(sale));
@@ -112,8 +114,15 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
       );
     case 'redeeming':
       return <Redeeming {...shared} step={step} />;
-    case 'accepted':
-      return <Accepted {...shared} voucher={step.voucher} />;
+    case 'accepted': {
+      const name = (customer: string | undefined): void => {
+        edit({ ...sale, customer });
+        setNaming(false);
+      };
+      if (isNaming) return <CustomerSheet till={till} onCustomer={name} onClose={() => setNaming(false)} />;
+      const earning = <Earning sale={sale} rule={rule} onAdd={() => setNaming(true)} onRemove={() => name(undefined)} />;
+      return <Accepted {...shared} voucher={step.voucher} earning={earning} />;
+    }
     case 'refused':
       return <Refused {...shared} refusal={step.refusal} voucher={step.voucher} />;
     case 'requesting':

@@ -8,6 +8,7 @@ import { ledger, ledgerNow, unitOf } from '../shared/ledger.ts';
 import { downloadAll, restore } from './bank-copy.ts';
 import { journalStart, loadCloses, loadRecords, type SaleRecord } from './journal.ts';
 import { loadLines } from './report.ts';
+import { tagIn } from './sale.ts';
 import type { Till } from './session.ts';
 import { startOfDay, sum } from './takings.ts';
 import { tagOf } from './till-keys.ts';
@@ -45,6 +46,8 @@ export interface Entry {
   name?: string;
   /** Finds the entry under Returns if its sale number does not. */
   id?: string;
+  /** The transaction that paid it, or that it gives back. */
+  transaction?: string;
   /** Names an event of the journal in the close that counts it. */
   event?: string;
 }
@@ -63,6 +66,8 @@ export interface Period {
   entries: Entry[];
   /** The names of the shop's tills, by their tags. */
   names: Record<string, string>;
+  /** The numbers of the sales that the bank knows as voided, at any till. */
+  voided: string[];
   /** The node lacked transactions of the period. */
   isIncomplete?: true;
 }
@@ -76,7 +81,7 @@ export interface CashCount {
   counted: string;
 }
 
-export interface Close extends Omit<Period, 'entries'> {
+export interface Close extends Omit<Period, 'entries' | 'voided'> {
   /** The till that closed. */
   tag: string;
   totals: Total[];
@@ -173,7 +178,8 @@ async function entriesOf(till: Till, records: SaleRecord[], lines: Line[]): Prom
     const isOwn = isInJournal && !others.includes(named) && !isReturn(kind.kind);
     const [unit, id] = [await unitOf(line.asset), line.code ?? (returns ?? line.id).split('.')[0]];
     const name = kind.kind === 'deskRefund' ? undefined : line.name;
-    entries.push({ ...kind, tag: isOwn ? till.tag : named, unit, amount, at: Number(line.time), number, name, id });
+    const [at, transaction] = [Number(line.time), (returns ?? line.id).split(':')[0]];
+    entries.push({ ...kind, tag: isOwn ? till.tag : named, unit, amount, at, number, name, id, transaction });
   }
   return entries;
 }
@@ -195,7 +201,9 @@ async function loadPeriod(till: Till, startOf: (records: SaleRecord[]) => Bounda
     ...(closes ? unreported(journal, closes) : journal.filter(({ at }) => at >= from.journal)),
     ...(await entriesOf(till, sold, lines)),
   ].sort((left, right) => right.at - left.at);
-  return { from, until, entries, names: { ...names, [till.tag]: till.label }, isIncomplete: isIncomplete || undefined };
+  const voided = lines.flatMap(({ kind, sale = '' }) => (kind === 'void' && tagIn(sale) ? sale : []));
+  const all = { ...names, [till.tag]: till.label };
+  return { from, until, entries, voided, names: all, isIncomplete: isIncomplete || undefined };
 }
 
 const both = (time: number): Boundary => ({ journal: time, ledger: time });
@@ -206,7 +214,7 @@ export async function loadToday(till: Till): Promise<Period> {
 }
 
 /** Everything since the last close, from a current node. The first period begins with the day of the till's first sale. */
-export async function loadUnclosed(till: Till): Promise<Period & { last?: Close }> {
+export async function loadUnclosed(till: Till): Promise<Omit<Period, 'voided'> & { last?: Close }> {
   await downloadAll(till);
   const closes = await loadCloses(till);
   const [last] = closes;
@@ -214,7 +222,9 @@ export async function loadUnclosed(till: Till): Promise<Period & { last?: Close 
     const first = records[records.length - 1]?.at ?? ledgerNow();
     return last?.until ?? both(new Date(first).setHours(0, 0, 0, 0));
   };
-  return { ...(await loadPeriod({ ...till, client: till.client.currentOnly() }, startOf, closes)), last };
+  const current = { ...till, client: till.client.currentOnly() };
+  const { from, until, entries, names, isIncomplete } = await loadPeriod(current, startOf, closes);
+  return { from, until, entries, names, isIncomplete, last };
 }
 
 export function totalsOf(entries: Entry[]): Total[] {

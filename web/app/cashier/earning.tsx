@@ -1,18 +1,17 @@
 // What a sale earns in points: on the bill, where the cashier can name the customer, and after the payment.
 import { normalizeAccount } from '@syndic/sdk';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect } from 'preact/hooks';
 import { readPaymentCode as readAccountCode } from '../shared/emv.ts';
 import { isTransient, UserError } from '../shared/errors.ts';
 import { decimalText, shortAccount, type Unit } from '../shared/format.ts';
-import { useAction, useLoad } from '../shared/hooks.ts';
+import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ownNetwork } from '../shared/network.ts';
 import { isPaymentCode, readPaymentCode } from '../shared/payment-code.ts';
-import { Button, Field, Form, ErrorNotice, IconButton, Sheet } from '../shared/ui/index.ts';
-import { Scanner } from '../shared/ui/scanner.tsx';
+import { Button, IconButton } from '../shared/ui/index.ts';
 import { amountFault } from './amounts.ts';
 import { awardSale, catchUp, customersOf, loadRule, type Rule } from './awards.ts';
-import { useKeyboardScanner } from './keyboard-scanner.ts';
+import { CodeSheet } from './code-sheet.tsx';
 import { dueOf, paidOf, type Sale } from './sale.ts';
 import type { Till } from './session.ts';
 
@@ -26,7 +25,6 @@ const t = defineMessages(
     title: 'Who earns the points?',
     field: 'Customer’s payment code or account',
     hint: 'For cash and the card terminal. The code is not charged.',
-    camera: 'Scan with camera',
     confirm: 'Add to the sale',
     unreadable: 'This is neither a payment code nor an account number. Scan or type it again.',
     own: 'This is the shop’s own account.',
@@ -49,7 +47,6 @@ const t = defineMessages(
     title: '积分记给哪位顾客？',
     field: '顾客的付款码或账号',
     hint: '用于现金和刷卡支付，不会通过付款码扣款。',
-    camera: '扫一扫',
     confirm: '添加到本单',
     unreadable: '这不是付款码或账号，请重新扫描或输入。',
     own: '这是本店自己的账户。',
@@ -106,13 +103,14 @@ export function useEarned(till: Till, sale: Sale): { lines: string[]; advice?: s
 
 interface EarningProps {
   sale: Sale;
-  rule: Rule;
+  rule: Rule | undefined;
   onAdd: () => void;
   onRemove: () => void;
 }
 
 /** A preview, which also works without a connection. The node calculates the award, for each payment of the sale. */
 export function Earning({ sale, rule, onAdd, onRemove }: EarningProps) {
+  if (rule?.currency !== sale.unit.asset) return null;
   const amount = amountFault(sale) ? 0n : dueOf(sale) + paidOf(sale);
   const points = (amount / BigInt(rule.per)) * BigInt(rule.points);
   return (
@@ -150,37 +148,10 @@ interface CustomerProps {
 }
 
 export function CustomerSheet({ till, onCustomer, onClose }: CustomerProps) {
-  const [text, setText] = useState('');
-  const [hasCamera, setCamera] = useState(false);
-  const add = useAction(async (given: string) => {
-    const account = await accountIn(given.trim());
+  const add = async (given: string): Promise<void> => {
+    const account = await accountIn(given);
     if (account === till.account) throw new UserError(t.own);
     onCustomer(account);
-  });
-  useKeyboardScanner(add.run);
-  return (
-    <Sheet title={t.title} onClose={onClose}>
-      {hasCamera ? (
-        <Scanner onScan={add.run} />
-      ) : (
-        <Button kind="secondary" icon="scan" block onClick={() => setCamera(true)}>
-          {t.camera}
-        </Button>
-      )}
-      <Form onSubmit={() => add.run(text)}>
-        <Field
-          label={t.field}
-          hint={t.hint}
-          autocapitalize="characters"
-          spellcheck={false}
-          value={text}
-          onValue={setText}
-        />
-        <ErrorNotice error={add.error} />
-        <Button type="submit" block busy={add.busy}>
-          {t.confirm}
-        </Button>
-      </Form>
-    </Sheet>
-  );
+  };
+  return <CodeSheet title={t.title} label={t.field} hint={t.hint} confirm={t.confirm} onCode={add} onClose={onClose} />;
 }

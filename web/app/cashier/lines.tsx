@@ -87,26 +87,24 @@ function Line({ name, value, action = t.remove(name), icon = 'trash', onAction }
 
 interface LinesProps {
   sale: Sale;
-  /** Whether the total is shown in a field instead. */
-  isTotalEditable?: boolean;
+  /** Goes back to the keypad, while nothing depends on the total. */
+  onEdit?: () => void;
   onRemove?: (removal: Removal) => void;
 }
 
-export function Lines({ sale, isTotalEditable, onRemove }: LinesProps) {
+export function Lines({ sale, onEdit, onRemove }: LinesProps) {
   const { unit, vouchers, cards, payments } = sale;
   // Once something is paid, removing a line could leave the customer with less than was paid for.
   const remove = (removal: Removal) => (onRemove && payments.length === 0 ? () => onRemove(removal) : undefined);
   return (
-    <dl class="receipt">
-      {!isTotalEditable && (
-        <Line
-          name={words.total}
-          value={money(totalOf(sale), unit)}
-          action={t.editTotal}
-          icon="edit"
-          onAction={remove({ reason: 'edit', vouchers, cards: [] })}
-        />
-      )}
+    <dl class="till-lines">
+      <Line
+        name={words.total}
+        value={money(totalOf(sale), unit)}
+        action={t.editTotal}
+        icon="edit"
+        onAction={onEdit ?? remove({ reason: 'edit', vouchers, cards: [] })}
+      />
       {vouchers.map((voucher) => (
         <Line
           key={voucher.code}
@@ -135,13 +133,22 @@ export function Lines({ sale, isTotalEditable, onRemove }: LinesProps) {
           }
         />
       ))}
-      <div class="receipt-due">
+      <div class="till-due">
         <dt>{t.due}</dt>
         <dd>{money(dueOf(sale), unit)}</dd>
       </div>
     </dl>
   );
 }
+
+export const SaleNumber = ({ sale }: { sale: Sale }) => (
+  <span class="muted small">
+    {words.sale}{' '}
+    <span class="mono sale-number">
+      <Text>{sale.number}</Text>
+    </span>
+  </span>
+);
 
 interface RemoveProps extends SaleProps {
   removal: Removal;
@@ -161,6 +168,7 @@ export function RemoveSheet({ till, sale, advance, removal, onClose }: RemovePro
       vouchers: sale.vouchers.filter(({ code }) => !codes.includes(code)),
       cards: sale.cards.filter(({ gift }) => !cards.some((card) => card.gift === gift)),
       payments: sale.payments.filter(({ tender, at }) => tender !== payment?.tender || at !== payment.at),
+      isEntered: reason !== 'edit',
       isChanged: false,
     };
     await advance(await currentSale(till, rest));

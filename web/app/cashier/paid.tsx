@@ -1,30 +1,28 @@
 // The end of a sale: what was paid, the gift cards to hand over, and the ways to a receipt, a void or the next sale.
 import { useState } from 'preact/hooks';
-import { dateTime, money } from '../shared/format.ts';
+import { money } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { Button, ErrorNotice, Facts, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
+import { Button, ErrorNotice, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
+import { PaymentReceipt } from '../shared/ui/payment-parts.tsx';
 import { useEarned } from './earning.tsx';
-import { CardCodes, cardLinks, laterRows, loadFinished, ReceiptSheet, voucherRows } from './receipt.tsx';
-import { keptOf, newSale, paidOf } from './sale.ts';
-import { sum } from './takings.ts';
+import { CardCodes, cardLinks, cardRows, laterRows, loadFinished, paidBill, ReceiptSheet, transactionOf } from './receipt.tsx';
+import { billOf, newSale } from './sale.ts';
 import type { SaleProps } from './tenders.tsx';
 import { VoidSale } from './void.tsx';
-import { tenderNames, words } from './words.ts';
+import { words } from './words.ts';
 
 const t = defineMessages(
   {
     paid: 'Paid',
     undone: 'Paid, and since changed',
     payer: 'Paid by',
-    when: 'When',
     printNow: 'Print the receipt now. The till forgets the card’s code with the next sale.',
   },
   {
     paid: '收款成功',
     undone: '收款后有退货或退款',
     payer: '付款账户',
-    when: '付款时间',
     printNow: '请立即打印小票。开始下一单后，收银台不再保留卡密。',
   },
 );
@@ -51,13 +49,13 @@ export function Paid({ till, sale, advance }: SaleProps) {
       {words.receipt}
     </Button>
   );
-  const byCard = sum(sale.vouchers.filter(({ isStoredValue }) => isStoredValue).map(({ paid }) => paid));
+  const payers = new Set(sale.payments.flatMap(({ payer }) => payer ?? []));
   return (
     <ResultScreen
       tone={isUndone ? 'warning' : 'success'}
       solid
       title={isUndone ? t.undone : t.paid}
-      amount={money(paidOf(sale) + byCard, sale.unit)}
+      amount={money(billOf(sale), sale.unit)}
     >
       {change && (
         <p class="amount center">
@@ -74,22 +72,15 @@ export function Paid({ till, sale, advance }: SaleProps) {
           {earned.advice && <p class="small">{earned.advice}</p>}
         </div>
       )}
-      <Facts
-        items={[
-          ...voucherRows(sale).map(([label, value]) => [<Text key={label}>{label}</Text>, value]),
-          ...sale.payments.flatMap((payment) => [
-            [tenderNames[payment.tender], money(keptOf(payment), sale.unit)],
-            payment.payer && [t.payer, payment.payer],
-          ]),
-          finished.data && [t.when, dateTime(finished.data.record.at)],
-          [
-            words.sale,
-            <span key="sale" class="sale-number">
-              <Text>{sale.number}</Text>
-            </span>,
-          ],
-          ...later.map(([label, value]) => [<Text key={label}>{label}</Text>, value]),
+      <PaymentReceipt
+        bill={paidBill(sale)}
+        facts={[
+          ...[...cardRows(sale), ...later].map(([label, value]) => [<Text key={label}>{label}</Text>, value]),
+          ...[...payers].map((payer) => [t.payer, payer]),
         ]}
+        time={finished.data?.record.at}
+        sale={sale.number}
+        transaction={finished.data && transactionOf(finished.data)}
       />
       {finished.data && <CardCodes links={cardLinks(till, sale, finished.data.standing.cards)} />}
       <ErrorNotice error={finished.error} onRetry={finished.reload} />

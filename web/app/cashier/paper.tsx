@@ -35,7 +35,7 @@ export function Paper({ slip, children }: { slip: Slip; children?: ComponentChil
               <Text>{heading}</Text>
             </h3>
           )}
-          <dl class="receipt">
+          <dl class="till-lines">
             {rows.map(([label, value], row) => (
               <div key={row}>
                 <dt>

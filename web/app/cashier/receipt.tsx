@@ -6,12 +6,13 @@ import { defineMessages } from '../shared/i18n.ts';
 import { giftUrl } from '../shared/ledger.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
 import { Loaded, Sheet, Text } from '../shared/ui/index.ts';
+import { type Bill, billRows } from '../shared/ui/payment-parts.tsx';
 import { QrCode } from '../shared/ui/qr.tsx';
 import { type CardStanding, isEnded, isLink } from './card-standing.ts';
 import { useEarned } from './earning.tsx';
 import { loadRecord, newRecord, type SaleRecord } from './journal.ts';
 import { PrintablePaper, type Slip } from './paper.tsx';
-import { type Sale, totalOf } from './sale.ts';
+import { billOf, type Sale } from './sale.ts';
 import type { Till } from './session.ts';
 import { loadStanding, type Standing } from './standing.ts';
 import { tenderNames, words } from './words.ts';
@@ -20,7 +21,8 @@ const t = defineMessages(
   {
     when: 'When',
     till: 'Till',
-    payments: 'Paid',
+    given: 'Cash given',
+    includes: (card: string) => `${card} (in the total)`,
     points: 'Points',
     later: 'Returned or refunded',
     voucherBack: 'returned',
@@ -35,7 +37,8 @@ const t = defineMessages(
   {
     when: '时间',
     till: '收银台',
-    payments: '实收',
+    given: '实收现金',
+    includes: (card) => `${card}（已计入）`,
     points: '积分',
     later: '退货与退款',
     voucherBack: '已退券',
@@ -60,11 +63,25 @@ export async function loadFinished(till: Till, sale: Sale): Promise<FinishedSale
 
 type Rows = Slip['sections'][number]['rows'];
 
-export const voucherRows = ({ vouchers, unit }: Sale): Rows =>
-  vouchers.flatMap(({ name, paid, rest }) => [
-    [name, `−${money(paid, unit)}`] as const,
-    ...(rest === undefined ? [] : [[words.rest, money(rest, unit)] as const]),
-  ]);
+/** The bill and what paid it, as the customer's wallet shows them. */
+export const paidBill = (sale: Sale): Bill => ({
+  total: billOf(sale),
+  unit: sale.unit,
+  parts: [
+    ...sale.vouchers.map(({ name, paid }) => ({ name, amount: paid })),
+    ...sale.payments.map(({ tender, amount }) => ({ tender: tenderNames[tender], amount })),
+  ],
+});
+
+/** The cards that the bill includes, and what its payment left on printed ones. */
+export const cardRows = ({ cards, vouchers, unit }: Sale): Rows => [
+  ...cards.map(({ name, amount }) => [t.includes(words.card(name)), money(amount, unit)] as const),
+  ...vouchers.flatMap(({ rest }) => (rest === undefined ? [] : [[words.rest, money(rest, unit)] as const])),
+];
+
+/** The transaction of the last wallet payment, which the explorer finds. */
+export const transactionOf = ({ standing }: FinishedSale): string | undefined =>
+  standing.payments.flatMap((each) => each?.payment.payment.slice(0, 64) ?? []).pop();
 
 /** What was undone after the sale. */
 export function laterRows({ record, standing }: FinishedSale): Rows {
@@ -135,19 +152,18 @@ function slipOf(till: Till, finished: FinishedSale, links: CardLink[], points: s
         [t.till, till.label || till.tag],
       ],
     },
+    { rows: billRows(paidBill(sale)) },
     {
       rows: [
-        ...(totalOf(sale) > 0n ? [[words.total, money(totalOf(sale), unit)] as const] : []),
-        ...sale.cards.map(({ name, amount }) => [words.card(name), money(amount, unit)] as const),
-        ...voucherRows(sale),
+        ...sale.payments.flatMap(({ amount, change }): Rows => {
+          if (!change) return [];
+          return [
+            [t.given, money(BigInt(amount) + BigInt(change), unit)],
+            [words.change, money(change, unit)],
+          ];
+        }),
+        ...cardRows(sale),
       ],
-    },
-    {
-      heading: t.payments,
-      rows: sale.payments.flatMap(({ tender, amount, change }) => [
-        [tenderNames[tender], money(BigInt(amount) + BigInt(change ?? 0), unit)] as const,
-        ...(change ? [[words.change, `−${money(change, unit)}`] as const] : []),
-      ]),
     },
     { rows: points.map((line) => [t.points, line] as const) },
     { heading: t.later, rows: laterRows(finished) },

@@ -136,6 +136,8 @@ export interface Sale {
   currency: Unit;
   /** The bill total as typed, without gift cards. Vouchers apply only to this. */
   total: string;
+  /** Whether the cashier has left the keypad for the ways to pay. */
+  isEntered?: boolean;
   /** What the customer gives with the next tender, as typed. Without it, that tender pays all that is due. */
   tendered?: string;
   /** The unusually large amount that the cashier has confirmed. */
@@ -225,7 +227,7 @@ export async function saveSale(account: string, revision: number, sale: Sale): P
   return upgraded(await store.update<StoredSale>(saleKey(account), (old) => (old && isNewer(old) ? old : sale)));
 }
 
-export const atStep = (sale: Sale, step: Step): Sale => ({ ...sale, step, isChanged: false });
+export const atStep = (sale: Sale, step: Step): Sale => ({ ...sale, step, isEntered: true, isChanged: false });
 export const atBill = (sale: Sale): Sale => ({ ...sale, step: { name: 'bill' } });
 
 /** Whether anything of the sale is on the ledger, or has been paid. */
@@ -237,11 +239,12 @@ export const isTotalFixed = ({ vouchers, payments }: Sale): boolean => vouchers.
 
 /** Zero while the typed total is not an amount. */
 export const totalOf = (sale: Sale): bigint => parseAmount(sale.total, sale.unit.decimals) ?? 0n;
+/** With the gift cards that it sells. */
+export const billOf = (sale: Sale): bigint => totalOf(sale) + sum(sale.cards.map(({ amount }) => amount));
 export const discountOf = (sale: Sale): bigint => sum(sale.vouchers.map(({ paid }) => paid));
 export const keptOf = ({ amount, refunded = '0' }: SalePayment): bigint => BigInt(amount) - BigInt(refunded);
 export const paidOf = (sale: Sale): bigint => sum(sale.payments.map(keptOf));
-export const dueOf = (sale: Sale): bigint =>
-  totalOf(sale) + sum(sale.cards.map(({ amount }) => amount)) - discountOf(sale) - paidOf(sale);
+export const dueOf = (sale: Sale): bigint => billOf(sale) - discountOf(sale) - paidOf(sale);
 
 export const tenderedOf = ({ tendered = '', unit }: Sale): bigint | undefined => parseAmount(tendered, unit.decimals);
 

@@ -78,11 +78,11 @@ export function Tenders({ till, sale, busy, onChoose }: TendersProps) {
       )}
       {till.canCharge && (
         <Button
-          kind={isStarted(sale) ? 'primary' : 'secondary'}
+          kind="secondary"
           icon="qr"
           block
           busy={busy}
-          onClick={() => onChoose(requestingStep)}
+          onClick={({ detail }) => detail < 2 && onChoose(requestingStep)}
         >
           {due > 0n && !amountFault(sale) ? t.charge(money(chargeOf(sale), sale.unit)) : t.chargePlain}
         </Button>

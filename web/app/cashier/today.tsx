@@ -3,16 +3,17 @@ import { useState } from 'preact/hooks';
 import { date, dateTime, money, time, type Unit } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
-import { Button, Empty, Loaded, Notice, Row, Stat, Text } from '../shared/ui/index.ts';
+import { Badge, Button, Empty, Loaded, Notice, Row, Stat, Text } from '../shared/ui/index.ts';
 import { CloseDaySheet, DayReportSheet } from './close-day.tsx';
 import { kindNames, labelOf, signedMoney } from './day-report.ts';
-import { type Close, type Entry, isReturn, type Item, type Kind, loadToday, signOf } from './day.ts';
+import { type DaySale, isUndone, salesOf } from './day-sales.ts';
+import { type Close, type Entry, type Item, type Kind, loadToday } from './day.ts';
 import { formerText, FormerTillsSheet } from './former-tills.tsx';
 import { loadCloses } from './journal.ts';
-import { byteLength, SALE_NUMBER_BYTES_MAX } from './sale.ts';
+import type { Tender } from './sale.ts';
 import { loadUnits, type Till } from './session.ts';
 import { totalsText } from './takings.ts';
-import { words } from './words.ts';
+import { tenderNames, words } from './words.ts';
 
 const t = defineMessages(
   {
@@ -20,7 +21,11 @@ const t = defineMessages(
     vouchers: (count: number) => (count === 1 ? '1 voucher' : `${count} vouchers`),
     payments: (count: number) => (count === 1 ? '1 payment' : `${count} payments`),
     refunded: 'Refunds paid',
-    wasReturned: 'returned',
+    gross: 'Gross sales',
+    sales: (count: number) => (count === 1 ? '1 sale' : `${count} sales`),
+    voids: (count: number) => `${count} voided, not counted`,
+    wasRefunded: 'Refunded',
+    partlyRefunded: (amount: string) => `${amount} refunded`,
     none: 'No sales yet today',
     close: 'Close the day',
     reports: 'Day reports',
@@ -30,7 +35,11 @@ const t = defineMessages(
     vouchers: (count) => `${count} 张`,
     payments: (count) => `${count} 笔`,
     refunded: '退款',
-    wasReturned: '已退券',
+    gross: '销售总额',
+    sales: (count) => `${count} 单`,
+    voids: (count) => `另有 ${count} 单已作废，未计入`,
+    wasRefunded: '已退款',
+    partlyRefunded: (amount) => `已退款 ${amount}`,
     none: '今天还没有交易',
     close: '日结',
     reports: '历史日结单',
@@ -49,55 +58,82 @@ const REFUNDS: (Kind | Item)[] = [
   'deskRefund',
 ];
 
-function Totals({ entries, unit }: { entries: Entry[]; unit: Unit | undefined }) {
+function Totals({ sales, unit }: { sales: DaySale[]; unit: Unit | undefined }) {
+  const counted = sales.filter((sale) => !isUndone(sale));
+  const sold = counted.filter(({ parts }) => parts.length > 0);
+  const entries = counted.flatMap(({ parts, returns }) => [...parts, ...returns]);
   const stat = (label: string, kinds: (Kind | Item)[], count: (count: number) => string) => {
     const chosen = entries.filter(({ kind, item }) => kinds.includes(item ?? kind));
-    return (
-      <Stat label={label} value={totalsText(chosen, ({ amount }) => amount, unit)} detail={count(chosen.length)} />
-    );
+    const value = totalsText(chosen, ({ amount }) => amount, unit);
+    return chosen.length > 0 && <Stat label={label} value={value} detail={count(chosen.length)} />;
   };
+  const voids = sales.length - counted.length;
   return (
     <div class="card till-totals">
+      <div class="till-gross">
+        <Stat
+          label={t.gross}
+          value={totalsText(sold, ({ total }) => String(total), unit)}
+          detail={[t.sales(sold.length), voids > 0 && t.voids(voids)].filter(Boolean).join(' · ')}
+        />
+      </div>
       {stat(kindNames.wallet, ['wallet'], t.payments)}
       {stat(kindNames.cash, ['cash'], t.payments)}
       {stat(kindNames.terminal, ['terminal'], t.payments)}
       {stat(kindNames.cardSpent, ['cardSpent'], t.payments)}
       {stat(kindNames.partner, ['partner'], t.payments)}
-      {stat(t.refunded, REFUNDS, t.payments)}
       {stat(kindNames.voucher, ['voucher'], t.vouchers)}
+      {stat(t.refunded, REFUNDS, t.payments)}
       {stat(kindNames.discountReturned, ['discountReturned'], t.vouchers)}
     </div>
   );
 }
 
-function EntryRow({ entry, onOpen }: { entry: Entry; onOpen: (sale: string) => void }) {
-  const { kind, name, at, number, id = '', amount, unit } = entry;
-  const isReturned = name !== undefined && isReturn(kind);
-  const value = signOf(kind) > 0n || kind === 'cardSpent' ? money(amount, unit) : signedMoney(-BigInt(amount), unit);
-  // A payer's own remittance text can be longer than any sale number.
-  const target = number && byteLength(number) <= SALE_NUMBER_BYTES_MAX ? number : id;
+const partName = ({ kind, item, name }: Entry): string =>
+  name ?? (item === undefined && kind in tenderNames ? tenderNames[kind as Tender] : labelOf({ kind, item }));
+
+function statusOf({ isVoided, total, returned, unit }: DaySale): string | undefined {
+  if (isVoided) return words.voided;
+  if (returned < 0n) return kindNames.refundReturned;
+  if (returned === 0n) return undefined;
+  return returned === total || total === 0n ? t.wasRefunded : t.partlyRefunded(money(returned, unit));
+}
+
+function SaleRow({ sale, onOpen }: { sale: DaySale; onOpen: (sale: string) => void }) {
+  const { at, number, parts, total, returned, unit, target } = sale;
+  const status = statusOf(sale);
+  // The sale of a refund can be from an earlier day.
+  const value = signedMoney(parts.length > 0 ? total : -returned, unit);
+  const partTexts = parts.map((each) => partName(each) + (parts.length > 1 ? ` ${money(each.amount, unit)}` : ''));
   return (
     <Row
-      title={<Text>{kind === 'void' ? words.voided : (name ?? labelOf(entry))}</Text>}
-      detail={<Text>{[time(at), number, isReturned && t.wasReturned].filter(Boolean).join(' · ')}</Text>}
-      value={kind === 'void' ? undefined : kind === 'voucherReturned' ? <s>{value}</s> : value}
+      title={
+        <>
+          {time(at)} {status && <Badge>{status}</Badge>}
+        </>
+      }
+      detail={[...partTexts, ...(number ? [number] : [])].map((text, index) => (
+        <span key={index} class="till-sale-part">
+          <Text>{text}</Text>
+        </span>
+      ))}
+      value={total === 0n && returned === 0n ? undefined : isUndone(sale) ? <s>{value}</s> : value}
       onClick={() => onOpen(target)}
     />
   );
 }
 
-function Entries({ entries, onOpen }: { entries: Entry[]; onOpen: (sale: string) => void }) {
+function Sales({ sales, onOpen }: { sales: DaySale[]; onOpen: (sale: string) => void }) {
   const [limit, setLimit] = useState(PAGE_SIZE);
-  const listed = entries.filter(({ kind }) => kind !== 'card');
-  if (listed.length === 0) return <Empty icon="list" title={t.none} />;
+  if (sales.length === 0) return <Empty icon="list" title={t.none} />;
   return (
     <>
       <ul class="list">
-        {listed.slice(0, limit).map((entry, index) => (
-          <EntryRow key={listed.length - index} entry={entry} onOpen={onOpen} />
+        {sales.slice(0, limit).map((sale, index) => (
+          <SaleRow key={sales.length - index} sale={sale} onOpen={onOpen} />
         ))}
       </ul>
-      {listed.length > limit && (
+      {sales.length > limit && (
         <Button kind="quiet" onClick={() => setLimit(limit + PAGE_SIZE)}>
           {common.more}
         </Button>
@@ -128,7 +164,11 @@ function Reports({ closes, onOpen }: { closes: Close[]; onOpen: (close: Close) =
 
 export function Today({ till, onOpen }: { till: Till; onOpen: (sale: string) => void }) {
   const [sheet, setSheet] = useState<'closing' | 'former' | Close>();
-  const today = useLoad(() => loadToday(till), [till.account], { every: 15_000 });
+  const load = async () => {
+    const period = await loadToday(till);
+    return { ...period, sales: salesOf(period.entries, period.voided) };
+  };
+  const today = useLoad(load, [till.account], { every: 15_000 });
   const units = useLoad(() => loadUnits(till), [till.account]);
   const closes = useLoad(() => loadCloses(till), [till.account, today.data === undefined]);
   const dismiss = (): void => {
@@ -138,7 +178,7 @@ export function Today({ till, onOpen }: { till: Till; onOpen: (sale: string) => 
   return (
     <div class="stack">
       <Loaded of={today}>
-        {({ from, entries, isIncomplete }) => (
+        {({ from, sales, isIncomplete }) => (
           <>
             <div class="stack">
               <p class="muted">{t.scope(date(from.journal))}</p>
@@ -147,8 +187,8 @@ export function Today({ till, onOpen }: { till: Till; onOpen: (sale: string) => 
               </Button>
             </div>
             {isIncomplete && <Notice tone="warning">{words.incomplete}</Notice>}
-            <Totals entries={entries} unit={units.data?.[0] ?? entries[0]?.unit} />
-            <Entries entries={entries} onOpen={onOpen} />
+            <Totals sales={sales} unit={units.data?.[0] ?? sales[0]?.unit} />
+            <Sales sales={sales} onOpen={onOpen} />
           </>
         )}
       </Loaded>

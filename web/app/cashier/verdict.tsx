@@ -1,4 +1,5 @@
 // The screens between scanning a voucher and returning to the bill: checking, accepted and refused.
+import type { ComponentChildren } from 'preact';
 import { refusalText } from '../shared/errors.ts';
 import { dateTime, money, relativeTime } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
@@ -6,7 +7,7 @@ import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { Button, ErrorNotice, Facts, ResultScreen, Text } from '../shared/ui/index.ts';
 import { cardFaults } from './card-balance.tsx';
-import { Lines } from './lines.tsx';
+import { Lines, SaleNumber } from './lines.tsx';
 import { redeem } from './redeem.ts';
 import {
   type AppliedVoucher,
@@ -31,10 +32,8 @@ const t = defineMessages(
     wait: 'Do not give the discount yet. The till continues by itself after a reload or a lost connection.',
     accepted: 'Accepted',
     fund: (shop: string) => `${shop} reimburses this discount.`,
-    sale: 'Sale',
     another: 'Add another voucher',
     takeCode: 'Take a payment code',
-    split: 'Split or give change',
     edit: 'Edit the sale',
     refused: 'Refused',
     noDiscount: 'Do not give this discount.',
@@ -71,10 +70,8 @@ const t = defineMessages(
     wait: '请先不要给予优惠。即使刷新页面或网络中断，收银台也会自动继续。',
     accepted: '核销成功',
     fund: (shop) => `本次优惠由${shop}补贴。`,
-    sale: '单号',
     another: '再核销一张',
     takeCode: '扫付款码收款',
-    split: '组合支付或找零',
     edit: '修改本单',
     refused: '核销失败',
     noDiscount: '请勿给予本次优惠。',
@@ -120,19 +117,20 @@ export function Redeeming({ till, sale, advance, step }: SaleProps & { step: Red
   );
 }
 
-export function Accepted({ till, sale, advance, voucher }: SaleProps & { voucher: AppliedVoucher }) {
+interface AcceptedProps extends SaleProps {
+  voucher: AppliedVoucher;
+  earning: ComponentChildren;
+}
+
+export function Accepted({ till, sale, advance, voucher, earning }: AcceptedProps) {
   const settle = useAction(async (step: (sale: Sale) => Sale) => advance(await ifUnchanged(till, sale, step)));
   const back = (): void => void advance(atBill(sale));
   return (
     <ResultScreen tone="success" solid title={t.accepted} amount={`−${money(voucher.paid, sale.unit)}`}>
       <Lines sale={sale} />
       {voucher.rest !== undefined && <Facts items={[[words.rest, money(voucher.rest, sale.unit)]]} />}
-      <p class="muted small">
-        {t.sale}{' '}
-        <span class="mono sale-number">
-          <Text>{sale.number}</Text>
-        </span>
-      </p>
+      {dueOf(sale) > 0n && earning}
+      <SaleNumber sale={sale} />
       {voucher.fund && (
         <p class="muted small">
           <Text>{t.fund(voucher.fund)}</Text>
@@ -140,19 +138,21 @@ export function Accepted({ till, sale, advance, voucher }: SaleProps & { voucher
       )}
       <ErrorNotice error={settle.error} />
       {dueOf(sale) > 0n && (
-        <div class="till-pair">
-          <Button kind="secondary" onClick={back}>
-            {t.takeCode}
-          </Button>
-          <Button kind="secondary" onClick={back}>
-            {t.split}
-          </Button>
-        </div>
+        <Button icon="scan" block onClick={back}>
+          {t.takeCode}
+        </Button>
       )}
       <Tenders till={till} sale={sale} busy={settle.busy} onChoose={settle.run} />
-      <Button kind="quiet" icon={dueOf(sale) > 0n ? 'plus' : 'edit'} block onClick={back}>
-        {dueOf(sale) > 0n ? t.another : t.edit}
-      </Button>
+      <div class="till-pair">
+        {dueOf(sale) > 0n && (
+          <Button kind="quiet" small onClick={() => void advance(atBill({ ...sale, tendered: '' }))}>
+            {words.split}
+          </Button>
+        )}
+        <Button kind="quiet" small onClick={back}>
+          {dueOf(sale) > 0n ? t.another : t.edit}
+        </Button>
+      </div>
     </ResultScreen>
   );
 }
