@@ -50,18 +50,18 @@ browserTest('a voucher whose budget is spent is not sold, and its card says why'
   const [, lot] = await Promise.all([offer(alice, asset, 2500n), auction(alice, asset)]);
   const { page } = await open('wallet#/market', { identity: bob });
   await fill(page, SEARCH, name);
-  await follow(page, name);
+  await follow(page, new RegExp(`${name}.+€25\\.00`));
   await see(page, 'Can be used now.');
-  await press(page, 'Swap');
+  await press(page, 'Buy');
 
   // The budget is spent while the confirmation is open.
   await redeem(alice, asset, shop, 6000n);
-  await press(page, 'Swap now');
+  await press(page, 'Buy now');
   const reason = 'Can no longer be used. Too little is left of the campaign’s budget.';
   await page.getByRole('dialog').getByText(reason).waitFor();
   await closeResult(page, 'Back');
   await see(page, 'You cannot buy a voucher that you could not use');
-  assert.equal(await button(page, 'Swap').count(), 0);
+  assert.equal(await button(page, 'Buy').count(), 0);
   await check(page, 'offer-spent');
   await visit(page, `/auction/${lot}`);
   await see(page, 'Rising bids');
@@ -103,7 +103,7 @@ browserTest('a card names who owes it, and a partner only while it agrees', asyn
   await follow(page, /Gift card/);
   await isWarned(() => page.getByRole('article').innerText());
   await check(page, 'offer-unagreed');
-  await press(page, 'Swap');
+  await press(page, 'Buy');
   await isWarned(() => page.getByRole('dialog').innerText());
   await check(page, 'offer-unagreed-confirm');
   await closeResult(page, 'Close');
@@ -111,8 +111,8 @@ browserTest('a card names who owes it, and a partner only while it agrees', asyn
   await Promise.all([agree(cafe, asset), transfer(bob, kiosk.account, network.currency, 10_000n)]);
   await see(page, 'Use at Corner Café');
   await see(page, 'Can be used now.');
-  await press(page, 'Swap');
-  await confirm(page, 'Swap now', 'Swapped');
+  await press(page, 'Buy');
+  await confirm(page, 'Buy now', 'Bought');
   await press(page, 'Gift card');
   await see(page, 'Use at Corner Café');
   await agree(cafe, asset, '--withdraw');
@@ -124,20 +124,20 @@ browserTest('without the node’s answer, a voucher is not bought', async ({ ope
   const [shop, buyer] = await Promise.all([newMerchant(), newAccount({ funds: 5000n })]);
   const id = await offer(shop, await newVoucher(shop), 400n);
   const { page, context } = await open(`wallet#/offer/${id}`, { identity: buyer });
-  await press(page, 'Swap');
+  await press(page, 'Buy');
   const route = /\/availability/;
   await context.route(route, (request) => request.fulfill({ status: 404, json: { code: 'not-found', status: 404 } }));
-  await press(page, 'Swap now');
+  await press(page, 'Buy now');
   const message = 'The wallet could not check whether this voucher can be used';
   await page.getByRole('dialog').getByText(message).waitFor();
   await closeResult(page, 'Back');
   await page.reload();
   await see(page, message);
-  assert.equal(await button(page, 'Swap').count(), 0);
+  assert.equal(await button(page, 'Buy').count(), 0);
   assert.equal(await balanceOf(buyer.account), 5000n);
   await context.unroute(route);
-  await press(page, 'Swap');
-  await confirm(page, 'Swap now', 'Swapped');
+  await press(page, 'Buy');
+  await confirm(page, 'Buy now', 'Bought');
 });
 
 browserTest('rows name their shop, and are searched, sorted, filtered and paged', async ({ open }) => {
@@ -160,13 +160,13 @@ browserTest('rows name their shop, and are searched, sorted, filtered and paged'
   const { page } = await open('wallet#/market', { identity: buyer });
   await fill(page, SEARCH, word);
   await page.getByLabel('Sort by').selectOption('price');
-  const row = new RegExp(`5 EUR voucher.+€5 off.+Use at Kiosk ${word}.+Valid until.+for €4\\.00 · ends in`, 's');
+  const row = new RegExp(`€5 off.+Kiosk ${word}.+5 EUR voucher.+Valid until.+ends in.+€4\\.00\\s+Buy`, 's');
   await eventually(async () => assert.match(await rows(page).first().innerText(), row));
   await eventually(async () => assert.equal(await rows(page).filter({ hasText: '<b>Novel</b>' }).count(), 19));
   await check(page, 'market-search');
   await press(page, 'Show more');
   await eventually(async () => assert.equal(await rows(page).count(), 22));
-  assert.match(await rows(page).last().innerText(), /for €5\.20/);
+  assert.match(await rows(page).last().innerText(), /€5\.20/);
   assert.equal(await button(page, 'Show more').count(), 0);
   await page.getByLabel('Shop', { exact: true }).selectOption({ label: `Kiosk ${word}` });
   await eventually(async () => assert.equal(await rows(page).count(), 1));
@@ -174,18 +174,75 @@ browserTest('rows name their shop, and are searched, sorted, filtered and paged'
   await fill(page, SEARCH, 'a b c d e f g h i');
   await see(page, 'This search is too long');
   await fill(page, SEARCH, word);
-  await see(page, 'for €4.00');
-  await press(page, 'Shops’ vouchers');
+  await see(page, '€4.00');
+  await press(page, 'Catalogue');
   await see(page, 'Valid until');
   await check(page, 'market-vouchers');
   await follow(page, /5 EUR voucher/);
   await see(page, 'Ask for it in a swap');
-  await see(page, 'for €4.00');
+  await see(page, '€4.00');
   await check(page, 'listed-voucher');
-  await follow(page, /for €4\.00/);
-  await press(page, 'Swap');
-  await confirm(page, 'Swap now', 'Swapped');
+  await follow(page, /€4\.00/);
+  await press(page, 'Buy');
+  await confirm(page, 'Buy now', 'Bought');
   assert.equal(await balanceOf(buyer.account, snack), 1n);
+});
+
+browserTest('the market shows the price of one, and three taps buy it', async ({ open }) => {
+  const word = newWord();
+  const [shop, [alice, bob]] = await Promise.all([newMerchant({ label: `Lantern Books ${word}` }), twoCustomers()]);
+  const voucher = await newVoucher(shop, { name: 'Book voucher', worth: 1000n });
+  const card = await newVoucher(shop, { name: 'Reader’s card', storedBalance: true });
+  await transfer(shop, alice.account, voucher, 1n);
+  const inParts = (asset: string, amount: bigint, price: bigint, note = '') =>
+    ({ ...offering(shop, asset, price, amount), isDivisible: true, note }) as Instruction;
+  await Promise.all([
+    send([inParts(voucher, 10n, 8000n), inParts(card, 6000n, 5400n, 'unit:2000')], [shop.signer]),
+    offer(alice, voucher, 950n),
+    auction(shop, voucher),
+  ]);
+  const { page } = await open('wallet#/market', { identity: bob });
+  await fill(page, SEARCH, word);
+  await page.getByLabel('Sort by').selectOption({ label: 'Lowest price' });
+  await eventually(async () => {
+    const prices = (await rows(page).allInnerTexts()).map((text) => /(€[\d.]+)[a-z ]*\s+(Buy|Bid)$/.exec(text)?.[1]);
+    assert.deepEqual(prices, ['€1.00', '€8.00', '€9.50', '€18.00']);
+  });
+  assert.match(await rows(page).filter({ hasText: 'Reader’s card' }).innerText(), /^€20\s.+3 left.+€18\.00 each/s);
+  await check(page, 'market-window');
+
+  await page.evaluate(() => {
+    const count = () => (document.body.dataset.taps = String(Number(document.body.dataset.taps ?? 0) + 1));
+    for (const event of ['pointerdown', 'keydown']) addEventListener(event, count, true);
+  });
+  await follow(page, /€8\.00 each/);
+  assert.equal(await page.getByLabel('How many').inputValue(), '1');
+  const place = await button(page, 'Buy').boundingBox();
+  assert.ok(place && place.y + place.height < (page.viewportSize()?.height ?? 0), 'Buy needs no scrolling');
+  await check(page, 'offer-parts');
+  await press(page, 'Buy');
+  await press(page, 'Buy now');
+  await page.getByRole('dialog', { name: 'Bought' }).waitFor();
+  assert.equal(await page.locator('body').getAttribute('data-taps'), '3');
+  await closeResult(page);
+  assert.deepEqual([await balanceOf(bob.account, voucher), await balanceOf(bob.account)], [1n, 9200n]);
+
+  // Two whole cards, then a part of one, and then the rest, which is less than a card.
+  const buyCard = async (choose: () => Promise<void>, pays: string, gets: string): Promise<void> => {
+    await visit(page, '/market');
+    await follow(page, /Reader’s card/);
+    await choose();
+    assert.doesNotMatch(await textOf(page), /unit:/);
+    await press(page, 'Buy');
+    const facts = new RegExp(`You pay\\s+${pays}\\s+You get\\s+Reader’s card ${gets}`);
+    assert.match(await page.getByRole('dialog').innerText(), facts);
+    await confirm(page, 'Buy now', 'Bought');
+  };
+  await buyCard(() => press(page, 'One more').then(() => check(page, 'offer-cards')), '€36.00', '€40.00');
+  const byAmount = () => press(page, 'Choose another amount').then(() => fill(page, 'Pay up to', '4.50'));
+  await buyCard(byAmount, '€4.50', '€5.00');
+  await buyCard(() => see(page, 'Price of a €15.00 card'), '€13.50', '€15.00');
+  assert.deepEqual([await balanceOf(bob.account, card), await balanceOf(bob.account)], [6000n, 3800n]);
 });
 
 browserTest('in Chinese, a voucher is found by its shop and asked for, and its sale is reported', async ({ open }) => {
@@ -196,7 +253,7 @@ browserTest('in Chinese, a voucher is found by its shop and asked for, and its s
   await fill(page, '搜索商家或名称', '茶'.repeat(34));
   await see(page, '搜索内容过长');
   await fill(page, '搜索商家或名称', `茶馆${word} 代金券`);
-  await see(page, `适用门店 莲花茶馆${word}`);
+  await see(page, `莲花茶馆${word}`);
   await follow(page, /下午茶套餐/);
   await press(page, '发布求购');
   await eventually(async () => assert.equal(await page.getByLabel('我想要').inputValue(), asset));
@@ -208,16 +265,16 @@ browserTest('in Chinese, a voucher is found by its shop and asked for, and its s
   await eventually(async () => assert.equal(await rows(page).count(), 1));
   await check(page, 'asset-search');
   await page.getByRole('button', { name: /下午茶套餐/ }).click();
-  await see(page, `适用门店 莲花茶馆${word}`);
+  await see(page, `莲花茶馆${word}`);
   await fill(page, '出让数量', '4');
   await fill(page, '想要的数量', '1');
   await press(page, '下一步');
   await press(page, '确认发布');
   await closeResult(page, '完成');
-  await button(page, '撤回交换').waitFor();
+  await button(page, '下架').waitFor();
   const id = page.url().split('#/offer/')[1] ?? '';
   await visit(page, '/');
-  await see(page, '等待交换');
+  await see(page, '在售');
   await send([{ type: 'OfferTake', offer: id, by: shop.account }], [shop.signer]);
   await see(page, '已售出');
   await check(page, 'home-sold');

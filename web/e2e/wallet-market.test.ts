@@ -1,8 +1,9 @@
-// Swaps and auctions.
+// Buying, swapping and bidding.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { type AuctionKind, randomBytes, sealBid, toHex } from '@syndic/sdk';
 import { api, balanceOf, browserTest, eventually, type Holder, network, newAccount, send } from './harness/index.ts';
+import { chooseFile } from './harness/index.ts';
 import { button, check, confirm, customerWithVouchers, fill, follow, inMilliseconds, press } from './wallet-steps.ts';
 import { see, visit } from './wallet-steps.ts';
 
@@ -95,7 +96,7 @@ browserTest('a sealed bid states its reveal period, reminds of it and is reveale
   assert.deepEqual([await balanceOf(customer.account), await balanceOf(earlier.account)], [4300n, 5000n]);
 });
 
-browserTest('swaps are offered and taken, and bids placed, after a confirmation', async ({ open }) => {
+browserTest('offers are made and taken, and bids placed, after a confirmation', async ({ open }) => {
   const [{ issuer, customer, asset }, buyer] = await Promise.all([
     customerWithVouchers(3n, { name: 'Cinema ticket' }),
     newAccount({ funds: 5000n }),
@@ -108,8 +109,9 @@ browserTest('swaps are offered and taken, and bids placed, after a confirmation'
   await confirm(seller, 'Publish the offer', 'Your offer is published');
   await button(seller, 'Take back the offer').waitFor();
   await visit(seller, `/new-auction/${asset}`);
-  await fill(seller, 'Minimum raise', '1');
-  await fill(seller, 'How much you give', '1');
+  for (const label of ['How much you give', 'Minimum raise']) {
+    assert.equal(await seller.getByLabel(label).inputValue(), '1', label);
+  }
   await fill(seller, 'Lowest price', '4');
   await check(seller, 'auction-form');
   await press(seller, 'Continue');
@@ -118,20 +120,21 @@ browserTest('swaps are offered and taken, and bids placed, after a confirmation'
 
   const { page } = await open('wallet#/market', { identity: buyer });
   await fill(page, 'Search by shop or name', asset);
-  await see(page, 'for €7.00');
+  await see(page, '€7.00 for all 2');
   await check(page, 'market');
   await press(page, 'Auctions');
-  await see(page, 'Rising bids · from €4.00');
-  await press(page, 'Swaps');
+  await see(page, '€4.00 minimum bid');
+  await press(page, 'Fixed price');
   await follow(page, /Cinema ticket ×\s2/);
   await see(page, '€5 off');
   await check(page, 'offer');
-  await press(page, 'Swap');
+  await press(page, 'Buy');
   await check(page, 'offer-confirm');
-  await confirm(page, 'Swap now', 'Swapped');
+  await confirm(page, 'Buy now', 'Bought');
   assert.deepEqual([await balanceOf(buyer.account, asset), await balanceOf(customer.account)], [2n, 5700n]);
 
   await visit(page, new URL(auctionLink).hash);
+  assert.equal(await page.getByLabel('Your bid').inputValue(), '4.00');
   await fill(page, 'Your bid', '3.99');
   await press(page, 'Bid');
   await see(page, 'Bid at least €4.00');
@@ -140,8 +143,11 @@ browserTest('swaps are offered and taken, and bids placed, after a confirmation'
   await press(page, 'Bid');
   await confirm(page, 'Place the bid', 'Your bid was placed');
   assert.equal(await balanceOf(buyer.account), 3900n);
+  await visit(page, '/reserved');
+  await page.getByRole('link', { name: /^€4\.00 Your bid for Cinema ticket/ }).waitFor();
+  await check(page, 'reserved-bid');
 
-  // Of 10 tickets for 30.00 EUR, 7.00 EUR buys two, and they cost 6.00 EUR.
+  // Of 10 tickets for 30.00 EUR, two cost 6.00 EUR.
   const until = inMilliseconds(3_600_000);
   const sides = { give: [{ asset, amount: 10n }], want: [{ asset: network.currency, amount: 3000n }] };
   const [offer, dutch] = await Promise.all([
@@ -152,10 +158,14 @@ browserTest('swaps are offered and taken, and bids placed, after a confirmation'
     sell(issuer, asset, { type: 'Dutch', start: 900n, drop: 100n, every: 3_000_000n }, until),
   ]);
   await visit(page, `offer=${offer.id}:0`);
-  await fill(page, 'Pay up to', '7');
-  await press(page, 'Swap');
+  await fill(page, 'How many', '11');
+  await press(page, 'Buy');
+  await see(page, 'Only 10 left');
+  await fill(page, 'How many', '1');
+  await press(page, 'One more');
+  await press(page, 'Buy');
   assert.match(await page.getByRole('dialog').innerText(), /You pay\s+€6\.00\s+You get\s+Cinema ticket ×\s2/);
-  await confirm(page, 'Swap now', 'Swapped');
+  await confirm(page, 'Buy now', 'Bought');
   await visit(page, `auction=${dutch}`);
   await press(page, 'Buy at this price');
   await confirm(page, 'Buy now', 'Bought');
@@ -182,7 +192,7 @@ browserTest('an offer ends with its voucher, and an expired voucher cannot be bo
   assert.equal(offer?.until, String(until));
 
   const { page: other } = await open(`wallet#offer=${offer?.offer}`, { identity: buyer });
-  await press(other, 'Swap');
+  await press(other, 'Buy');
   await see(other, 'The voucher that you get expires in');
   // The confirmation stays open until the voucher has expired by the page's clock.
   const passTime = (now: number): void => {
@@ -191,7 +201,48 @@ browserTest('an offer ends with its voucher, and an expired voucher cannot be bo
     performance.now = () => elapsed;
   };
   await other.evaluate(passTime, Number(until) + 60_000);
-  await press(other, 'Swap now');
+  await press(other, 'Buy now');
   await other.getByRole('dialog').getByText('This voucher has expired').waitFor();
   assert.equal(await balanceOf(buyer.account), 5000n);
+});
+
+browserTest('a shared link shows its offer, auction or request to a friend without a wallet', async ({ open }) => {
+  const { issuer, customer, asset } = await customerWithVouchers(1n, { name: 'Breakfast' });
+  const until = inMilliseconds(3_600_000);
+  const sides = { give: [{ asset, amount: 10n }], want: [{ asset: network.currency, amount: 3000n }] };
+  const [auction, offer, { page: own }] = await Promise.all([
+    sell(customer, asset, { type: 'English', step: 100n, extension: 0n }, until),
+    send(
+      [{ type: 'OfferCreate', from: issuer.account, ...sides, isDivisible: true, until, note: '' }],
+      [issuer.signer],
+    ),
+    open('wallet#/new-request', { identity: customer }),
+  ]);
+  await fill(own, 'Amount', '12.34');
+  await own.getByLabel('Amount', { exact: true }).press('Enter');
+  const request = await own.getByLabel('Link', { exact: true }).inputValue();
+
+  const { page } = await open(`wallet#auction=${auction}`);
+  await see(page, 'Breakfast');
+  await see(page, 'Minimum bid€1.00');
+  await button(page, 'Create a wallet').waitFor();
+  assert.equal(await page.getByLabel('Your 24 words').count(), 0);
+  await check(page, 'visitor-auction');
+  await visit(page, new URL(request).hash);
+  await see(page, '€12.34');
+  await check(page, 'visitor-request');
+  await visit(page, `offer=${offer.id}:0`);
+  await see(page, 'Price for each€3.00');
+  await check(page, 'visitor-offer');
+
+  // The friend opens a wallet, and is still at the offer.
+  const friend = await newAccount({ funds: 300n });
+  await press(page, 'Restore my wallet on this device');
+  await press(page, 'Key file');
+  await chooseFile(page.getByLabel('Backup file or key file'), friend.keyFile);
+  await fill(page, 'Account', friend.account);
+  await press(page, 'Open the wallet');
+  await press(page, 'Buy');
+  await confirm(page, 'Buy now', 'Bought');
+  assert.deepEqual([await balanceOf(friend.account, asset), await balanceOf(friend.account)], [1n, 0n]);
 });

@@ -104,7 +104,7 @@ browserTest('points are earned, converted at the shown rate, and spent', async (
   await follow(page, 'Swaps for these points');
   const rows = page.getByRole('link', { name: /Book token/ });
   await rows.waitFor();
-  assert.match(await rows.innerText(), /for 30 “Miles”/);
+  assert.match(await rows.innerText(), /30 “Miles”/);
   await check(page, 'market-points');
 
   await visit(page, `#/points/${cafe.asset}`);

@@ -1,6 +1,7 @@
 // The shop's open offers and auctions, and the transactions that start and withdraw them.
 import type { Api, Instruction } from '@syndic/sdk';
 import { loadSection } from '../cashier/catalogue.ts';
+import { statedUnit, unitNote } from '../shared/offer-note.ts';
 import { apply, type Shop } from './session.ts';
 
 /** An offer or an auction that gives one asset for another. */
@@ -13,6 +14,8 @@ export interface Listing {
   left: bigint;
   /** For all of `units`. In an auction it is the highest bid, or else the minimum bid. */
   price: Api['Leg'];
+  /** The value of each gift card of an offer, if the offer states it. */
+  cardValue?: bigint | undefined;
   hasBid: boolean;
   until: number;
 }
@@ -22,7 +25,8 @@ function ofOffer(offer: Api['Offer'] | undefined): Listing[] {
   const [[given], [left], [price]] = [offer.give, offer.left, offer.want];
   if (!given || !left || !price) return [];
   const amounts = { asset: given.asset, units: BigInt(given.amount), left: BigInt(left.amount) };
-  return [{ kind: 'offer', id: offer.offer, ...amounts, price, hasBid: false, until: Number(offer.until) }];
+  const cardValue = statedUnit(offer);
+  return [{ kind: 'offer', id: offer.offer, ...amounts, price, cardValue, hasBid: false, until: Number(offer.until) }];
 }
 
 function ofAuction(auction: Api['Auction'] | undefined): Listing[] {
@@ -68,6 +72,8 @@ export interface SalePlan {
   currency: string;
   /** The price of all the units, or the minimum bid. */
   price: bigint;
+  /** The value of each gift card of an offer, whose price the market shows. */
+  cardValue?: bigint | undefined;
   /** The minimum raise of an auction. An offer has none. */
   step?: bigint;
   until: number;
@@ -77,12 +83,12 @@ export interface SalePlan {
 const EXTENSION = 120_000n;
 
 export async function startSale(shop: Shop, plan: SalePlan, since: number): Promise<void> {
-  const { asset, units, currency, price, step } = plan;
+  const { asset, units, currency, price, cardValue, step } = plan;
   const [lot, least] = [
     { asset, amount: units },
     { asset: currency, amount: price },
   ];
-  const shared = { from: shop.account, until: BigInt(plan.until), note: '' };
+  const shared = { from: shop.account, until: BigInt(plan.until), note: cardValue ? unitNote(cardValue) : '' };
   const instruction: Instruction =
     step === undefined
       ? { type: 'OfferCreate', ...shared, give: [lot], want: [least], isDivisible: true }

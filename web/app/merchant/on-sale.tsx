@@ -15,6 +15,7 @@ const t = defineMessages(
     title: 'On the market',
     paused: 'A pause does not stop these sales.',
     each: (price: string) => `Offer at ${price} each`,
+    cards: (value: string, price: string) => `Cards of ${value} at ${price} each`,
     offer: (units: string, price: string) => `Offer of ${units} for ${price}`,
     auction: (units: string) => `Auction of ${units}`,
     sold: (sold: string, units: string) => `${sold} of ${units} sold`,
@@ -32,6 +33,7 @@ const t = defineMessages(
     title: '在售',
     paused: '暂停发放不会停止以下出售。',
     each: (price) => `一口价，每张 ${price}`,
+    cards: (value, price) => `一口价，面值 ${value}，每张 ${price}`,
     offer: (units, price) => `一口价，${units} 售 ${price}`,
     auction: (units) => `拍卖，数量 ${units}`,
     sold: (sold, units) => `已售 ${sold}/${units}`,
@@ -55,12 +57,15 @@ interface RowProps {
 }
 
 function ListingRow({ campaign, listing, onShare, onWithdraw }: RowProps) {
-  const { kind, units, left, price, hasBid, until } = listing;
+  const { kind, units, left, price, cardValue, hasBid, until } = listing;
   const unit = useLoad(() => unitOf(price.asset), [price.asset]).data;
   const priceText = (amount: bigint): string => (unit ? money(amount, unit) : '…');
   const [total, all] = [BigInt(price.amount), quantityText(campaign, units)];
   const hasUnitPrice = campaign.kind !== 'card' && total % units === 0n;
-  const offer = hasUnitPrice ? t.each(priceText(total / units)) : t.offer(all, priceText(total));
+  let offer = hasUnitPrice ? t.each(priceText(total / units)) : t.offer(all, priceText(total));
+  if (campaign.kind === 'card' && cardValue && (total * cardValue) % units === 0n) {
+    offer = t.cards(quantityText(campaign, cardValue), priceText((total * cardValue) / units));
+  }
   const progress =
     kind === 'offer'
       ? t.sold(quantityText(campaign, units - left), all)

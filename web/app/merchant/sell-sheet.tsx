@@ -39,7 +39,8 @@ const t = defineMessages(
     ends: 'Ends',
     limited: (most: number) => `Each customer can use only ${most}, and is warned before buying more.`,
     parts: 'Customers can buy any number of them. You can withdraw the rest at any time.',
-    cardParts: 'Customers can buy any part of the value at this rate. You can withdraw the rest at any time.',
+    cardParts: 'Customers buy whole cards, or any other amount at this rate. You can withdraw the rest at any time.',
+    reward: 'Customers also see it as a reward beside their points.',
     binding: 'The highest bidder wins. You can withdraw the auction only until the first bid.',
     budget: 'The budget also limits sold vouchers. Once it is used up, tills refuse them although they were paid for.',
     startOffer: 'Put on sale',
@@ -66,7 +67,8 @@ const t = defineMessages(
     ends: '截止时间',
     limited: (most) => `每位顾客限用 ${most} 张，多买时会收到提示。`,
     parts: '顾客可购买任意张数，未售出的部分可随时下架。',
-    cardParts: '顾客可按此比例购买任意金额，未售出的部分可随时下架。',
+    cardParts: '顾客可按张购买，也可按此比例购买任意金额，未售出的部分可随时下架。',
+    reward: '顾客也会在积分页的“积分好礼”中看到它。',
     binding: '价高者得。有人出价后不能再下架。',
     budget: '售出的券同样占用活动预算。预算用完后，即使顾客已付款，收银台也无法核销。',
     startOffer: '确认上架',
@@ -80,7 +82,13 @@ const MINUTE = HOUR / 60;
 const DURATIONS = { offer: [DAY, 7 * DAY, 30 * DAY], auction: [5 * MINUTE, HOUR, DAY, 3 * DAY, 7 * DAY] };
 const COUNT_MAX = 1_000_000;
 
-type Props = CampaignProps & { voucher: VoucherInfo; kind: Listing['kind']; onClose: () => void };
+interface Props extends CampaignProps {
+  voucher: VoucherInfo;
+  kind: Listing['kind'];
+  /** The points in which the price is at first. The default is the voucher's currency. */
+  priceIn?: string | undefined;
+  onClose: () => void;
+}
 
 export function SellSheet(props: Props) {
   const { shop, campaign, portfolio, kind, refresh, onClose } = props;
@@ -90,7 +98,7 @@ export function SellSheet(props: Props) {
   const [typed, setTyped] = useState({ count: '1', value: '', price: '', step: '1' });
   const [duration, setDuration] = useState(String(isAuction ? DAY : 7 * DAY));
   const [isSubmitted, setSubmitted] = useState(false);
-  const [priceAsset, setPriceAsset] = useState(currency.asset);
+  const [priceAsset, setPriceAsset] = useState(props.priceIn ?? currency.asset);
   const points = portfolio.campaigns.filter((each) => each.kind === 'points');
   const priceUnit = points.find(({ asset }) => asset === priceAsset) ?? currency;
   const hasCount = !(isAuction && isCard);
@@ -115,7 +123,7 @@ export function SellSheet(props: Props) {
     setSubmitted(true);
     if (!errors.isEmpty || !units || !price) return;
     const plan = { asset: campaign.asset, units, currency: priceUnit.asset, price, step, until: endFromNow() };
-    await startSale(shop, plan, since);
+    await startSale(shop, { ...plan, cardValue: isCard && !isAuction ? each : undefined }, since);
     await refresh();
     onClose();
     toast(t.started);
@@ -159,6 +167,7 @@ export function SellSheet(props: Props) {
           ]}
         />
         <p class="muted small">{isAuction ? t.binding : isCard ? t.cardParts : t.parts}</p>
+        {!isAuction && priceUnit !== currency && <p class="muted small">{t.reward}</p>}
         {!isAuction && !isCard && terms.per_holder && <p class="muted small">{t.limited(terms.per_holder)}</p>}
         {terms.budget !== undefined && <Notice tone="warning">{t.budget}</Notice>}
         <ErrorNotice error={start.error} />

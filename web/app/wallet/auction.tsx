@@ -1,21 +1,25 @@
 // One auction: its state, and bidding in the open. Sealed bids are in sealed-bid.tsx.
-import type { Api } from '@syndic/sdk';
+import type { Api, Client } from '@syndic/sdk';
 import type { JSX } from 'preact';
-import { dateTime } from '../shared/format.ts';
+import { dateTime, decimalText } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledger, ledgerNow, pageUrl } from '../shared/ledger.ts';
+import { ledger, ledgerNow, ownLedger, pageUrl } from '../shared/ledger.ts';
+import { noteOf } from '../shared/offer-note.ts';
+import { shopNames } from '../shared/shops.ts';
 import { Button, Facts, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
-import { Party } from '../shared/ui/party.tsx';
 import { ShareLink } from '../shared/ui/qr.tsx';
-import { availableOf, loadSum, type Sum, sumsText, sumText } from './assets.ts';
+import { availableOf, sumText } from './assets.ts';
 import { useWallet } from './context.ts';
+import { dealWords, type Goods, goodsText, loadGoods } from './deal.ts';
 import { expiresBy, ExpiryNotice, expiryWords, requireUnexpired } from './expiry.tsx';
-import { AmountField, readAmount, useInput } from './fields.tsx';
+import { AmountField, readAmount } from './fields.tsx';
 import { followedTrades } from './followed-trades.ts';
 import { type SaleCheck, useSaleCheck } from './sale-check.tsx';
 import { Screen } from './screen.tsx';
 import { BidState, SealedBidding } from './sealed-bid.tsx';
+import { useSuggestion } from './suggestion.ts';
+import { Seller } from './take.tsx';
 import { words } from './words.ts';
 
 export const auctionKinds = defineMessages<Record<Api['AuctionKind'], string>>(
@@ -33,7 +37,6 @@ const t = defineMessages(
     title: 'Auction',
     lot: 'For sale',
     kind: 'Format',
-    seller: 'Seller',
     best: 'Highest bid',
     least: 'Minimum bid',
     price: 'Current price',
@@ -49,7 +52,6 @@ const t = defineMessages(
     yourBid: 'Your bid',
     tooLow: (least: string) => `Bid at least ${least}.`,
     short: 'You do not have enough for this price.',
-    bid: 'Bid',
     confirmBid: 'Confirm your bid',
     placeBid: 'Place the bid',
     bidRule: 'You cannot withdraw a bid. The amount is reserved until somebody outbids you or the auction ends.',
@@ -63,7 +65,6 @@ const t = defineMessages(
     title: '拍卖详情',
     lot: '拍品',
     kind: '拍卖方式',
-    seller: '卖家',
     best: '当前最高价',
     least: '最低出价',
     price: '当前价',
@@ -79,7 +80,6 @@ const t = defineMessages(
     yourBid: '你的出价',
     tooLow: (least) => `出价不能低于 ${least}。`,
     short: '余额不足，无法按此价格购买。',
-    bid: '出价',
     confirmBid: '确认出价',
     placeBid: '提交出价',
     bidRule: '出价后不可撤回。该金额将被冻结，直到有人出价更高或拍卖结束。',
@@ -93,33 +93,93 @@ const t = defineMessages(
 
 export interface Described {
   auction: Api['Auction'];
-  lot: Sum;
-  least: Sum;
+  lot: Goods;
+  least: Goods;
 }
 
-export async function describeAuction(auction: Api['Auction']): Promise<Described> {
-  return { auction, lot: await loadSum(auction.lot), least: await loadSum(auction.least) };
+export async function describeAuction(client: Client, auction: Api['Auction'], on = ownLedger): Promise<Described> {
+  return { auction, lot: await loadGoods(client, auction.lot, on), least: await loadGoods(client, auction.least, on) };
 }
+
+type Shown = Described & { sellerName: string | undefined };
+
+export async function loadAuction(client: Client, id: string, on = ownLedger): Promise<Shown> {
+  const auction = await (on === ownLedger ? ledger : client).get('/v1/auctions/{auction}', { path: { auction: id } });
+  const [described, names] = await Promise.all([
+    describeAuction(client, auction, on),
+    shopNames([auction.from], client),
+  ]);
+  return { ...described, sellerName: names.get(auction.from) };
+}
+
+const priceText = ({ auction, least, sellerName }: Shown, amount: string | bigint = 0n): string =>
+  goodsText([{ ...least, amount: BigInt(amount) }], sellerName && auction.from);
 
 /** The earliest time at which a bid that is placed now can win the lot. */
 export const deliveryOf = ({ kind, until, reveal_until: revealUntil }: Api['Auction']): number =>
   kind === 'dutch' ? ledgerNow() : Number(revealUntil ?? until);
 
-export function AuctionScreen({ id }: { id: string }): JSX.Element {
-  const load = async () => describeAuction(await ledger.get('/v1/auctions/{auction}', { path: { auction: id } }));
-  const loaded = useLoad(load, [id], { every: 2000 });
+/** The price in large type or the outcome, after the lot unless a voucher's card shows it. */
+export function AuctionPrice({ isBest, ...shown }: Shown & { isBest?: boolean }): JSX.Element {
+  const { auction, lot, least } = shown;
+  const { status, kind, best } = auction;
   return (
-    <Screen title={t.title} parent="market/auctions">
+    <>
+      {!lot.of.voucher && <Facts items={[[t.lot, <Text key="lot">{goodsText([lot])}</Text>]]} />}
+      {status === 'sold' && (
+        <Notice tone={isBest ? 'success' : 'info'}>
+          <Text>{(isBest ? t.won : t.sold)(priceText(shown, auction.price))}</Text>
+        </Notice>
+      )}
+      {status === 'unsold' && <Notice>{t.unsold}</Notice>}
+      {(status === 'open' || status === 'revealing') && (
+        <p>
+          <span class="wallet-line muted small">{best ? t.best : kind === 'dutch' ? t.price : t.least}</span>
+          <strong class="market-headline">
+            <Text>{priceText(shown, best ?? least.amount)}</Text>
+          </strong>
+        </p>
+      )}
+    </>
+  );
+}
+
+export function AuctionFacts({ isOwn, ...shown }: Shown & { isOwn: boolean }): JSX.Element {
+  const { auction, least, sellerName } = shown;
+  const { status, kind, best, deposit, reveal_until: revealUntil } = auction;
+  const note = noteOf(auction);
+  return (
+    <div class="card">
+      <Facts
+        items={[
+          [t.kind, auctionKinds[kind]],
+          [dealWords.seller, isOwn ? words.you : <Seller key="seller" account={auction.from} name={sellerName} />],
+          note && [words.note, <Text key="note">{note}</Text>],
+          status === 'open' && best && [t.least, <Text key="least">{priceText(shown, least.amount)}</Text>],
+          deposit !== undefined && [t.deposit, <Text key="deposit">{priceText(shown, deposit)}</Text>],
+          auction.sealed !== undefined && [t.sealed, String(auction.sealed)],
+          [t.until, dateTime(auction.until)],
+          revealUntil !== undefined && [t.revealUntil, dateTime(revealUntil)],
+        ]}
+      />
+    </div>
+  );
+}
+
+export function AuctionScreen({ id }: { id: string }): JSX.Element {
+  const { client } = useWallet();
+  const loaded = useLoad(() => loadAuction(client, id), [id], { every: 2000 });
+  return (
+    <Screen title={t.title} parent="market">
       <Loaded of={loaded}>{(data) => <Auction {...data} />}</Loaded>
     </Screen>
   );
 }
 
-function Auction(props: Described): JSX.Element {
+function Auction(props: Shown): JSX.Element {
   const { account } = useWallet();
-  const { auction, lot, least } = props;
-  const { status, kind, best, deposit, reveal_until: revealUntil } = auction;
-  const priced = (amount: string | undefined) => sumText({ amount: BigInt(amount ?? 0), of: least.of });
+  const { auction, lot } = props;
+  const { status, kind, reveal_until: revealUntil } = auction;
   const [isOwn, isBest, isOpen] = [auction.from === account, auction.best_by === account, status === 'open'];
   const isLate = isOpen && expiresBy([lot], deliveryOf(auction));
   const check = useSaleCheck([lot], auction.auction, auction.from);
@@ -128,37 +188,21 @@ function Auction(props: Described): JSX.Element {
   const isOffered = !isOwn && isOpen && !isLate;
   return (
     <>
-      {status === 'sold' && (
-        <Notice tone={isBest ? 'success' : 'info'}>{(isBest ? t.won : t.sold)(priced(auction.price))}</Notice>
-      )}
-      {status === 'unsold' && <Notice>{t.unsold}</Notice>}
       {isOpen && isBest && <Notice tone="success">{t.leading}</Notice>}
       {isOpen && hasBid && !isBest && kind === 'english' && <Notice tone="warning">{t.outbid}</Notice>}
       <BidState {...props} />
       {check.cards}
-      <div class="card">
-        <Facts
-          items={[
-            [t.lot, <Text key="lot">{sumsText([lot])}</Text>],
-            [t.kind, auctionKinds[kind]],
-            [t.seller, isOwn ? words.you : <Party key="seller" account={auction.from} />],
-            auction.note !== undefined && [words.note, <Text key="note">{auction.note}</Text>],
-            best !== undefined && [t.best, priced(best)],
-            isOpen && [kind === 'dutch' ? t.price : t.least, sumText(least)],
-            deposit !== undefined && [t.deposit, priced(deposit)],
-            auction.sealed !== undefined && [t.sealed, String(auction.sealed)],
-            [t.until, dateTime(auction.until)],
-            revealUntil !== undefined && [t.revealUntil, dateTime(revealUntil)],
-          ]}
-        />
+      <div class="card stack">
+        <AuctionPrice {...props} isBest={isBest} />
+        {isLate && <Notice tone="danger">{expiryWords.expiresFirst}</Notice>}
+        {isOffered && check.stop}
+        {!isOwn && revealUntil !== undefined && (
+          <SealedBidding {...props} check={check} canBid={isOffered && !check.stop} />
+        )}
+        {isOffered && !check.stop && revealUntil === undefined && <OpenBidding {...props} check={check} />}
       </div>
+      <AuctionFacts {...props} isOwn={isOwn} />
       {isOwn && isOpen && <Selling {...props} />}
-      {isLate && <Notice tone="danger">{expiryWords.expiresFirst}</Notice>}
-      {isOffered && check.stop}
-      {!isOwn && revealUntil !== undefined && (
-        <SealedBidding {...props} check={check} canBid={isOffered && !check.stop} />
-      )}
-      {isOffered && !check.stop && revealUntil === undefined && <OpenBidding {...props} check={check} />}
     </>
   );
 }
@@ -170,13 +214,13 @@ function Selling({ auction, lot }: Described): JSX.Element {
       id: `auction-settle:${auction.auction}`,
       title: t.takeBack,
       confirm: words.takeBack,
-      receipt: { result: 'takenBack', amount: sumText(lot), next: '', endsTrade: `auction/${auction.auction}` },
+      receipt: { result: 'takenBack', amount: goodsText([lot]), next: '', endsTrade: `auction/${auction.auction}` },
       instructions: [{ type: 'AuctionSettle', auction: auction.auction }],
     });
   };
   return (
     <>
-      <ShareLink url={pageUrl('wallet', `auction=${auction.auction}`)} title={sumText(lot)} />
+      <ShareLink url={pageUrl('wallet', `auction=${auction.auction}`)} title={goodsText([lot])} />
       {auction.best === undefined && !auction.sealed && (
         <Button kind="quiet" icon="undo" block onClick={takeBack}>
           {t.takeBack}
@@ -186,10 +230,11 @@ function Selling({ auction, lot }: Described): JSX.Element {
   );
 }
 
-function OpenBidding({ auction, lot, least, check }: Described & { check: SaleCheck }): JSX.Element {
+function OpenBidding({ check, ...shown }: Shown & { check: SaleCheck }): JSX.Element {
+  const { auction, lot, least, sellerName } = shown;
   const { account, holdings, review } = useWallet();
-  const typed = useInput();
   const { of } = least;
+  const typed = useSuggestion(decimalText(least.amount, of.decimals));
   const isDutch = auction.kind === 'dutch';
   // A higher bid releases the bidder's own earlier one.
   const released = auction.best_by === account ? BigInt(auction.best ?? 0) : 0n;
@@ -199,15 +244,15 @@ function OpenBidding({ auction, lot, least, check }: Described & { check: SaleCh
     const amount = isDutch ? least.amount : readAmount(typed, of, available);
     if (!amount) return;
     if (amount < least.amount) return typed.fail(t.tooLow(sumText(least)));
-    const price = sumText({ amount, of });
+    const price = priceText(shown, amount);
     review({
       id: `bid:${auction.auction}:${amount}`,
       title: isDutch ? t.confirmBuy : t.confirmBid,
       confirm: isDutch ? t.buyNow : t.placeBid,
       facts: [
-        [t.seller, <Party key="seller" account={auction.from} />],
-        [t.lot, <Text key="lot">{sumsText([lot])}</Text>],
-        isDutch && [words.youPay, price],
+        [dealWords.seller, <Seller key="seller" account={auction.from} name={sellerName} />],
+        [t.lot, <Text key="lot">{goodsText([lot])}</Text>],
+        isDutch && [words.youPay, <Text key="pay">{price}</Text>],
       ],
       details: (
         <>
@@ -219,7 +264,7 @@ function OpenBidding({ auction, lot, least, check }: Described & { check: SaleCh
       spends: [{ amount: amount - released, of }],
       receipt: {
         result: isDutch ? 'bought' : 'bidLeads',
-        amount: isDutch ? sumText(lot) : price,
+        amount: isDutch ? goodsText([lot]) : price,
         next: `auction/${auction.auction}`,
         isTrade: !isDutch,
       },
@@ -235,7 +280,7 @@ function OpenBidding({ auction, lot, least, check }: Described & { check: SaleCh
       {isShort && <Notice tone="warning">{t.short}</Notice>}
       {!isDutch && <AmountField input={typed} of={of} label={t.yourBid} available={available} />}
       <Button type="submit" kind="primary" block disabled={isShort}>
-        {isDutch ? t.buy : t.bid}
+        {isDutch ? t.buy : dealWords.bid}
       </Button>
     </Form>
   );

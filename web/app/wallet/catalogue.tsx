@@ -24,10 +24,15 @@ export interface Query {
   section: Api['CatalogueSection'];
   search?: string;
   shop?: string;
+  seller?: string;
+  with_auctions?: boolean;
   includes?: string;
   sort?: Api['CatalogueOrder'];
   limit?: number;
 }
+
+/** Offers and auctions in one list. */
+export const ALL_SALES = { section: 'offers', with_auctions: true } as const;
 
 type Page = Api['CataloguePage'];
 
@@ -91,7 +96,11 @@ export function useCatalogue(query: Query): Listing {
 }
 
 /** `search` follows the field once the user pauses. */
-export function useSearchField(label: string, initial = ''): { search: string; field: JSX.Element } {
+export function useSearchField(
+  label: string,
+  initial = '',
+  placeholder?: string,
+): { search: string; field: JSX.Element } {
   const [typed, setTyped] = useState(initial);
   const [search, setSearch] = useState(initial);
   useEffect(() => {
@@ -100,9 +109,8 @@ export function useSearchField(label: string, initial = ''): { search: string; f
   }, [typed]);
   // Enter must not submit a form around the field.
   const onKeyDown = (event: KeyboardEvent) => event.key === 'Enter' && !event.isComposing && event.preventDefault();
-  const field = (
-    <Field type="search" label={label} value={typed} onValue={setTyped} maxLength={TYPED_MAX} onKeyDown={onKeyDown} />
-  );
+  const attributes = { type: 'search', placeholder, maxLength: TYPED_MAX, onKeyDown };
+  const field = <Field label={label} value={typed} onValue={setTyped} {...attributes} />;
   return { search, field };
 }
 

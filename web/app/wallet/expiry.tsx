@@ -12,13 +12,13 @@ export const expiryWords = defineMessages(
   {
     expired: 'This voucher has expired, so it cannot be traded.',
     expiresFirst: 'The voucher expires before this auction ends, so you cannot bid.',
-    tooLong: 'The voucher would expire before the winner could use it. Choose a shorter auction, or offer a swap.',
+    tooLong: 'The voucher would expire before the winner could use it. Choose a shorter auction, or a fixed price.',
     expires: (time: string, distance: string) => `The voucher that you get expires ${distance}, on ${time}.`,
   },
   {
     expired: '该卡券已过期，无法交易。',
     expiresFirst: '该卡券会在拍卖结束前过期，无法出价。',
-    tooLong: '买家拍得后将来不及使用该卡券。请缩短拍卖时长，或改为发布交换。',
+    tooLong: '买家拍得后将来不及使用该卡券。请缩短拍卖时长，或改为一口价出售。',
     expires: (time, distance) => `你将获得的卡券${distance}过期（${time}）。`,
   },
 );

@@ -5,14 +5,14 @@ import { defineMessages } from '../shared/i18n.ts';
 import { Button, Loaded } from '../shared/ui/index.ts';
 import { loadAsset } from './assets.ts';
 import { CheckedCard, useAvailability } from './availability.tsx';
-import { keyOf, useCatalogue } from './catalogue.tsx';
+import { ALL_SALES, keyOf, useCatalogue } from './catalogue.tsx';
 import { useWallet } from './context.ts';
-import { ListingRow } from './listing-row.tsx';
+import { ListingCard } from './listing-row.tsx';
 import { Screen } from './screen.tsx';
 
 const t = defineMessages(
-  { title: 'Voucher', offers: 'Swaps', auctions: 'Auctions', none: 'None right now', ask: 'Ask for it in a swap' },
-  { title: '卡券', offers: '交换', auctions: '拍卖', none: '暂无', ask: '发布求购' },
+  { title: 'Voucher', sales: 'On the market', none: 'None right now', ask: 'Ask for it in a swap' },
+  { title: '卡券', sales: '集市在售', none: '暂无', ask: '发布求购' },
 );
 
 export function ListedVoucher({ asset }: { asset: string }): JSX.Element {
@@ -22,8 +22,7 @@ export function ListedVoucher({ asset }: { asset: string }): JSX.Element {
   return (
     <Screen title={t.title} parent="market/vouchers">
       <Loaded of={loaded}>{({ voucher }) => voucher && <CheckedCard voucher={voucher} of={availability} />}</Loaded>
-      <Sales section="offers" asset={asset} />
-      <Sales section="auctions" asset={asset} />
+      <Sales asset={asset} />
       {availability.data && availability.data.status !== 'never' && (
         <Button kind="secondary" icon="swap" block onClick={() => go(`ask/${asset}`)}>
           {t.ask}
@@ -33,15 +32,15 @@ export function ListedVoucher({ asset }: { asset: string }): JSX.Element {
   );
 }
 
-function Sales({ section, asset }: { section: 'offers' | 'auctions'; asset: string }): JSX.Element {
-  const { items, isEmpty, footer } = useCatalogue({ section, includes: asset, sort: 'price', limit: 5 });
+function Sales({ asset }: { asset: string }): JSX.Element {
+  const { items, isEmpty, footer } = useCatalogue({ ...ALL_SALES, includes: asset, sort: 'price', limit: 10 });
   return (
     <>
-      <h2>{t[section]}</h2>
+      <h2>{t.sales}</h2>
       {isEmpty && <p class="muted">{t.none}</p>}
-      <ul class="list">
+      <ul class="market-list">
         {items.map((item) => (
-          <ListingRow key={keyOf(item)} item={item} />
+          <ListingCard key={keyOf(item)} item={item} />
         ))}
       </ul>
       {footer}

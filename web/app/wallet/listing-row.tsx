@@ -1,121 +1,249 @@
-// A row of the catalogue: what it is, its shop, its value, its price and its end.
+// An item of the catalogue as a card: its value, its shop, the price of one, and the way to get it.
 import type { Api } from '@syndic/sdk';
 import type { ComponentChildren, JSX } from 'preact';
-import { relativeTime } from '../shared/format.ts';
+import { count, relativeTime } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
+import { shopColour } from '../shared/shop-look.ts';
 import { availabilityText, hasObstacle } from '../shared/ui/availability.tsx';
-import { Row, Text } from '../shared/ui/index.ts';
+import { Icon, Row, ShopMark, Text } from '../shared/ui/index.ts';
 import { AcceptingShops } from '../shared/ui/voucher-card.tsx';
 import { acceptingShops, nameOfShop, shopWords } from '../shared/voucher-shops.ts';
 import { voucherConditions, voucherValidity, voucherValue } from '../shared/voucher.ts';
-import { type Sum, sumsText } from './assets.ts';
+import { isCounted, shortSumText } from './assets.ts';
 import { auctionKinds, deliveryOf } from './auction.tsx';
 import { listedAsset } from './catalogue.tsx';
 import { useWallet } from './context.ts';
+import { type Deal, dealKind, dealWords, type Goods, goodsText } from './deal.ts';
 import { endWithin, expiresBy, expiryWords } from './expiry.tsx';
+import { type Described, firstDeal, rateOf } from './offer.tsx';
 import { hrefOf } from './screen.tsx';
+import './market.css';
 
 const t = defineMessages(
   {
     yours: 'Yours',
-    price: (sum: string) => `for ${sum}`,
-    from: (sum: string) => `from ${sum}`,
+    each: 'each',
+    forAll: (number: string) => `for all ${number}`,
+    wants: 'In exchange for',
+    least: 'minimum bid',
+    left: (amount: string) => `${amount} left`,
+    pieces: (number: string) => number,
+    soldBy: (shop: string) => `Sold by ${shop}`,
+    member: 'Private seller',
     ends: (when: string) => `ends ${when}`,
     revealing: 'bids are being revealed',
-    issuedBy: 'Issued by ',
   },
   {
     yours: '我发布的',
-    price: (sum) => `换 ${sum}`,
-    from: (sum) => `${sum} 起`,
+    each: '/张',
+    forAll: (number) => `共 ${number} 张`,
+    wants: '换取',
+    least: '起',
+    left: (amount) => `剩 ${amount}`,
+    pieces: (number) => `${number} 张`,
+    soldBy: (shop) => `${shop}出售`,
+    member: '个人卖家',
     ends: (when) => `${when}结束`,
     revealing: '揭标中',
-    issuedBy: '发行方 ',
   },
 );
 
+type Item = Api['CatalogueItem'];
 type Listed = Api['CatalogueAsset'];
 
 const Line = ({ children }: { children: ComponentChildren }) => <span class="wallet-line">{children}</span>;
-const Warning = ({ children }: { children: string }) => <span class="wallet-line wallet-warning">{children}</span>;
+const Warning = ({ children }: { children: ComponentChildren }) => <span class="market-warning">{children}</span>;
 const joined = (parts: (string | false | undefined)[]): string => parts.filter(Boolean).join(' · ');
 
-/** The value and the shops of a voucher, or the shop of some points. */
-function About({ listed, amount }: { listed: Listed; amount?: bigint }): JSX.Element {
-  const { voucher } = listedAsset(listed);
-  const { shop, voucher: card } = listed;
-  const accepting = voucher ? acceptingShops(voucher) : [];
-  // A shop that accepts only its own voucher is named once.
-  const isNamed = accepting[0]?.account === shop?.account;
+const goodsOf = ({ assets }: Item, legs: Api['Leg'][]): Goods[] =>
+  legs.flatMap(({ asset, amount }) => {
+    const listed = assets.find((each) => each.asset === asset);
+    return listed ? [{ amount: BigInt(amount), of: listedAsset(listed), shop: listed.shop }] : [];
+  });
+
+export const listedOffer = (item: Item, offer: Api['Offer']): Described => ({
+  offer,
+  give: goodsOf(item, offer.give),
+  left: goodsOf(item, offer.left),
+  want: goodsOf(item, offer.want),
+  unit: item.unit === undefined ? undefined : BigInt(item.unit),
+});
+
+/** Whether the shop that owes a voucher is not one at which it can be used. */
+function isOnlyDebtor({ shop, voucher }: Listed): boolean {
+  return voucher !== undefined && acceptingShops(voucher).every(({ account }) => account !== shop?.account);
+}
+
+function ShopName({ listed }: { listed: Listed }): JSX.Element | null {
+  if (!listed.shop) return null;
+  return (
+    <span>
+      {isOnlyDebtor(listed) && shopWords.owedBy}
+      <Text>{nameOfShop(listed.shop)}</Text>
+    </span>
+  );
+}
+
+/** A voucher's main conditions. Its shops are left out if `ShopName` has said all. */
+function Conditions({ listed }: { listed: Listed }): JSX.Element | null {
+  const [{ voucher }, card] = [listedAsset(listed), listed.voucher];
+  if (!voucher || !card) return null;
   return (
     <>
-      {voucher && (
-        <>
-          <Line>{joined([voucherValue(voucher, amount), voucherConditions(voucher)[0]])}</Line>
-          <Line>
-            <AcceptingShops voucher={voucher} most={1} />
-          </Line>
-        </>
-      )}
-      {shop && !isNamed && (
+      <Line>{voucherConditions(voucher)[0]}</Line>
+      {(isOnlyDebtor(listed) || acceptingShops(voucher).length > 1) && (
         <Line>
-          {voucher ? shopWords.owedBy : t.issuedBy}
-          <Text>{nameOfShop(shop)}</Text>
+          <AcceptingShops voucher={voucher} most={2} />
         </Line>
       )}
-      {voucher && <Line>{voucherValidity(voucher)}</Line>}
-      {card && hasObstacle(card) && <Warning>{availabilityText(card)}</Warning>}
+      <Line>{voucherValidity(voucher)}</Line>
+      {hasObstacle(card) && <Warning>{availabilityText(card)}</Warning>}
     </>
   );
 }
 
-export function AssetRow({ listed, onClick }: { listed: Listed; onClick?: () => void }): JSX.Element {
+function About({ listed, amount }: { listed: Listed; amount?: bigint }): JSX.Element {
   const { voucher } = listedAsset(listed);
-  const detail = (
+  return (
     <>
-      <About listed={listed} />
-      {!voucher && <Line>{listed.asset}</Line>}
+      <Line>
+        {voucher && `${voucherValue(voucher, amount)} · `}
+        {listed.shop ? <ShopName listed={listed} /> : listed.asset}
+      </Line>
+      <Conditions listed={listed} />
     </>
   );
-  const action = onClick ? { onClick } : { href: hrefOf(`voucher/${listed.asset}`) };
-  return <Row title={<Text>{listed.name}</Text>} detail={detail} {...action} />;
 }
 
-export function ListingRow({ item: { offer, auction, assets } }: { item: Api['CatalogueItem'] }): JSX.Element | null {
-  const { account } = useWallet();
-  const sale = offer ?? auction;
-  if (!sale) return assets[0] ? <AssetRow listed={assets[0]} /> : null;
-  const sumsOf = (legs: Api['Leg'][]): (Sum & { listed: Listed })[] =>
-    legs.flatMap(({ asset, amount }) => {
-      const listed = assets.find((each) => each.asset === asset);
-      return listed ? [{ amount: BigInt(amount), of: listedAsset(listed), listed }] : [];
-    });
-  const given = sumsOf(auction ? [auction.lot] : (offer?.left ?? []));
-  const wanted = sumsOf(auction ? [auction.least] : (offer?.want ?? []));
-  const priceText = wanted
-    .map((sum) => sumsText([sum]) + (sum.listed.shop ? ` (${nameOfShop(sum.listed.shop)})` : ''))
-    .join(' + ');
-  // The price of an offer that is partly taken is still that of all its units.
-  const rate = offer?.is_divisible ? `${priceText} / ${sumsText(sumsOf(offer.give))}` : priceText;
-  const end = auction ? Number(sale.until) : endWithin([...given, ...wanted], Number(sale.until));
-  const terms = joined([
-    sale.from === account && t.yours,
-    auction && auctionKinds[auction.kind],
-    auction ? t.from(priceText) : t.price(rate),
-    auction?.status === 'revealing' ? t.revealing : t.ends(relativeTime(end, ledgerNow())),
-  ]);
-  const detail = (
-    <>
-      {given.map(({ listed, amount }) => (
-        <About key={listed.asset} listed={listed} amount={amount} />
-      ))}
-      {auction && expiresBy(given, deliveryOf(auction)) && <Warning>{expiryWords.expiresFirst}</Warning>}
-      <span class="wallet-line wallet-price">
-        <Text>{terms}</Text>
-      </span>
-    </>
+/** A row in a choice of vouchers and points. */
+export function AssetRow({ listed, onClick }: { listed: Listed; onClick: () => void }): JSX.Element {
+  return <Row title={<Text>{listed.name}</Text>} detail={<About listed={listed} />} onClick={onClick} />;
+}
+
+interface CardProps {
+  listed: Listed;
+  /** The balance of a gift card. */
+  amount?: bigint | undefined;
+  title: string;
+  route: string;
+  /** A button that takes the place of the card's own word. */
+  action?: ComponentChildren;
+  children?: ComponentChildren;
+}
+
+function Card({ listed, amount, title, route, action, children }: CardProps): JSX.Element {
+  const { voucher } = listedAsset(listed);
+  const shop = listed.shop && nameOfShop(listed.shop);
+  return (
+    <li class="market-card">
+      <a href={hrefOf(route)}>
+        <span class="market-value" style={shop ? { background: shopColour(shop) } : undefined}>
+          {voucher ? voucherValue(voucher, amount) : <Icon name={listed.kind === 'points' ? 'tag' : 'swap'} />}
+        </span>
+        <span class="market-body">
+          {shop && (
+            <span class="market-shop">
+              <ShopMark name={shop} size="small" />
+              <ShopName listed={listed} />
+            </span>
+          )}
+          <strong class="market-name">
+            <Text>{title}</Text>
+          </strong>
+          <Conditions listed={listed} />
+          {children}
+        </span>
+      </a>
+      {action}
+    </li>
   );
-  const route = auction ? `auction/${auction.auction}` : `offer/${offer?.offer}`;
-  return <Row title={<Text>{sumsText(given)}</Text>} detail={detail} href={hrefOf(route)} />;
+}
+
+interface Terms extends Deal {
+  route: string;
+  word: string;
+  /** What follows the price. */
+  per?: string | undefined;
+  remarks: (string | false | undefined)[];
+}
+
+/** Gift cards are counted while only whole ones are left. */
+function leftText({ amount: unit, of }: Goods, left: bigint): string {
+  const isInCards = of.voucher && !isCounted(of) && unit > 0n && left % unit === 0n;
+  return isInCards ? t.pieces(count(left / unit)) : shortSumText({ amount: left, of });
+}
+
+function offerTerms(item: Item, offer: Api['Offer']): Terms {
+  const described = listedOffer(item, offer);
+  const [deal, rate] = [firstDeal(described), rateOf(described)];
+  const [first, second] = deal.gets;
+  const kind = dealKind(deal.gets, deal.pays);
+  const isSeveral = first && !second && isCounted(first.of) && first.amount > 1n;
+  const hasMore = rate && first && rate.left > first.amount;
+  const end = endWithin([...deal.gets, ...deal.pays], Number(offer.until));
+  return {
+    ...deal,
+    route: `offer/${offer.offer}`,
+    word: dealWords[kind],
+    per: isSeveral ? t.forAll(count(first.amount)) : hasMore && first.of.voucher ? t.each : undefined,
+    remarks: [hasMore && t.left(leftText(first, rate.left)), t.ends(relativeTime(end, ledgerNow()))],
+  };
+}
+
+function auctionTerms(item: Item, auction: Api['Auction']): Terms {
+  const isDutch = auction.kind === 'dutch';
+  const end = auction.status === 'revealing' ? t.revealing : t.ends(relativeTime(auction.until, ledgerNow()));
+  return {
+    gets: goodsOf(item, [auction.lot]),
+    pays: goodsOf(item, [auction.least]),
+    route: `auction/${auction.auction}`,
+    word: isDutch ? dealWords.money : dealWords.bid,
+    per: isDutch ? undefined : t.least,
+    remarks: [auctionKinds[auction.kind], end],
+  };
+}
+
+interface ListingProps {
+  item: Item;
+  action?: ComponentChildren;
+  /** A last line, which stands for the seller and the end of the sale. */
+  remark?: string | undefined;
+}
+
+export function ListingCard({ item, action, remark }: ListingProps): JSX.Element | null {
+  const { account } = useWallet();
+  const { offer, auction, assets, seller_name: sellerName } = item;
+  const [listed] = assets;
+  if (!listed) return null;
+  const terms = offer ? offerTerms(item, offer) : auction && auctionTerms(item, auction);
+  if (!terms) return <Card listed={listed} title={listed.name} route={`voucher/${listed.asset}`} />;
+  const { gets, pays, route, word, per, remarks } = terms;
+  const [from, shop] = [(offer ?? auction)?.from, listed.shop?.account];
+  const seller = from === account ? t.yours : from !== shop && (sellerName ? t.soldBy(sellerName) : t.member);
+  const [first, ...others] = gets;
+  // The stub shows the balance of a gift card.
+  const title = first?.of.voucher && !isCounted(first.of) && others.length === 0 ? listed.name : goodsText(gets, shop);
+  return (
+    <Card listed={listed} amount={first?.amount} title={title} route={route} action={action}>
+      {others.map(({ amount, of }) => {
+        const other = assets.find(({ asset }) => asset === of.asset);
+        return other?.voucher && <About key={of.asset} listed={other} amount={amount} />;
+      })}
+      {auction && expiresBy(gets, deliveryOf(auction)) && <Warning>{expiryWords.expiresFirst}</Warning>}
+      <Line>
+        <Text>{remark ?? joined([seller, ...remarks])}</Text>
+      </Line>
+      <span class="market-foot">
+        <span>
+          {offer && dealKind(gets, pays) === 'swap' && <Line>{t.wants}</Line>}
+          <strong class="market-price">
+            <Text>{goodsText(pays, shop)}</Text>
+          </strong>{' '}
+          {per}
+        </span>
+        {from !== account && <span class={action ? 'market-word market-covered' : 'market-word'}>{word}</span>}
+      </span>
+    </Card>
+  );
 }

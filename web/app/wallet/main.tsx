@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { useLoad } from '../shared/hooks.ts';
+import { useLoad, useRoute } from '../shared/hooks.ts';
 import { addAccount, type Identity, loadKey, unlockKey } from '../shared/keystore.ts';
 import { onFragment } from '../shared/links.ts';
 import { mount } from '../shared/mount.tsx';
@@ -16,6 +16,7 @@ import { results } from './results.ts';
 import { hrefOf } from './screen.tsx';
 import { useSealedBids } from './sealed-bids.ts';
 import { Shell } from './shell.tsx';
+import { saleOfRoute, Visitor, VisitorSale } from './visitor.tsx';
 import { words } from './words.ts';
 import './wallet.css';
 
@@ -49,6 +50,7 @@ function App(): JSX.Element {
   const [unlocked, setUnlocked] = useState<{ identity: Identity | undefined }>({ identity: undefined });
   const access = useLoad(() => loadAccess(unlocked.identity), [unlocked]);
   const bids = useSealedBids();
+  const sale = saleOfRoute(useRoute()[0]);
   const reopen = (identity?: Identity) => {
     setUnlocked({ identity });
   };
@@ -62,6 +64,8 @@ function App(): JSX.Element {
     [],
   );
 
+  const withSale = (notice: JSX.Element) => (sale ? <VisitorSale link={sale}>{notice}</VisitorSale> : notice);
+
   if (!access.data) {
     return (
       <Page title={words.wallet}>
@@ -69,16 +73,18 @@ function App(): JSX.Element {
       </Page>
     );
   }
-  if (access.data.name === 'none') return <Restore onRestored={reopen} />;
+  if (access.data.name === 'none') {
+    return sale ? <Visitor link={sale} onOpened={reopen} /> : <Restore onRestored={reopen} />;
+  }
   if (access.data.name === 'locked') return <Unlock onUnlocked={reopen} />;
   if (access.data.name === 'withoutAccount') {
     const notice = <StoredKeyAccount identity={access.data.identity} onAdded={reopen} />;
-    return <Restore onRestored={reopen} notice={notice} />;
+    return <Restore onRestored={reopen} notice={withSale(notice)} />;
   }
   if (access.data.name === 'applied') {
     const { identity, application } = access.data;
     const notice = <ApplicationStatus identity={identity} application={application} onEnded={reopen} />;
-    return <Restore onRestored={reopen} notice={notice} hasApplied />;
+    return <Restore onRestored={reopen} notice={withSale(notice)} hasApplied />;
   }
   const { identity, account } = access.data;
   return <Shell key={identity.publicKey + account} account={account} identity={identity} reopen={reopen} bids={bids} />;

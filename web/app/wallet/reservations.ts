@@ -3,6 +3,7 @@ import type { Api, Client } from '@syndic/sdk';
 import { shortReference } from '../shared/bank.ts';
 import { accountText, isCashAccount } from '../shared/internal-accounts.ts';
 import { type Ledger, ownLedger } from '../shared/ledger.ts';
+import { noteOf } from '../shared/offer-note.ts';
 import { shopName } from '../shared/shops.ts';
 import { loadSum, type Sum } from './assets.ts';
 
@@ -12,9 +13,12 @@ export interface Reservation {
   until: string;
   /** Whether this account made it. */
   isOwn: boolean;
+  /** What it holds back of this account's balance. */
   sums: Sum[];
   note?: string | undefined;
   auction?: Api['Auction'];
+  /** What the account has bid for. */
+  lot?: Sum;
 }
 
 type Listed = Api['ReservationPage']['reservations'][number];
@@ -35,12 +39,16 @@ async function describe(client: Client, account: string, listed: Listed, on: Led
   if (kind === 'offer-return' && offer) {
     const found = await client.get('/v1/offers/{offer}', { path: { offer } });
     const sums = await Promise.all(found.left.map((leg) => loadSum(leg, on)));
-    return { kind: 'offer', id: offer, until, isOwn: found.from === account, sums, note: found.note };
+    return { kind: 'offer', id: offer, until, isOwn: found.from === account, sums, note: noteOf(found) };
   }
   if (kind === 'auction-settle' && auction) {
     const found = await client.get('/v1/auctions/{auction}', { path: { auction } });
-    const sums = [await loadSum(found.lot, on)];
-    return { kind: 'auction', id: auction, until, isOwn: found.from === account, sums, auction: found };
+    const lot = await loadSum(found.lot, on);
+    const entry = { kind: 'auction', id: auction, until, auction: found } as const;
+    if (found.from === account) return { ...entry, isOwn: true, sums: [lot] };
+    // A sealed bid reserves its deposit until it is revealed.
+    const amount = (found.best_by === account ? found.best : found.deposit) ?? '0';
+    return { ...entry, isOwn: false, sums: [await loadSum({ asset: found.least.asset, amount }, on)], lot };
   }
   // The type lists only the fields that instructions share.
   const { agreement } = listed.release as { kind: string; agreement?: string };

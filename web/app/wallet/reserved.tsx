@@ -17,8 +17,10 @@ const t = defineMessages(
     none: 'Nothing is reserved',
     gift: 'Unclaimed gift',
     code: 'Code for the till',
-    offer: 'Swap offer',
-    auction: 'Auction',
+    offer: 'On offer',
+    auction: 'At auction',
+    bid: (lot: string) => `Your bid for ${lot}`,
+    deposit: (lot: string) => `Deposit of your sealed bid for ${lot}`,
     agreement: 'Agreement',
     hold: 'Reserved payment',
     other: 'Other reservation',
@@ -31,8 +33,10 @@ const t = defineMessages(
     none: '没有进行中的事项',
     gift: '待领取',
     code: '待核销',
-    offer: '交换',
-    auction: '拍卖',
+    offer: '在售',
+    auction: '拍卖中',
+    bid: (lot) => `竞拍 ${lot} 的出价`,
+    deposit: (lot) => `竞拍 ${lot} 的保证金`,
     agreement: '协议',
     hold: '预授权',
     other: '其他占用',
@@ -67,10 +71,11 @@ export function Reserved(): JSX.Element {
   );
 }
 
-function ReservedRow({ kind, id, until, sums, note }: Reservation): JSX.Element {
+function ReservedRow({ kind, id, until, sums, note, auction, lot }: Reservation): JSX.Element {
   const { account, on, review } = useWallet();
   const title = sums.length > 0 ? sumsText(sums) : t[kind];
-  const detail = [sums.length > 0 && t[kind], note, t.until(dateTime(until))].filter(Boolean).join(' · ');
+  const purpose = lot ? (auction?.best_by === account ? t.bid : t.deposit)(sumsText([lot])) : t[kind];
+  const detail = [sums.length > 0 && purpose, note, t.until(dateTime(until))].filter(Boolean).join(' · ');
   const route = routeOn(on, account, `${kind}/${kind === 'code' ? until : id}`);
   const link = kind === 'other' || kind === 'hold' ? {} : { href: hrefOf(route) };
   // A code that another program made has no screen here, so the list itself can take it back.

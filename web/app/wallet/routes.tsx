@@ -56,7 +56,7 @@ const SCREENS = new Map<string, (argument: string, at: string) => JSX.Element>([
   ['request', (id, at) => <RequestScreen id={id} at={at} />],
   ['reserved', () => <Reserved />],
   ['activity', () => <Activity />],
-  ['market', (section) => <Market name={section} />],
+  ['market', (filter) => <Market name={filter} />],
   ['voucher', (asset) => <ListedVoucher asset={asset} />],
   ['ask', (asset) => <NewOffer asset="" wanted={asset} />],
   ['offer', (id) => <OfferScreen id={id} />],

@@ -6,7 +6,9 @@ import { useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { type Availability, AvailabilityNotice, availabilityText, hasObstacle } from '../shared/ui/availability.tsx';
 import { Button, Loading, Notice, Text } from '../shared/ui/index.ts';
+import { AcceptingShops } from '../shared/ui/voucher-card.tsx';
 import { acceptingShops, nameOfShop, shopWords } from '../shared/voucher-shops.ts';
+import { type VoucherInfo, withCard } from '../shared/voucher.ts';
 import { type Asset, cardSize } from './assets.ts';
 import { CheckedCard } from './availability.tsx';
 import { useWallet } from './context.ts';
@@ -78,7 +80,10 @@ export function useSaleCheck(goods: { of: Asset; amount?: bigint }[], sale?: str
     const size = amount === undefined ? { compact: true } : cardSize({ amount, of });
     return of.voucher && <CheckedCard key={of.asset} voucher={of.voucher} {...size} of={{ data: seenOf(of.asset) }} />;
   });
-  const summary = answers?.map((answer) => <Summary key={answer.asset} answer={answer} />);
+  const summary = goods.map(({ of: { asset, voucher } }) => {
+    const answer = seenOf(asset);
+    return voucher && answer && <Summary key={asset} voucher={withCard(voucher, answer)} answer={answer} />;
+  });
   return { cards: <>{cards}</>, stop, summary: <>{summary}</>, verify };
 }
 
@@ -93,13 +98,18 @@ function Unchecked({ onRetry }: { onRetry: () => void }): JSX.Element {
   );
 }
 
-function Summary({ answer }: { answer: Availability }): JSX.Element {
+function Summary({ voucher, answer }: { voucher: VoucherInfo; answer: Availability }): JSX.Element {
+  const isDebtorNamed = acceptingShops(answer).some(({ account }) => account === answer.owed_by.account);
   return (
     <>
       <p class="small">
-        {shopWords.owedBy}
-        <Text>{nameOfShop(answer.owed_by)}</Text>
-        {acceptingShops(answer).length === 0 && ` · ${shopWords.noneAgreed}`}
+        <AcceptingShops voucher={voucher} most={3} />
+        {!isDebtorNamed && (
+          <span class="wallet-line">
+            {shopWords.owedBy}
+            <Text>{nameOfShop(answer.owed_by)}</Text>
+          </span>
+        )}
       </p>
       <AvailabilityNotice answer={answer} />
     </>

@@ -7,11 +7,12 @@ import { useAction } from '../shared/hooks.ts';
 import { pageUrl } from '../shared/ledger.ts';
 import { toHex } from '../shared/secrets.ts';
 import { Button, ErrorNotice, Form, Notice, Text } from '../shared/ui/index.ts';
-import { availableOf, sumsText, sumText } from './assets.ts';
+import { availableOf, sumText } from './assets.ts';
 import type { Described } from './auction.tsx';
 import { revealWindowText, bidWords as t } from './bid-words.ts';
 import { calendarFile } from './calendar.ts';
 import { useWallet } from './context.ts';
+import { goodsText } from './deal.ts';
 import { bidSalt } from './derived.ts';
 import { ExpiryNotice } from './expiry.tsx';
 import { AmountField, readAmount, useInput } from './fields.tsx';
@@ -93,7 +94,7 @@ function SealForm({ auction, lot, least, check, hasDeposit }: Checked & { hasDep
       title: t.confirmTitle,
       confirm: t.confirm,
       facts: [
-        [t.lot, <Text key="lot">{sumsText([lot])}</Text>],
+        [t.lot, <Text key="lot">{goodsText([lot])}</Text>],
         [t.deposit, sumText(deposit)],
       ],
       details: (

@@ -1,24 +1,26 @@
-// The forms that put something on the market: a swap offer and an auction.
+// The forms that put something on the market: an offer and an auction.
 import type { AuctionKind } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { dateTime } from '../shared/format.ts';
+import { dateTime, decimalText } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { Button, Empty, Form, Notice, Select, Text } from '../shared/ui/index.ts';
+import { isExpired } from '../shared/voucher.ts';
 import { useAssetChoice } from './asset-choice.tsx';
-import { type Holding, legOf, type Sum, sumText } from './assets.ts';
+import { type Holding, isCounted, legOf, type Sum, sumText } from './assets.ts';
 import { auctionKinds } from './auction.tsx';
 import { DAY, HOUR, MINUTE, useWallet, WEEK } from './context.ts';
 import { endWithin, expiresBy, expiryWords } from './expiry.tsx';
 import { AmountField, readAmount, useHoldingChoice, useInput } from './fields.tsx';
 import { checked, type SaleCheck, useWantedCheck } from './sale-check.tsx';
 import { Screen } from './screen.tsx';
+import { useSuggestion } from './suggestion.ts';
 import { words } from './words.ts';
 
 const t = defineMessages(
   {
-    offer: 'Offer a swap',
+    offer: 'Sell or swap',
     give: 'You give',
     giveAmount: 'How much you give',
     want: 'You want',
@@ -42,7 +44,7 @@ const t = defineMessages(
     auctionRule: 'What you sell is reserved. You can take it back only while there is no bid.',
   },
   {
-    offer: '发布交换',
+    offer: '出售或交换',
     give: '我出让',
     giveAmount: '出让数量',
     want: '我想要',
@@ -67,11 +69,19 @@ const t = defineMessages(
   },
 );
 
+/** One voucher, or the whole of a gift card. */
+function usualAmount(holding: Holding | undefined): string {
+  if (!holding?.voucher) return '';
+  return isCounted(holding) ? '1' : decimalText(holding.available, holding.decimals);
+}
+
 /** The fields that both forms have. `read` returns what is given and what is asked for. */
 function useSides(initial: string, askLabel: string, askAmountLabel: string, wanted?: string) {
-  const { holding, field: giveChoice } = useHoldingChoice(t.give, initial);
+  const { holdings } = useWallet();
+  const ownVoucher = holdings.find(({ voucher, available }) => voucher && available > 0n && !isExpired(voucher));
+  const { holding, field: giveChoice } = useHoldingChoice(t.give, initial || (wanted ? '' : ownVoucher?.asset));
   const { asset: asked, field: askChoice } = useAssetChoice(askLabel, { except: holding?.asset, initial: wanted });
-  const [given, price] = [useInput(), useInput()];
+  const [given, price] = [useSuggestion(usualAmount(holding)), useSuggestion(asked && isCounted(asked) ? '1' : '')];
   const read = (from: Holding): [Sum, Sum] | undefined => {
     const [amount, units] = [readAmount(given, from, from.available), asked && readAmount(price, asked)];
     if (!amount || !asked || !units) return undefined;
@@ -155,7 +165,8 @@ export function NewAuction({ asset }: { asset: string }): JSX.Element {
   const [format, setFormat] = useState<Format>('english');
   const [duration, setDuration] = useState(String(DAY));
   const [tooLong, setTooLong] = useState<string>();
-  const parameter = useInput();
+  const parameters = { english: useInput('1'), dutch: useInput(), sealed: useInput('1') };
+  const parameter = parameters[format];
   const parameterLabel = { english: t.step, dutch: t.start, sealed: t.deposit }[format];
   const submit = () => {
     const [lot, least] = read() ?? [];
@@ -205,7 +216,7 @@ export function NewAuction({ asset }: { asset: string }): JSX.Element {
     </>
   );
   return (
-    <Screen title={t.auction} parent="market/auctions">
+    <Screen title={t.auction} parent="market">
       <SellForm fields={all} check={check} onSubmit={submit} />
     </Screen>
   );

@@ -1,5 +1,5 @@
 // The account's offers, auctions and bids on the first tab, with what has become of each.
-import type { Api } from '@syndic/sdk';
+import type { Api, Client } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { relativeTime } from '../shared/format.ts';
 import { useAction, useLatest, useLoad } from '../shared/hooks.ts';
@@ -7,9 +7,9 @@ import { defineMessages } from '../shared/i18n.ts';
 import { ledger, ledgerNow } from '../shared/ledger.ts';
 import type { Tone } from '../shared/ui/content.tsx';
 import { Badge, Button, ErrorNotice, Row, Text } from '../shared/ui/index.ts';
-import { type Sum, sumsText, sumText } from './assets.ts';
 import { describeAuction } from './auction.tsx';
 import { DAY, useWallet } from './context.ts';
+import { type Goods, goodsText } from './deal.ts';
 import { followedTrades, forgetTrade, tradesAmong } from './followed-trades.ts';
 import { describeOffer } from './offer.tsx';
 import { hrefOf } from './screen.tsx';
@@ -23,7 +23,7 @@ const t = defineMessages(
     dismiss: 'Dismiss',
   },
   {
-    title: '我的交换和竞拍',
+    title: '我的出售和竞拍',
     price: (sum) => `价格 ${sum}`,
     best: (sum) => `当前最高价 ${sum}`,
     ends: (when) => `${when}结束`,
@@ -47,7 +47,7 @@ const states = defineMessages(
     unsold: 'Ended without a sale',
   },
   {
-    offered: '等待交换',
+    offered: '在售',
     partlySold: '部分成交',
     auctioned: '拍卖中',
     leading: '你的出价领先',
@@ -72,9 +72,9 @@ const TRADES_MAX = 30;
 interface Trade {
   route: string;
   state: State;
-  goods: Sum[];
-  price?: Sum[];
-  best?: Sum;
+  goods: Goods[];
+  price?: Goods[];
+  best?: Goods;
   /** Absent once it has ended. */
   until?: string;
 }
@@ -93,28 +93,28 @@ function auctionState({ status, from, best_by: bestBy, deposit }: Api['Auction']
   return bestBy === account ? 'leading' : 'outbid';
 }
 
-async function loadTrade(account: string, route: string): Promise<Trade | undefined> {
+async function loadTrade(client: Client, account: string, route: string): Promise<Trade | undefined> {
   const [kind, id = ''] = route.split('/');
   if (kind === 'offer') {
     const offer = await ledger.find('/v1/offers/{offer}', { path: { offer: id } });
     if (!offer) return undefined;
-    const { give, want } = await describeOffer(offer);
+    const { give, want } = await describeOffer(client, offer);
     const until = offer.status === 'open' ? offer.until : undefined;
     return { route, state: offerState(offer), goods: give, price: want, until };
   }
   const auction = await ledger.find('/v1/auctions/{auction}', { path: { auction: id } });
   if (!auction) return undefined;
-  const { lot, least } = await describeAuction(auction);
-  const priced = (amount: string | undefined) => (amount ? { amount: BigInt(amount), of: least.of } : undefined);
+  const { lot, least } = await describeAuction(client, auction);
+  const priced = (amount: string | undefined) => (amount ? { ...least, amount: BigInt(amount) } : undefined);
   const [trade, price] = [{ route, state: auctionState(auction, account), goods: [lot] }, priced(auction.price)];
   if (auction.status === 'sold' || auction.status === 'unsold') return { ...trade, price: price && [price] };
   const until = auction.status === 'open' ? auction.until : auction.reveal_until;
   return { ...trade, best: priced(auction.best), until };
 }
 
-async function loadTrades(account: string): Promise<Trade[]> {
+async function loadTrades(client: Client, account: string): Promise<Trade[]> {
   const loading = (await followedTrades(account)).slice(0, TRADES_MAX).map(async ({ route, since }) => {
-    const trade = await loadTrade(account, route);
+    const trade = await loadTrade(client, account, route);
     // The ledger forgets ended trades, but a node that is catching up may not know a new one yet.
     if (!trade && ledgerNow() - since > DAY) await forgetTrade(account, route);
     return trade ?? [];
@@ -124,8 +124,9 @@ async function loadTrades(account: string): Promise<Trade[]> {
 }
 
 export function Trades(): JSX.Element | null {
-  const { account, reservations } = useWallet();
-  const loaded = useLoad(() => loadTrades(account), [tradesAmong(reservations).join()], { every: REFRESH_EVERY });
+  const { account, client, reservations } = useWallet();
+  const running = tradesAmong(reservations).join();
+  const loaded = useLoad(() => loadTrades(client, account), [running], { every: REFRESH_EVERY });
   const trades = useLatest(loaded.data) ?? [];
   const dismiss = useAction((route: string) => forgetTrade(account, route).then(loaded.reload));
   if (trades.length === 0) return null;
@@ -144,8 +145,8 @@ export function Trades(): JSX.Element | null {
 
 function TradeRow({ route, state, goods, price, best, until, onDismiss }: Trade & { onDismiss: () => void }) {
   const facts = [
-    price && t.price(sumsText(price)),
-    best && t.best(sumText(best)),
+    price && t.price(goodsText(price)),
+    best && t.best(goodsText([best])),
     until && t.ends(relativeTime(until, ledgerNow())),
   ];
   const detail = (
@@ -157,7 +158,7 @@ function TradeRow({ route, state, goods, price, best, until, onDismiss }: Trade 
     </>
   );
   return (
-    <Row title={<Text>{sumsText(goods)}</Text>} detail={detail} href={hrefOf(route)}>
+    <Row title={<Text>{goodsText(goods)}</Text>} detail={detail} href={hrefOf(route)}>
       {!until && (
         <Button kind="quiet" small onClick={onDismiss}>
           {t.dismiss}
