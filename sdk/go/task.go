@@ -187,12 +187,17 @@ func (c *Client) decimalsOf(ctx context.Context, asset wire.Asset) (uint8, error
 	return described.Decimals, nil
 }
 
-// amountOf converts a positive decimal amount of an asset. It accepts further decimals only if they are zero.
+// amountOf is like parseAmount, and reads the decimals of the asset.
 func (c *Client) amountOf(ctx context.Context, field, text string, asset wire.Asset) (wire.Amount, error) {
 	decimals, err := c.decimalsOf(ctx, asset)
 	if err != nil {
 		return 0, err
 	}
+	return parseAmount(field, text, asset, decimals)
+}
+
+// parseAmount converts a positive decimal amount of an asset. It accepts further decimals only if they are zero.
+func parseAmount(field, text string, asset wire.Asset, decimals uint8) (wire.Amount, error) {
 	if whole, fraction, _ := strings.Cut(text, "."); len(fraction) > int(decimals) &&
 		strings.Trim(fraction[decimals:], "0") == "" {
 		if text = whole; decimals > 0 {

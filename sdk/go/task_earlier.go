@@ -219,3 +219,18 @@ func (c *Client) checkRenamed(ctx context.Context, items []payoutItem) error {
 	}
 	return nil
 }
+
+type paymentRecord struct {
+	ID          string         `json:"id"`
+	Originator  wire.AccountID `json:"originator"`
+	Beneficiary wire.AccountID `json:"beneficiary"`
+	Asset       wire.Asset     `json:"asset"`
+	Amount      wire.Amount    `json:"amount"`
+	Order       string         `json:"order"`
+	EndToEndID  string         `json:"end_to_end_id"`
+}
+
+type paymentsPage struct {
+	paging
+	Payments []paymentRecord `json:"payments"`
+}

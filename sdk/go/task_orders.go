@@ -43,10 +43,13 @@ type OrderState struct {
 	// Link is the page for the customer, while the order is open.
 	Link  string
 	Payer *wire.AccountID
-	// Payment is for [Client.ReturnPayment].
+	// Payment is the payment or the capture.
 	Payment string
 	// Held is what its hold still reserves, Paid what was paid or captured, and Refundable what is left to refund.
 	Held, Paid, Refunded, Refundable string
+	// RefundPending is on its way to another bank, and is neither in Refunded nor in Refundable. RefundReturned came back
+	// from there, and is part of Refundable.
+	RefundPending, RefundReturned string
 }
 
 // GetOrder reads the state of the order that a [CheckoutRequest] has named. One that never had a link is [OrderUnpaid].
@@ -54,7 +57,8 @@ func (c *Client) GetOrder(ctx context.Context, payee wire.AccountID, order strin
 	if err := checkAccount("payee", payee); err != nil {
 		return OrderState{}, err
 	}
-	found, err := c.readOrder(requireCurrent(ctx), payee, order)
+	query := url.Values{"account": {payee.String()}, "order": {order}}
+	found, err := read(requireCurrent(ctx), c, request{path: "/v1/shop-order", query: query}, anyAnswer[orderRecord])
 	if err != nil {
 		return OrderState{}, err
 	}
@@ -63,6 +67,7 @@ func (c *Client) GetOrder(ctx context.Context, payee wire.AccountID, order strin
 	state := OrderState{
 		Status: found.Status, Payer: checkout.Payer, Payment: found.Payment,
 		Held: decimal(found.Held), Paid: decimal(found.Paid), Refunded: decimal(found.Refunded), Refundable: decimal(found.Refundable),
+		RefundPending: decimal(found.RefundPending), RefundReturned: decimal(found.RefundReturned),
 	}
 	if found.Checkout != nil {
 		state.Request = &checkout.Request
@@ -80,12 +85,9 @@ type orderRecord struct {
 	Status                           OrderStatus
 	Checkout                         *checkoutRecord
 	Held, Paid, Refunded, Refundable wire.Amount
+	RefundPending                    wire.Amount `json:"refund_pending"`
+	RefundReturned                   wire.Amount `json:"refund_returned"`
 	Payment                          string
-}
-
-func (c *Client) readOrder(ctx context.Context, payee wire.AccountID, order string) (orderRecord, error) {
-	query := url.Values{"account": {payee.String()}, "order": {order}}
-	return read(ctx, c, request{path: "/v1/shop-order", query: query}, anyAnswer[orderRecord])
 }
 
 // checkoutPlan is what the node tells a shop to send. The ledger refuses that if the order has changed since.

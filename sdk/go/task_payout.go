@@ -176,8 +176,8 @@ func (c *Client) sendPlainLines(ctx context.Context, r PayOutRequest, items []pa
 	return nil
 }
 
-func filter(items []payoutItem, keep func(payoutItem) bool) []payoutItem {
-	return slices.DeleteFunc(slices.Clone(items), func(item payoutItem) bool { return !keep(item) })
+func filter[T any](items []T, keep func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(items), func(item T) bool { return !keep(item) })
 }
 
 func unpaidOf(items []payoutItem) []payoutItem {

@@ -43,21 +43,27 @@ func (m reviewMode) request(signers []Signer) ReviewRequest {
 	return r
 }
 
-// findings returns none for an older node. It waits while the node builds its search index.
+// findings returns none for an older node.
 func (c *Client) findings(ctx context.Context, r ReviewRequest) ([]Finding, error) {
+	review, err := awaitSearchIndex(ctx, func() (*Review, error) { return c.Review(ctx, r) })
+	if review == nil {
+		return nil, err
+	}
+	return review.Findings, nil
+}
+
+// awaitSearchIndex repeats a read while the node builds its search index.
+func awaitSearchIndex[T any](ctx context.Context, ask func() (T, error)) (T, error) {
 	waiting, cancel := withTaskTimeout(ctx)
 	defer cancel()
 	for {
-		review, err := c.Review(ctx, r)
-		if review != nil {
-			return review.Findings, nil
-		}
+		answer, err := ask()
 		problem := asProblem(err)
 		if problem == nil || problem.Code != ProblemNotReady || problem.Instance != searchIndex {
-			return nil, err
+			return answer, err
 		}
 		if !pause(waiting) {
-			return nil, withContextError(waiting, err)
+			return answer, withContextError(waiting, err)
 		}
 	}
 }

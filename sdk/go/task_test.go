@@ -153,28 +153,6 @@ func TestATaskUsesNoNodeOfAnotherChain(t *testing.T) {
 	must(client.Pay(t.Context(), payRequest()))
 }
 
-func TestAPartialReturnTakesTheNextSequence(t *testing.T) {
-	record := func(id string) string {
-		const format = `{"id":"%s%s","originator":"%s","beneficiary":"%s","asset":"DEM","amount":"900","is_returnable":true,"is_repeat":true}`
-		return fmt.Sprintf(format, earlier, id, alice, bob)
-	}
-	records := answer(200, fmt.Sprintf(`{"payments":[%s,%s]}`, record(":1.2"), record(":12")))
-	var first, second wire.Transaction
-	client := clientOf(scripted(t, records, records, dem, records,
-		statusAt(testNow), receipt(&first, `"state":"refused","refusal":{"code":"return_repeated"}`),
-		statusAt(testNow), receipt(&second, appliedFields)))
-	request := ReturnPaymentRequest{Payee: bob, Payment: earlier.String(), Amount: "1", IdempotencyKey: "k", Signers: []Signer{testKey}}
-	if _, err := client.ReturnPayment(t.Context(), request); !strings.Contains(fmt.Sprint(err), ":12") {
-		t.Errorf("an ambiguous payment: got error %v", err)
-	}
-	request.Payment += ":1"
-	must(client.ReturnPayment(t.Context(), request))
-	action := second.Instructions[2].(wire.InstructionPaymentReturn).Action
-	if first.Instructions[1] != second.Instructions[1] || action != (wire.PaymentReturnActionReturnPart{Part: 2, Amount: 100, Sequence: 2}) {
-		t.Errorf("got %v after %v", second.Instructions, first.Instructions)
-	}
-}
-
 func TestAStatementWithoutEntriesHasTheEarlierBalance(t *testing.T) {
 	empty, pruned := answer(200, `{"bookings":[]}`), answer(200, `{"bookings":[],"missing_through":"3"}`)
 	last := answer(200, fmt.Sprintf(`{"bookings":[{"account":"%s","asset":"DEM","balance":"750"}],"missing_through":"3"}`, alice))

@@ -6,35 +6,24 @@ import (
 	"encoding/hex"
 	"fmt"
 	"slices"
-	"strings"
 
 	"syndic.local/sdk/internal/sealing"
 	"syndic.local/sdk/wire"
 )
 
-// noteOfReason returns the note that has the reason of a return under seal, or nil if the review asks for none. The
-// node does not see the words.
-func (c *Client) noteOfReason(
-	ctx context.Context, r ReturnPaymentRequest, original wire.PaymentReturnOriginal,
-) (wire.Instruction, error) {
-	if r.Reason == "" {
-		return nil, nil
-	}
-	action := wire.PaymentReturnActionReturn{Amount: original.Amount, Sequence: 1}
-	probe := wire.InstructionPaymentReturn{Original: original, Action: action, Reason: r.Reason}
-	if _, err := wire.Encode(probe); err != nil {
-		return nil, err
-	}
-	probe.Reason = "-"
-	review := reviewFirst.request(r.Signers)
-	review.Instructions = only(probe)
-	findings, err := c.findings(ctx, review)
-	i := slices.IndexFunc(findings, func(f Finding) bool { return f.Code == "public_words" && f.Values["readers"] != "" })
-	if i < 0 {
-		return nil, err
+// withSealedReason puts a note that only these readers can open directly after the return. The node does not see the words.
+func (c *Client) withSealedReason(
+	ctx context.Context, instructions []wire.Instruction, r refundRequest, readerKeys []string,
+) ([]wire.Instruction, error) {
+	place := slices.IndexFunc(instructions, func(instruction wire.Instruction) bool {
+		_, isReturn := instruction.(wire.InstructionPaymentReturn)
+		return isReturn
+	})
+	if r.Reason == "" || len(readerKeys) == 0 || place < 0 {
+		return instructions, nil
 	}
 	var readers []sealing.Key
-	for text := range strings.SplitSeq(findings[i].Values["readers"], ",") {
+	for _, text := range readerKeys {
 		reader, err := hex.DecodeString(text)
 		if err != nil || len(reader) != len(sealing.Key{}) {
 			return nil, fmt.Errorf("the node names an invalid sealing key, %q", text)
@@ -49,5 +38,9 @@ func (c *Client) noteOfReason(
 	if _, err := rand.Read(key[:]); err != nil {
 		return nil, err
 	}
-	return sealing.Words(chain, r.Payee, r.Reason, readers, key)
+	note, err := sealing.Words(chain, r.Payee, r.Reason, readers, key)
+	if err != nil {
+		return nil, err
+	}
+	return slices.Insert(instructions, place+1, note), nil
 }

@@ -62,6 +62,7 @@ func TestTasksOnANetwork(t *testing.T) {
 		{"a stream resumes and can be cancelled", stream},
 		{"an order has one payable link", order},
 		{"an order is refunded to its gift card, money and voucher", vouchers},
+		{"a captured hold is refunded", capturedHold},
 		{"a subscription's periods begin with the days of its time zone", subscription},
 		{"an invoice is paid once under two keys", invoice},
 		{"calls follow the clock of the node", clock},

@@ -123,6 +123,27 @@ func vouchers(t *testing.T, w world) {
 	}
 }
 
+func capturedHold(t *testing.T, w world) {
+	ctx, client, shop := t.Context(), w.Client(), w.Account(t, "shop")
+	basket := syndic.CheckoutRequest{Payee: shop.ID, Order: "order 9", Reference: "9", Asset: "DEM", Amount: "30", Signers: shop.Signers()}
+	w.run(t, "request", "accept", must(client.RequestHold(ctx, basket, 0)).Link, "--by="+w.payer.ID.String(), "--key="+w.payer.KeyFile)
+	refund := syndic.RefundOrderRequest{
+		Payee: shop.ID, Order: "order 9", Amount: "5", ReasonCode: "MD06", Reason: "Damaged", IdempotencyKey: "refund 9", Signers: shop.Signers(),
+	}
+	early, _ := client.RefundOrder(ctx, refund)
+	expectResult(t, early, syndic.TaskRefused, "order_not_paid")
+	must(client.Capture(ctx, syndic.CaptureRequest{
+		Payer: w.payer.ID, Payee: shop.ID, Reference: "9", Amount: "20", IdempotencyKey: "capture 9", Signers: shop.Signers(),
+	}))
+	expectResult(t, must(client.RefundOrder(ctx, refund)), syndic.TaskDone, "")
+	expectResult(t, must(client.RefundOrder(ctx, refund)), syndic.TaskAlreadyDone, "")
+	w.expectAvailable(t, "85.00")
+	state := must(client.GetOrder(ctx, shop.ID, "order 9"))
+	if state.Refunded != "5.00" || state.Refundable != "15.00" || state.RefundPending != "0.00" || state.RefundReturned != "0.00" {
+		t.Errorf("got %v", state)
+	}
+}
+
 func subscription(t *testing.T, w world) {
 	ctx, client, shop := t.Context(), w.Client(), w.Account(t, "shop")
 	plan := syndic.CheckoutRequest{

@@ -8,6 +8,7 @@ import java.time.format.DateTimeParseException;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.syndic.wire.Amount;
 
 /** Checks and converts the arguments of tasks. Each failure is an {@link IllegalArgumentException}. */
 final class Arguments {
@@ -54,6 +55,14 @@ final class Arguments {
             throw new IllegalArgumentException(name + " must be more than 0, but is " + value);
         }
         return value;
+    }
+
+    static Amount units(String name, BigDecimal value, String asset, int decimals) {
+        try {
+            return Amount.of(value, decimals);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(name + ", in " + asset + ": " + e.getMessage(), e);
+        }
     }
 
     static Duration duration(String name, Duration value) {

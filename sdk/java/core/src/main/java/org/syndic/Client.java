@@ -197,7 +197,7 @@ public final class Client {
         return ShopOrders.state(tasks.transport(), payee, order);
     }
 
-    /** Refunds a paid order: first its gift cards, then its money, and last its vouchers, which go back only whole. */
+    /** Refunds a paid or captured order: first its gift cards, then its money, and last its vouchers, each whole. */
     public TaskResult refundOrder(RefundOrderRequest request) {
         return request.perform(tasks, request::run);
     }
@@ -207,7 +207,7 @@ public final class Client {
         return request.perform(tasks, request::run);
     }
 
-    /** Sends a received payment back, in full or in part. */
+    /** Sends back a payment that has no order, in full or in part. For an order, use {@link #refundOrder}. */
     public TaskResult returnPayment(ReturnPaymentRequest request) {
         return request.perform(tasks, request::run);
     }

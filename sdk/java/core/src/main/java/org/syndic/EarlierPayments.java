@@ -11,7 +11,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.syndic.ReturnPaymentRequest.PaymentRecord;
 import org.syndic.api.PaymentCheck;
 import org.syndic.api.Posting;
 import org.syndic.task.TaskOutcome;
@@ -25,6 +24,10 @@ import org.syndic.wire.Wire;
 /** Finds earlier payments that the order key of a collection or a line does not reveal. */
 final class EarlierPayments {
     private static final int PAYMENTS_PER_REQUEST = 250;
+
+    record PaymentRecord(
+            String id, Optional<AccountId> originator, Optional<AccountId> beneficiary, AssetCode asset, Amount amount,
+            Optional<String> order, Optional<String> endToEndId) { }
 
     record PaidLine(
             String run, String id, String payment, AccountId counterparty, AssetCode asset, Amount amount,

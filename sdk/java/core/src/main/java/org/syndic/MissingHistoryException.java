@@ -7,4 +7,8 @@ public final class MissingHistoryException extends SyndicException {
     MissingHistoryException(long height) {
         super("the node has no history up to block " + height + ": ask for a later period, or use an archive node");
     }
+
+    MissingHistoryException(String message) {
+        super(message);
+    }
 }

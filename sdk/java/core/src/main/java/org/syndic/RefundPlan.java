@@ -2,40 +2,46 @@ package org.syndic;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.syndic.api.Finding;
 import org.syndic.task.TaskResult;
+import org.syndic.wire.AccountId;
 import org.syndic.wire.Amount;
-import org.syndic.wire.AssetCode;
 import org.syndic.wire.Bytes;
 import org.syndic.wire.Digest;
 import org.syndic.wire.InstructionList;
 import org.syndic.wire.Wire;
 
-/** What the node tells a shop to send for a refund. */
+/**
+ * What the node tells a shop to send for a refund.
+ *
+ * @param asset empty if no payment has paid the order
+ * @param resends the payment in which an earlier attempt came back
+ */
 record RefundPlan(
-        String status, Optional<Digest> transaction, AssetCode asset, int decimals, Amount refundable,
-        Optional<Bytes> encoded) {
+        String status, Optional<String> code, Optional<String> message, Optional<Digest> transaction, String asset,
+        int decimals, Optional<String> payment, Optional<String> resends, Optional<Bytes> encoded,
+        Optional<AccountId> remotePayee, Optional<Boolean> isReasonPublic, List<Bytes> readers,
+        List<Finding> findings) {
     private static final String NO_REFUND = "the node's plan is no refund";
 
     /** Returns the result of a plan that has nothing to send. */
     TaskResult result() {
-        String left = refundable.toDecimal(decimals).toPlainString();
         return switch (status) {
             case "done" -> TaskResults.alreadyDone(transaction, true);
             case "key-conflict" -> TaskResults.conflict(transaction, "idempotency_key_conflict", List.of());
-            case "splits-voucher" -> TaskResults.refused(Optional.empty(), Optional.empty(), "refund_splits_voucher",
-                    "a voucher goes back only whole: refund less, or all " + left);
-            default -> TaskResults.refused(Optional.empty(), Optional.empty(), "return_exceeds_payment",
-                    "only " + left + " " + asset + " can still be refunded");
+            default -> TaskResults.refused(
+                    Optional.empty(), Optional.empty(), code.orElse(status), message.orElse(status));
         };
     }
 
-    /** Throws if the instructions do anything but refund the payment, or refund more than the limit. */
-    List<Wire.Instruction> instructions(String payment, Amount limit) {
+    /** Throws if the instructions do anything but refund the subject, or refund more than the limit. */
+    List<Wire.Instruction> instructions(AccountId payee, Refund.Subject subject, Amount limit) {
         try {
             List<Wire.Instruction> all =
                     InstructionList.CODEC.decode(encoded.map(Bytes::toByteArray).orElse(new byte[0]));
-            Amount total = all.stream().map(each -> refundedBy(each, payment)).reduce(Amount.ZERO, Amount::plus);
-            if (total.compareTo(limit) > 0) {
+            Amount total = all.stream().map(each -> refundedBy(each, payee, subject)).reduce(Amount.ZERO, Amount::plus);
+            if (total.compareTo(limit) > 0 || payment.filter(subject::canMean).isEmpty()) {
                 throw new NoResponseException(NO_REFUND);
             }
             return all;
@@ -44,21 +50,23 @@ record RefundPlan(
         }
     }
 
-    /** Returns the amount that an instruction states, or throws if it has no place in a refund of the payment. */
-    private static Amount refundedBy(Wire.Instruction instruction, String payment) {
-        if (instruction instanceof Wire.Instruction.Idempotency
-                || instruction instanceof Wire.Instruction.VoucherReverse) {
-            return Amount.ZERO;
-        }
-        if (instruction instanceof Wire.Instruction.Card card
-                && card.value() instanceof Wire.CardInstruction.Refund refund) {
-            return refund.amount();
-        }
-        if (instruction instanceof Wire.Instruction.PaymentReturn own
-                && own.value().original().id().equals(Checkouts.id(payment))
-                && own.value().action() instanceof Wire.PaymentReturnAction.Return action) {
-            return action.amount();
-        }
-        throw new NoResponseException(NO_REFUND);
+    /** Returns the amount that an instruction states, or throws if it has no place in the refund. */
+    private Amount refundedBy(Wire.Instruction instruction, AccountId payee, Refund.Subject subject) {
+        return switch (instruction) {
+            case Wire.Instruction.Idempotency _ -> Amount.ZERO;
+            case Wire.Instruction.VoucherReverse _ when !subject.isPayment() -> Amount.ZERO;
+            case Wire.Instruction.Card(Wire.CardInstruction.Refund refund) when !subject.isPayment() -> refund.amount();
+            case Wire.Instruction.PaymentReturn(var own) when isMeant(own.original(), payee) -> switch (own.action()) {
+                case Wire.PaymentReturnAction.Return action -> action.amount();
+                case Wire.PaymentReturnAction.ReturnPart part when subject.canMeanPart(part.part()) -> part.amount();
+                default -> throw new NoResponseException(NO_REFUND);
+            };
+            default -> throw new NoResponseException(NO_REFUND);
+        };
+    }
+
+    private boolean isMeant(Wire.PaymentReturnOriginal original, AccountId payee) {
+        return original.payee().equals(payee)
+                && Stream.concat(payment.stream(), resends.stream()).map(Checkouts::id).anyMatch(original.id()::equals);
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.syndic.api.Finding;
 import org.syndic.api.Review;
 
@@ -31,12 +32,17 @@ record Reviews(Transport transport) {
         return Optional.of(new Review(List.copyOf(findings), isComplete));
     }
 
-    /** Returns the findings for a task; none from an older node. It waits while the node builds its search index. */
+    /** Returns the findings for a task; none from an older node. */
     List<Finding> findings(ReviewRequest request) {
+        return awaitSearchIndex(() -> review(request)).map(Review::findings).orElse(List.of());
+    }
+
+    /** Repeats a read while the node builds its search index. */
+    <T> T awaitSearchIndex(Supplier<T> read) {
         Deadline deadline = new Deadline(transport.timer().left());
         for (Backoff backoff = new Backoff(100, 100);; backoff.pause(deadline)) {
             try {
-                return review(request).map(Review::findings).orElse(List.of());
+                return read.get();
             } catch (ProblemException e) {
                 if (!e.awaitsSearchIndex() || deadline.hasPassed()) {
                     throw e;

@@ -27,11 +27,12 @@ final class ShopOrders {
 
     record ShopOrder(
             OrderState.Status status, Optional<Checkout> checkout, Amount held, Amount paid, Amount refunded,
-            Amount refundable, Optional<String> payment) { }
+            Amount refundable, Optional<Amount> refundPending, Optional<Amount> refundReturned,
+            Optional<String> payment) { }
 
     private ShopOrders() { }
 
-    static ShopOrder read(Transport transport, AccountId payee, String order) {
+    private static ShopOrder read(Transport transport, AccountId payee, String order) {
         Request request = Request.get("/v1/shop-order").with("account", Arguments.required("payee", payee))
                 .with("order", Arguments.required("order", order));
         return transport.read(request, json -> Json.convert(json, ShopOrder.class));
@@ -47,7 +48,8 @@ final class ShopOrders {
                 checkout.flatMap(Checkout::amount).map(units -> units.toDecimal(decimals)),
                 checkout.flatMap(Checkout::payer), found.payment(), found.held().toDecimal(decimals),
                 found.paid().toDecimal(decimals), found.refunded().toDecimal(decimals),
-                found.refundable().toDecimal(decimals));
+                found.refundable().toDecimal(decimals), found.refundPending().orElse(Amount.ZERO).toDecimal(decimals),
+                found.refundReturned().orElse(Amount.ZERO).toDecimal(decimals));
     }
 
     static Plan plan(Transport transport, Request query) {

@@ -53,12 +53,7 @@ record Task(TaskContext context, String key, Optional<LocalDate> date, List<Sign
 
     Amount amount(String name, BigDecimal value, AssetCode asset) {
         Arguments.required(name, value);
-        int decimals = context.decimals(asset);
-        try {
-            return Amount.of(value, decimals);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(name + ", in " + asset + ": " + e.getMessage(), e);
-        }
+        return Arguments.units(name, value, asset.toString(), context.decimals(asset));
     }
 
     /** Runs instructions that are the same in every call, so that the ledger itself recognizes a repeat. */
@@ -68,7 +63,7 @@ record Task(TaskContext context, String key, Optional<LocalDate> date, List<Sign
 
     /** Is like {@link #run}, for payments that could reach the wrong party. Their review can stop them. */
     TaskResult runReviewed(Wire.Actor owner, List<Wire.Instruction> instructions, boolean toBank) {
-        return performReviewed(claimed(owner, instructions), false, toBank);
+        return performReviewed(claimed(owner, instructions), toBank);
     }
 
     /** Runs instructions that contain the time. A second key, the fingerprint, stands for the request without it. */
@@ -77,9 +72,11 @@ record Task(TaskContext context, String key, Optional<LocalDate> date, List<Sign
         return perform((now, start) -> fingerprinted(owner, unvarying, instructions.at(now, start)), true);
     }
 
-    /** Reviews and runs instructions that vary between calls, with the fingerprint of their unvarying form. */
-    TaskResult runReviewedAs(Wire.Actor owner, List<Wire.Instruction> unvarying, List<Wire.Instruction> instructions) {
-        return performReviewed(fingerprinted(owner, unvarying, instructions), true, false);
+    /** Submits one transaction, without a claim, unless its review stops it. */
+    TaskResult performReviewed(List<Wire.Instruction> all, boolean toBank) {
+        List<Finding> findings = reviews().findings(reviewRequest(toBank).instructions(all));
+        return TaskResults.stoppedBy(findings).orElseGet(
+                () -> TaskResults.with(TaskResults.of(submit((now, start) -> all), false), findings));
     }
 
     /** Submits one transaction, without a claim, and has it reviewed only to explain a refusal. */
@@ -142,12 +139,6 @@ record Task(TaskContext context, String key, Optional<LocalDate> date, List<Sign
     /** Claims the task's key, or one that is derived from it and so has the same date. */
     private Wire.Instruction ownClaim(Wire.Actor owner, String claimed) {
         return date.map(day -> datedClaim(owner, day, claimed)).orElseGet(() -> claim(owner, claimed));
-    }
-
-    private TaskResult performReviewed(List<Wire.Instruction> all, boolean hasFingerprint, boolean toBank) {
-        List<Finding> findings = reviews().findings(reviewRequest(toBank).instructions(all));
-        return TaskResults.stoppedBy(findings).orElseGet(
-                () -> TaskResults.with(TaskResults.of(submit((now, start) -> all), hasFingerprint), findings));
     }
 
     private List<Wire.Instruction> claimed(Wire.Actor owner, List<Wire.Instruction> instructions) {

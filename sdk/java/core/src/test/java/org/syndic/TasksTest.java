@@ -165,21 +165,6 @@ class TasksTest {
     }
 
     @Test
-    void aReturnTakesTheNextSequenceWithTheSameFingerprint() {
-        node.reply(200, ("{'payments': [{'id': '%s:1', 'is_returnable': true, 'is_repeat': false, 'originator': '%s', "
-                + "'beneficiary': '%s', 'asset': 'DEM', 'amount': '900', 'time': '5'}], 'missing_through': '2'}")
-                .formatted(Replies.EARLIER, PAYER, PAYEE));
-        node.reply(200, "{'payments': []}");
-        node.reply(200, Replies.STATUS).refused("return_repeated", 2, "").reply(200, Replies.STATUS).applied("");
-        client.returnPayment(new ReturnPaymentRequest().payee(PAYEE).payment(Replies.EARLIER)
-                .idempotencyKey("return-1").signers(SIGNER)).requireDone();
-        List<Wire.Instruction> second = node.submitted().get(1).instructions();
-        assertEquals(node.submitted().getFirst().instructions().subList(0, 2), second.subList(0, 2));
-        assertEquals(new Wire.PaymentReturnAction.Return(Amount.ofMinorUnits(900), 2),
-                ((Wire.Instruction.PaymentReturn) second.get(2)).value().action());
-    }
-
-    @Test
     void aStatementHasBalancesEvenWithoutEntries() {
         var request = new StatementRequest().account(PAYER).asset("DEM").since(Instant.ofEpochMilli(4));
         String debit = Replies.booking("AB11-1001", "debit", 1250, 50);

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.syndic.AccountStream;
+import org.syndic.CaptureRequest;
 import org.syndic.CheckoutRequest;
 import org.syndic.Client;
 import org.syndic.CollectRequest;
@@ -184,6 +185,21 @@ class TasksNetworkTest {
         assertResult(TaskOutcome.DONE, "", client.refundOrder(orderRefund("b")));
         assertResult(TaskOutcome.ALREADY_DONE, "", client.refundOrder(orderRefund("b")));
         assertOrder("REFUNDED 48.00 48.00 0.00");
+    }
+
+    @Test
+    void aCapturedHoldIsRefunded() throws IOException, InterruptedException {
+        String link = client.requestHold(checkout().order("order 7")).requireDone().link().orElseThrow();
+        syndic("request", "accept", link, "--by=" + payer.id(), "--key=" + payer.keyFile());
+        RefundOrderRequest refund = orderRefund("a").amount("3").reasonCode("MD06").reason("Damaged");
+        assertResult(TaskOutcome.REFUSED, "order_not_paid", client.refundOrder(refund));
+        client.capture(new CaptureRequest().payer(payer.id()).payee(payee.id()).reference("R-7").amount("8")
+                .idempotencyKey("capture").signers(payee.signer())).requireDone();
+        assertResult(TaskOutcome.DONE, "", client.refundOrder(refund));
+        assertResult(TaskOutcome.ALREADY_DONE, "", client.refundOrder(refund));
+        OrderState state = assertOrder("PAID 8.00 3.00 5.00");
+        assertEquals("0.00 0.00", state.refundPending() + " " + state.refundReturned());
+        assertReceived("5.00");
     }
 
     @Test
