@@ -1270,6 +1270,25 @@ tests:
               summary: "The gateway bad rejected incoming payments because screening gave no result"
               runbook: docs/operate/alerts.md#syndicgatewayscreeningfailing
 
+  - name: SyndicGatewayPayerUnnamed
+    interval: 1m
+    input_series:
+      - series: syndic_gateway_unnamed_payers_total{job="syndic-gateway", instance="bad"}
+        values: 0 0 1x10
+      - series: syndic_gateway_unnamed_payers_total{job="syndic-gateway", instance="good"}
+        values: 3x12
+    alert_rule_test:
+      - alertname: SyndicGatewayPayerUnnamed
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: SyndicGatewayPayerUnnamed
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic-gateway, instance: bad}
+            exp_annotations:
+              summary: "The gateway bad has screened a payment whose payer has no name"
+              runbook: docs/operate/alerts.md#syndicgatewaypayerunnamed
+
   - name: SyndicGatewayPaymentHeld
     interval: 1m
     input_series:

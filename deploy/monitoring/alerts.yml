@@ -560,6 +560,14 @@ groups:
           summary: "The gateway {{ $labels.instance }} rejected {{ $labels.direction }} payments because screening gave no result"
           runbook: docs/operate/alerts.md#syndicgatewayscreeningfailing
 
+      - alert: SyndicGatewayPayerUnnamed
+        expr: increase(syndic_gateway_unnamed_payers_total{job="syndic-gateway"}[1h]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "The gateway {{ $labels.instance }} has screened a payment whose payer has no name"
+          runbook: docs/operate/alerts.md#syndicgatewaypayerunnamed
+
       - alert: SyndicGatewayPaymentHeld
         expr: syndic_gateway_oldest_held_seconds{job="syndic-gateway"} > 3600
         labels:

@@ -3,7 +3,7 @@
 //! The ledger settles the line, but the receiving core system books the attachment. So the receiver derives the line again,
 //! and rejects a payment whose two forms differ.
 
-use syndic_client::api::addressing::{digest_start, is_iban_id_of};
+use syndic_client::api::addressing::{digest_start, stands_for};
 use syndic_client::api::booked::ReturnText;
 use syndic_client::interbank::{
     Address, Details, Line, LineDocument, LineKind, Party, Reason, Text140, Uetr, clean_text,
@@ -99,14 +99,26 @@ fn has_number(party: &iso::Party, account: AccountId) -> bool {
 
 /// Whether a party can have this account. Which bank an IBAN belongs to is left to the books that show it.
 fn can_name(party: &iso::Party, account: AccountId) -> bool {
-    has_number(party, account) || is_iban_id_of(account, &format!("{}{}", party.iban, party.account))
+    has_number(party, account) || stands_for(&format!("{}{}", party.iban, party.account), account)
 }
 
-/// The transaction that an incoming line carries, if it has one.
+/// The IBAN that a payment gives for its payee, if that does not show the payee's id. A customer who has moved to the bank's
+/// own books keeps such an IBAN only as an alias on the shared ledger.
+pub(crate) fn opaque_payee_iban(line: &Line) -> Option<String> {
+    let creditor = attached(line)?.creditor;
+    (!can_name(&creditor, line.payee.account)).then(|| iban_of(creditor)).filter(|iban| !iban.is_empty())
+}
+
+/// The transaction that an incoming line carries, if it has one. `registered` is the account that the shared ledger gives for its
+/// [`opaque_payee_iban`].
 ///
 /// # Errors
 /// The line has invalid XML, or its attachment says anything else than its fields.
-pub(crate) fn verified(line: &Line, currency: AssetCode, decimals: u8) -> Result<Option<iso::Transaction>, Reason> {
+pub(crate) fn verified(
+    line: &Line,
+    (currency, decimals): (AssetCode, u8),
+    registered: Option<AccountId>,
+) -> Result<Option<iso::Transaction>, Reason> {
     if line.details.attachment.is_empty() {
         if !FurtherElements::read(&line.details.further_elements).is_ok_and(|own| own.are_for_customers()) {
             return Err(Reason::FF01);
@@ -125,7 +137,7 @@ pub(crate) fn verified(line: &Line, currency: AssetCode, decimals: u8) -> Result
         && transfer.currency == currency.as_str()
         && transfer.amount.to_units(decimals) == Some(i128::from(line.amount.get()))
         && can_name(&transfer.debtor, payer)
-        && can_name(&transfer.creditor, payee)
+        && (can_name(&transfer.creditor, payee) || registered == Some(payee))
         && line_of(&transfer, line.uetr, line.amount, [payer, payee]) == *line;
     if agrees { Ok(Some(transfer)) } else { Err(Reason::FF01) }
 }

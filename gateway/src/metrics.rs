@@ -1,7 +1,7 @@
 //! The gateway's Prometheus metrics. `docs/reference/gateway-configuration.md` lists them.
 
 use crate::fault::Fault;
-use prometheus::{IntCounterVec, IntGauge, IntGaugeVec, Opts, Registry, TextEncoder};
+use prometheus::{IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Opts, Registry, TextEncoder};
 
 /// The metrics of one engine.
 #[derive(Clone)]
@@ -21,6 +21,7 @@ pub struct Metrics {
     pub(crate) payments: IntCounterVec,
     pub(crate) screening_failures: IntCounterVec,
     pub(crate) screening_rejections: IntCounterVec,
+    pub(crate) unnamed_payers: IntCounter,
     pub(crate) failures: IntCounterVec,
 }
 
@@ -48,7 +49,13 @@ impl Metrics {
             let counters = IntCounterVec::new(options(name, help), labels)?;
             registry.register(Box::new(counters.clone())).map(|()| counters)
         };
+        let unnamed_payers = IntCounter::with_opts(options(
+            "unnamed_payers_total",
+            "Outgoing payments that were screened without a payer's name.",
+        ))?;
+        registry.register(Box::new(unnamed_payers.clone()))?;
         Ok(Self {
+            unnamed_payers,
             stopped: gauge("stopped", "1 if the gateway has stopped and needs an operator.")?,
             up: gauges("up", "part", "1 while the shared ledger or the books can be used.")?,
             shared_height: gauge("shared_height", "The last block of the shared ledger that was read.")?,

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use std::net::IpAddr;
 use std::path::PathBuf;
 use std::time::Duration;
-use syndic_client::interbank::{Line, LineDocument, Reason, Text140, Uetr, clean_text};
+use syndic_client::interbank::{Line, LineDocument, LineKind, Reason, Text140, Uetr, clean_text};
 use syndic_types::asset::AssetCode;
 use syndic_types::institution::InstitutionCode;
 
@@ -112,7 +112,21 @@ pub struct Hooks {
 struct Request {
     direction: &'static str,
     bank: String,
-    payments: Vec<LineDocument>,
+    payments: Vec<Payment>,
+}
+
+#[derive(Serialize)]
+struct Payment {
+    #[serde(flatten)]
+    line: LineDocument,
+    /// A list of names finds nothing for such a payer, which must not pass for a clean result.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    payer_has_no_name: bool,
+}
+
+/// Whether a line is a payment whose payer has no name.
+pub(crate) fn lacks_payers_name(line: &Line) -> bool {
+    line.kind == LineKind::Payment && line.payer.name.as_str().trim().is_empty()
 }
 
 #[derive(Deserialize)]
@@ -186,7 +200,11 @@ impl Screening for Hooks {
     ) -> Result<Vec<Screened>, ScreeningError> {
         let url = if direction == Direction::Outgoing { &self.outgoing } else { &self.incoming };
         let Some(url) = url else { return Ok(vec![Screened::Accept; lines.len()]) };
-        let payments = lines.iter().map(|line| crate::attachment::document(line, currency)).collect();
+        let payment = |line| Payment {
+            line: crate::attachment::document(line, currency),
+            payer_has_no_name: lacks_payers_name(line),
+        };
+        let payments = lines.iter().map(payment).collect();
         let request = Request { direction: direction.label(), bank: self.bank.to_string(), payments };
         let mut response = self.http.post(url.clone()).json(&request).send().await.map_err(failure)?;
         if response.status() != reqwest::StatusCode::OK {

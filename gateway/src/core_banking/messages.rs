@@ -303,7 +303,7 @@ impl Translator {
 
     /// The transaction that an incoming payment carries, if any, or why the core system could not read the payment.
     pub(super) fn attached(&self, currency: AssetCode, line: &Line) -> Result<Option<iso::Transaction>, Reason> {
-        verified(line, currency, *self.membership.currencies.get(&currency).ok_or(Reason::AM03)?)
+        verified(line, (currency, *self.membership.currencies.get(&currency).ok_or(Reason::AM03)?), None)
     }
 
     /// Rejects an incoming payment whose attachment the core system would book to other accounts than the line's.

@@ -10,7 +10,7 @@ use super::inbox::References;
 use super::journal::{Write, mark_in, number};
 use super::messages::{date, message_id, status_id, time_text};
 use crate::attachment::r_transaction;
-use crate::books::{Closing, DEPOSIT_LANE, Mark, Position};
+use crate::books::{Closing, Mark, Position};
 use crate::fault::Fault;
 use crate::screening::Direction;
 use serde::Serialize;
@@ -146,8 +146,8 @@ impl Backend {
         if is_iban_unknown {
             payment.creditor.iban.clear();
         }
-        // A shared account need neither give a name nor have a label.
-        if closing.channel.lane == DEPOSIT_LANE && payment.debtor.name.is_empty() {
+        // An account on a ledger need have neither a name nor a label.
+        if payment.debtor.name.is_empty() {
             iso::NOT_PROVIDED.clone_into(&mut payment.debtor.name);
         }
         post(write, closing, (Kind::Transfer, payment.id.clone()), &payment.uetr, |output, header| {

@@ -100,7 +100,12 @@ impl Engine {
         let mut checked = self.parts.books.check(channel, lines).await?;
         let decimals = self.settings.membership.currencies.get(&channel.currency).copied().unwrap_or_default();
         for (line, reason) in lines.iter().zip(&mut checked) {
-            *reason = reason.or_else(|| crate::attachment::verified(line, channel.currency, decimals).err());
+            let mut registered = None;
+            if let Some(iban) = crate::attachment::opaque_payee_iban(line).filter(|_| reason.is_none()) {
+                registered = self.resolve(&[iban]).await?.pop().flatten();
+            }
+            *reason =
+                reason.or_else(|| crate::attachment::verified(line, (channel.currency, decimals), registered).err());
         }
         let screened = self.screen(source, channel.currency, lines, &checked).await?;
         // Everybody can read a deposit's payer and its reason code.

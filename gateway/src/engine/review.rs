@@ -5,7 +5,7 @@
 use super::Engine;
 use crate::books::{Outcome, PENDING, Position, is_temporary};
 use crate::fault::Fault;
-use crate::screening::{Direction, Screened};
+use crate::screening::{Direction, Screened, lacks_payers_name};
 use crate::waiting::{Event, Hold, HoldId, Log, Particulars, REVIEW_MILLISECONDS, key_of};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -151,6 +151,13 @@ impl Engine {
             return Vec::new();
         }
         let (label, metrics) = (direction.label(), &self.parts.metrics);
+        for line in lines.iter().filter(|line| direction == Direction::Outgoing && lacks_payers_name(line)) {
+            metrics.unnamed_payers.inc();
+            let (uetr, payer) = (line.uetr, line.payer.account);
+            tracing::warn!(
+                "the payer of {uetr} has no name: add {payer} to the customer records, or give its account a label"
+            );
+        }
         let failure = match self.parts.screening.screen(direction, currency, lines).await {
             Ok(results) if results.len() == lines.len() => {
                 let rejections = results.iter().filter(|result| matches!(result, Screened::Reject(_))).count();

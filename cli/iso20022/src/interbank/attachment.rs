@@ -62,9 +62,12 @@ impl Attachment {
         self.0.find("IntrBkSttlmDt").is_some()
     }
 
-    /// Its XML text, with this UETR if it has none.
-    pub(super) fn with_uetr(&self, uetr: &str) -> String {
+    /// Its XML text, with this UETR if it has none. A settlement date, if given, replaces the one that its sender intended.
+    pub(super) fn as_settled(&self, uetr: &str, date: &str) -> String {
         let mut node = self.0.clone();
+        for stated in node.children.iter_mut().filter(|own| own.name == "IntrBkSttlmDt" && !date.is_empty()) {
+            *stated = Node::leaf("IntrBkSttlmDt", date);
+        }
         for ids in node.children.iter_mut().filter(|own| own.name == "PmtId" && own.find("UETR").is_none()) {
             let place = ids.children.iter().take_while(|id| id.name != "ClrSysRef").count();
             ids.children.insert(place, Node::leaf("UETR", uetr));

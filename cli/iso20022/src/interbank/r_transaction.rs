@@ -56,7 +56,7 @@ impl RTransaction {
     }
 
     /// Its element, with what it lacks from the one that the receiving gateway derives from the payment. That gateway's ids,
-    /// amounts and accounts replace any others, because the core system books by them.
+    /// amounts, accounts and settlement date replace any others, because the core system books by them.
     pub(super) fn completed(&self, derived: Self, payment: &Transaction) -> String {
         let mut node = self.node.clone();
         for own in derived.node.children {
@@ -69,7 +69,7 @@ impl RTransaction {
                     let created = given.find("OrgnlCreDtTm").cloned();
                     given.children = own.children.into_iter().chain(created).collect();
                 }
-                "OrgnlEndToEndId" | "OrgnlTxId" | "OrgnlUETR" => *given = own,
+                "OrgnlEndToEndId" | "OrgnlTxId" | "OrgnlUETR" | "IntrBkSttlmDt" => *given = own,
                 "OrgnlIntrBkSttlmAmt" | "RtrdIntrBkSttlmAmt" if !is_same_amount(given, &own) => *given = own,
                 "OrgnlTxRef" => complete_reference(given, own, payment),
                 _ => {}

@@ -176,6 +176,15 @@ fn an_older_version_is_attached_in_the_present_form_with_what_it_inherits() {
 }
 
 #[test]
+fn an_attached_payment_states_the_day_on_which_it_settled() {
+    let sent = whole(&written(|output| write_transfer(output, &HEADER, &payment())));
+    let settled = Transaction { settlement_date: "2031-03-04".to_owned(), ..sent };
+    let arrived = written(|output| write_transfer(output, &HEADER, &settled));
+    assert!(settled.attachment.is_some() && arrived.contains("<IntrBkSttlmDt>2031-03-04<"), "{arrived}");
+    assert_eq!(arrived.matches("<IntrBkSttlmDt>").count(), 1);
+}
+
+#[test]
 fn address_lines_end_between_words() {
     let mut payment = payment();
     payment.debtor.address.other = format!("{} Rotterdam", "é".repeat(65));

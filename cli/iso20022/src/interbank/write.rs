@@ -230,7 +230,7 @@ pub fn write_transfer(output: impl Write, header: &Header<'_>, payment: &Transac
     let date = if is_undated { payment.settlement_date.as_str() } else { "" };
     let mut writer = begin(output, Kind::Transfer, header, date)?;
     if let Some(attachment) = &payment.attachment {
-        writer.elements(&attachment.with_uetr(&payment.uetr))?;
+        writer.elements(&attachment.as_settled(&payment.uetr, &payment.settlement_date))?;
         return writer.end();
     }
     writer.open("CdtTrfTxInf")?;

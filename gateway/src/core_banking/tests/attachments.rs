@@ -4,7 +4,9 @@ use super::rig::{
     Database, account, camt_029, camt_056, channel, closing, codes, incoming, order, output_of, pacs_004_with_id,
     pacs_008, script, uetr,
 };
-use crate::attachment::{document, for_version_1, further_elements, structured_remittance};
+use crate::attachment::{
+    document, for_version_1, further_elements, line_of, opaque_payee_iban, structured_remittance, verified,
+};
 use crate::books::Books;
 use reqwest::Method;
 use std::process::Command;
@@ -28,6 +30,18 @@ fn rich(number: u8) -> String {
         .replace("</Dbtr>", &format!("<PstlAdr>{lines}</PstlAdr></Dbtr>"))
         .replace("</FinInstnId>", "<Nm>Bank</Nm></FinInstnId>")
         .replace("</RmtInf>", &format!("{TAX}</RmtInf>{extra}"))
+}
+
+#[test]
+fn an_iban_that_does_not_show_its_account_counts_only_if_the_shared_ledger_gives_that_account() {
+    let mut payment = order(1);
+    (payment.creditor.iban, payment.creditor.account) = ("DE89370400440532013000".to_owned(), String::new());
+    let sent = syndic_iso20022::interbank::read_whole(pacs_008(&payment).as_bytes()).unwrap().transactions.remove(0);
+    let (payer, payee) = (account("AB", 1), account("CD", 2));
+    let line = line_of(&sent, uetr(1), syndic_types::numbers::Amount::new(1250), [payer, payee]);
+    assert_eq!(opaque_payee_iban(&line), Some(payment.creditor.iban));
+    let check = |registered| verified(&line, (channel("AB", "CD").currency, 2), registered).err();
+    assert_eq!([None, Some(payer), Some(payee)].map(check), [Some(Reason::FF01), Some(Reason::FF01), None]);
 }
 
 #[tokio::test]
