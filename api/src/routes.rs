@@ -107,7 +107,7 @@ use syndic_api_schema::epoch::EPOCHS;
 use syndic_api_schema::families::authority::{CONSENTS, SUCCESSORS};
 use syndic_api_schema::families::checkout::orders::{CHECKOUT_PLAN, MANDATE_ALLOWANCE, SHOP_ORDER};
 use syndic_api_schema::families::checkout::{CHECKOUT, CHECKOUTS};
-use syndic_api_schema::families::direct::views::{DEPOSIT, DEPOSIT_ADDRESS, DEPOSITS, DIRECT};
+use syndic_api_schema::families::direct::views::{DEPOSIT, DEPOSIT_ADDRESS, DEPOSITS, DIRECT, DIRECT_RECALLS};
 use syndic_api_schema::families::directory::BANKS;
 use syndic_api_schema::families::interbank::views::{BUNDLES, CHANNELS};
 use syndic_api_schema::families::kyc::KYC;
@@ -324,6 +324,7 @@ routed! {
     get DEPOSITS => deposits::list_deposits (Read, Scoped, Private) State;
     get DEPOSIT => deposits::get_deposit (Read, Open, Public) Current;
     get DIRECT => deposits::get_direct_instructions (Read, Scoped, Signed) History;
+    get DIRECT_RECALLS => deposits::get_direct_recalls (Read, Scoped, Signed) History;
     get CHANNELS => interbank::list_interbank_channels (Read, Scoped, Private) State;
     get BUNDLES => interbank::list_interbank_bundles (Read, Scoped, Private) State;
     get fx::QUOTES => quotes::list_quotes (Read, Scoped, Private) State;

@@ -20,6 +20,7 @@ mod payout;
 #[doc(hidden)]
 pub mod pull;
 mod reading;
+mod refunds;
 mod requests;
 mod result;
 mod review;

@@ -299,6 +299,10 @@ def read_everything(node: Node, instructions: dict[str, list[tuple[str, Any]]]) 
         *(f"/v1/stored-files/lines?payer={FIRM}&payout={each}" for each in stored),
         *(f"/v1/stored-files/review?payer={FIRM}&payout={each}" for each in stored),
         f"/v1/key-recoveries?account={FROZEN}&key={key('carol').public_key}",
+        f"/v1/payment-codes/{key('phone').public_key}?account={SHOP}",
+        *(f"/v1/refund?account={BOB}&payment={each}&idempotency_key=note&has_reason=true" for each in ids("transfer")),
+        f"/v1/refund?account={SHOP}&order=1",
+        f"/v1/direct/{ids('transfer')[0]}/recalls",
         f"/v1/contracts/records?contract={contracts[0]}&account={SHOP}",
     ]:
         node.send("GET", path)

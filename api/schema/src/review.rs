@@ -15,6 +15,8 @@ pub const TO_BANK: &str = "to_bank";
 pub const ALLOW_UNPAID: &str = "allow_unpaid";
 /// The code of the finding which says that a reason in words would be public, and to which keys to seal it.
 pub const PUBLIC_WORDS: &str = "public_words";
+/// The code of the finding that a refund or a recall goes without its reason.
+pub const WORDS_LEFT_OUT: &str = "words_left_out";
 
 /// What to review. Nothing is signed, queued or stored.
 #[json]

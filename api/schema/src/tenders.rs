@@ -129,6 +129,8 @@ pub struct RefundQuery {
     pub reason: Option<ReasonText>,
     /// The public keys that will sign, separated by commas. They decide whether words can be sealed.
     pub signers: Option<String>,
+    /// For a caller that numbers its returns: only the return with this number is sent again if it came back.
+    pub sequence: Option<u32>,
 }
 
 impl RefundQuery {
@@ -146,6 +148,7 @@ impl RefundQuery {
             has_reason: None,
             reason: None,
             signers: None,
+            sequence: None,
         }
     }
 }
@@ -223,7 +226,7 @@ pub enum RefundPlanStatus {
     Done,
     /// `transaction` has used the idempotency key for something else.
     KeyConflict,
-    /// The amount is more than `refundable`, or nothing is left.
+    /// The amount is more than can be refunded, or nothing can be; `code` says why.
     TooMuch,
     /// The amount would take a part of a voucher, or of a step of points.
     SplitsVoucher,
@@ -279,6 +282,8 @@ pub struct RefundPlan {
     pub reason_code: Option<String>,
     /// The payment, as `TRANSACTION:INDEX`, in which an earlier attempt came back. The plan returns that one.
     pub resends: Option<String>,
+    /// How many returns and refunds the money has had.
+    pub returns: Option<u32>,
     /// With a reason: whether its words may be public. If not, seal them to `readers`; without readers, leave them out.
     pub is_reason_public: Option<bool>,
     /// The sealing keys of the customer's bank, in hexadecimal digits.

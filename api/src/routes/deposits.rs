@@ -6,8 +6,8 @@ use axum::Json;
 use axum::extract::{Path, State};
 use std::sync::Arc;
 use syndic_api_schema::families::direct::views::{
-    DEPOSIT, DEPOSIT_ADDRESS, DEPOSITS, DIRECT, DepositAddress, DepositAddressQuery, DepositPage, DepositStatus,
-    DepositsQuery, DirectInstructions,
+    DEPOSIT, DEPOSIT_ADDRESS, DEPOSITS, DIRECT, DIRECT_RECALLS, DepositAddress, DepositAddressQuery, DepositPage,
+    DepositStatus, DepositsQuery, DirectInstructions,
 };
 use syndic_service::Service;
 use syndic_service::access::caller::Caller;
@@ -84,4 +84,20 @@ pub(crate) async fn get_direct_instructions(
     Path(id): Path<String>,
 ) -> Result<Json<DirectInstructions>, Failure> {
     deposits::get_direct_instructions(service, caller, id).await.map(Json)
+}
+
+/// Returns the recalls of a direct credit, oldest first. Their sealed lines have the payer's reason in words.
+#[cfg_attr(feature = "openapi", utoipa::path(
+    get,
+    path = DIRECT_RECALLS,
+    tag = "settlement",
+    params(("id" = String, Path, description = "The credit, as `TRANSACTION:INDEX`.")),
+    responses((status = 200, description = "The instructions.", body = DirectInstructions), Problems)
+))]
+pub(crate) async fn get_direct_recalls(
+    State(service): State<Arc<Service>>,
+    caller: Caller,
+    Path(id): Path<String>,
+) -> Result<Json<DirectInstructions>, Failure> {
+    deposits::get_direct_recalls(service, caller, id).await.map(Json)
 }

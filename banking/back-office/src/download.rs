@@ -14,7 +14,7 @@ use syndic_client::api::booking::{BOOKINGS, BookingPage, BookingsQuery};
 use syndic_client::api::catalogue::VoucherCard;
 use syndic_client::api::coverage::MissingHistory;
 use syndic_client::api::families::approvals::{APPROVALS, ApprovalsQuery};
-use syndic_client::api::families::direct::views::{DEPOSIT, DepositStatus};
+use syndic_client::api::families::direct::views::{DEPOSIT, DIRECT_RECALLS, DepositStatus, DirectInstructions};
 use syndic_client::api::families::direct::views::{DEPOSIT_ADDRESS, DepositAddress, DepositAddressQuery};
 use syndic_client::api::families::direct::views::{DEPOSITS, DepositPage, DepositsQuery};
 use syndic_client::api::families::directory::BankList;
@@ -106,6 +106,10 @@ impl Source for Download<'_> {
 
     async fn direct_instructions(&self, id: TransactionId) -> Result<Vec<(u8, direct::Instruction)>> {
         Ok(self.0.direct_instructions(id).await.map_err(unread)?.unwrap_or_default())
+    }
+
+    async fn direct_recalls(&self, id: PaymentId) -> Result<DirectInstructions> {
+        self.get(&path(DIRECT_RECALLS, &id.to_string()), &()).await
     }
 
     async fn admission_refusal(&self, instructions: &[Instruction], signers: &[PublicKey]) -> Result<Option<String>> {

@@ -17,16 +17,18 @@ pub use waiting::{approval_command, is_abandoned};
 use crate::assets::Decimals;
 use crate::direct::{SealedLines, named, unnamed};
 use crate::period::{Days, Zone};
-use crate::source::{Head, Result, Source, all_pages, found};
+use crate::source::{Head, Result, Source, all_pages, found, visible};
 use jiff::civil::Date;
 use syndic_api_schema::outstanding::OutstandingQuery;
 use syndic_api_schema::payment_details::UnsealedLine;
 use syndic_api_schema::work_list::{ExceptionList, PaymentException};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::codec;
 use syndic_types::families::direct;
 use syndic_types::instruction::{Actor, PaymentId};
 use syndic_types::numbers::Amount;
+use syndic_types::transaction::TRANSACTION_BYTES_MAX;
 
 /// How many days the period has unless it is given.
 const DAYS_DEFAULT: i32 = 30;
@@ -181,6 +183,9 @@ impl Inquiry<'_> {
                 }
             }
             if exception.kind == "recalled" {
+                if let Some(words) = self.words_of_recall(id, &exception.account).await? {
+                    exception.detail += &format!(": {words}");
+                }
                 match found(self.source.deposit(id).await)?.map(|deposit| deposit.refusal) {
                     Some(Some(code)) => exception.action = returns::declined(code.0),
                     Some(None) => {}
@@ -191,6 +196,14 @@ impl Inquiry<'_> {
             }
         }
         Ok(())
+    }
+
+    /// The words of the last recall of a direct credit, if a key opens them.
+    async fn words_of_recall(&self, id: PaymentId, account: &str) -> Result<Option<String>> {
+        let Some((unseal, account)) = self.unseal.zip(account.parse().ok()) else { return Ok(None) };
+        let last = visible(self.source.direct_recalls(id).await)?.and_then(|mut all| all.instructions.pop());
+        let recall = last.and_then(|own| codec::decode(&own.encoded.0.0, TRANSACTION_BYTES_MAX).ok());
+        Ok(recall.and_then(|recall| unseal((id, account), &recall)?.remittance))
     }
 
     /// An exception about an amount.

@@ -174,17 +174,21 @@ impl Deliveries {
         sent.map(|attempt| attempt.amount.0).fold(0, u64::saturating_add)
     }
 
-    /// The payment to return, if a return of this amount repeats one that failed.
-    pub fn to_send_again(&self, asked: Option<Amount>) -> Option<Original> {
-        self.exchanged.refund_to_return(&self.returns(), self.original.amount, asked, 0)
+    /// The payment to return, if a return of this amount repeats one that failed. Number 0 stands for any.
+    pub fn to_send_again(&self, asked: Option<Amount>, sequence: u32) -> Option<Original> {
+        self.exchanged.refund_to_return(&self.returns(), self.original.amount, asked, sequence)
     }
 
-    /// The payment in which a transaction's return came back.
-    pub fn failure_of(&self, transaction: TransactionId) -> Option<&PaymentRecord> {
+    /// The return, or the later attempt of one, that a transaction made.
+    pub fn attempt_in(&self, transaction: TransactionId) -> Option<&PaymentRecord> {
         let is_own =
             |sent: &&PaymentRecord| sent.record_id().is_some_and(|id| id.instruction.transaction == transaction);
-        let attempt = self.returns().into_iter().flat_map(|first| self.exchanged.attempts(first)).find(is_own)?;
-        self.exchanged.refund_of(attempt)
+        self.returns().into_iter().flat_map(|first| self.exchanged.attempts(first)).find(is_own)
+    }
+
+    /// The payment in which that came back.
+    pub fn failure_of(&self, transaction: TransactionId) -> Option<&PaymentRecord> {
+        self.exchanged.refund_of(self.attempt_in(transaction)?)
     }
 }
 

@@ -10,9 +10,9 @@ use syndic_api_schema::booking::{BookingPage, BookingsQuery};
 use syndic_api_schema::catalogue::VoucherCard;
 use syndic_api_schema::coverage::MissingHistory;
 use syndic_api_schema::families::approvals::ApprovalsQuery;
-use syndic_api_schema::families::direct::views::DepositStatus;
 use syndic_api_schema::families::direct::views::{DepositAddress, DepositAddressQuery};
 use syndic_api_schema::families::direct::views::{DepositPage, DepositsQuery};
+use syndic_api_schema::families::direct::views::{DepositStatus, DirectInstructions};
 use syndic_api_schema::families::directory::BankList;
 use syndic_api_schema::families::entitlement::{ClaimPage, ClaimsQuery};
 use syndic_api_schema::families::key_recovery::KeyRecovery;
@@ -113,6 +113,8 @@ pub trait Source: Send + Sync {
     async fn deposit(&self, id: PaymentId) -> Result<DepositStatus>;
     /// The direct payments of an applied transaction, each with its index.
     async fn direct_instructions(&self, id: TransactionId) -> Result<Vec<(u8, direct::Instruction)>>;
+    /// The recalls of a direct credit, oldest first.
+    async fn direct_recalls(&self, id: PaymentId) -> Result<DirectInstructions>;
     /// Why a private ledger's node would not queue these instructions, if it would not.
     async fn admission_refusal(&self, instructions: &[Instruction], signers: &[PublicKey]) -> Result<Option<String>>;
     /// An account's available units of an asset.

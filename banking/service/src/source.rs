@@ -23,6 +23,7 @@ use syndic_api_schema::coverage::MissingHistory;
 use syndic_api_schema::duplicates::LACKS_HISTORY_STATUS;
 use syndic_api_schema::families::approvals::ApprovalsQuery;
 use syndic_api_schema::families::direct::views::DepositStatus;
+use syndic_api_schema::families::direct::views::DirectInstructions;
 use syndic_api_schema::families::direct::views::{DepositAddress, DepositAddressQuery};
 use syndic_api_schema::families::direct::views::{DepositPage, DepositsQuery};
 use syndic_api_schema::families::directory::BankList;
@@ -174,6 +175,10 @@ impl Source for NodeSource {
             instructions.push((direct.index, decoded.map_err(|error| Error::Invalid(error.to_string()))?));
         }
         Ok(instructions)
+    }
+
+    async fn direct_recalls(&self, id: PaymentId) -> Result<DirectInstructions> {
+        Ok(deposits::get_direct_recalls(self.service()?, self.caller(), id.to_string()).await?)
     }
 
     async fn admission_refusal(&self, instructions: &[Instruction], signers: &[PublicKey]) -> Result<Option<String>> {

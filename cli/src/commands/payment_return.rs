@@ -17,12 +17,14 @@ use syndic_back_office::sending::instructions_of;
 use syndic_back_office::signing_key::SigningKey;
 use syndic_back_office::statuses::{self, is_unknown_route};
 use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery};
+use syndic_client::api::duplicates::LACKS_HISTORY_STATUS;
 use syndic_client::api::gateway::OutboundId;
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage, PaymentRecord};
 use syndic_client::api::payment_status::PaymentStatus;
+use syndic_client::api::tenders::{REFUND, RefundPlan, RefundQuery};
 use syndic_client::api::text::{AccountText, DigestText};
-use syndic_client::client::Client;
+use syndic_client::client::{Client, ClientError};
 use syndic_client::outbound::Delivery;
 use syndic_rules::returns::Exchanged;
 use syndic_types::account::AccountId;
@@ -49,7 +51,7 @@ pub(crate) struct Reasoned {
     /// ISO 20022 reason code, such as AC04 (account closed), AM05 (duplicate) or FOCR (following a recall)
     #[arg(long, default_value = "", hide_default_value = true, value_parser = reason_code)]
     pub(crate) code: String,
-    /// Reason in words. For a customer in a bank's own books, it is sealed to that bank
+    /// Reason in words. For a customer in a bank's own books, it is sealed to that bank, or left out if the key cannot seal
     #[arg(long, default_value = "", hide_default_value = true)]
     pub(crate) reason: String,
     #[command(flatten)]
@@ -116,13 +118,28 @@ impl Candidate {
         all.returns_named(&format!("{id}{part}"), asset, Some(&AccountText(payee)))
     }
 
-    /// What the returns in the node's history leave of it, and their number.
+    /// The node's plan for a return with this amount and number; none if the node lacks the payment's content.
+    async fn plan(
+        &self,
+        client: &Client,
+        amount: Option<Amount>,
+        sequence: u32,
+    ) -> Result<Option<RefundPlan>, Failure> {
+        let mut query = RefundQuery::new(AccountText(self.original.payee));
+        query.payment =
+            Some(format!("{}{}", self.original.id, self.part.map(|part| format!(".{part}")).unwrap_or_default()));
+        (query.only_payment, query.amount, query.sequence) =
+            (Some(true), amount.map(|own| Whole(own.get())), Some(sequence));
+        match client.fetch(REFUND, &query).await {
+            Err(ClientError::Problem(problem)) if problem.status == LACKS_HISTORY_STATUS => Ok(None),
+            plan => Ok(Some(plan?)),
+        }
+    }
+
+    /// What its returns leave of it, and their number. The ledger checks both.
     async fn rest(&self, client: &Client) -> Result<(Amount, u32), Failure> {
-        let all = self.exchanged(client).await?;
-        let take = |(rest, count): (Amount, u32), own: &PaymentRecord| {
-            (rest.saturating_sub(own.amount.0), count.saturating_add(1))
-        };
-        Ok(self.returns(&all).into_iter().fold((self.original.amount, 0), take))
+        let planned = |plan: RefundPlan| Some((Amount::new(plan.parts.first()?.left.0), plan.returns?));
+        Ok(self.plan(client, None, 0).await?.and_then(planned).unwrap_or((self.original.amount, 0)))
     }
 
     /// The same payments as `exchanged` if it came from another bank, and otherwise none.
@@ -334,7 +351,7 @@ impl Reasoned {
         let instruction =
             Instruction { original, action, code: parse("--code", &self.code)?, reason: parse("--reason", &reason)? };
         let signing = SigningArguments { is_idempotent: action != Action::Recall, ..self.signing.clone() };
-        let instructions = with_sealed_reason(&client, &signing, instruction).await?;
+        let instructions = with_sealed_reason(global, &client, &signing, instruction).await?;
         let failure = match act_for_id(global, &client, &signing, &book, instructions).await {
             Ok(sent) if returning.is_none() => {
                 let payment = PaymentRecordId { instruction: chosen.original.id, part: chosen.part.unwrap_or(0) };
@@ -438,7 +455,11 @@ impl Return {
             self.amount.as_ref().map(|amount| book.amount(amount, chosen.original.asset.as_str())).transpose()?;
         let first = first_request(client, signing).await?;
         let Some(syndic_types::instruction::Instruction::PaymentReturn(first)) = first.first() else {
-            return Ok(all.refund_to_return(&made, chosen.original.amount, asked, self.sequence));
+            let again = chosen.plan(client, asked, self.sequence).await?.filter(|plan| plan.resends.is_some());
+            return Ok(again.and_then(|plan| match plan.instructions.first()?.try_into() {
+                Ok(syndic_types::instruction::Instruction::PaymentReturn(own)) => Some(own.original),
+                _ => None,
+            }));
         };
         // An idempotency key stays with the attempt that used it.
         let attempts = made.into_iter().flat_map(|own| all.attempts(own));

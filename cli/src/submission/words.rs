@@ -1,34 +1,48 @@
 //! Sealing the reason of a return, a recall or a refusal that concerns a customer in a bank's own books.
 
+use crate::context::GlobalArguments;
 use crate::submission::acting::SigningArguments;
 use crate::submission::retrying::first_request;
+use crate::terminal::output;
 use syndic_back_office::failure::Failure;
 use syndic_back_office::review::{self, Plan};
 use syndic_back_office::signing_key::{random, secret_of};
+use syndic_client::api::review::PUBLIC_WORDS;
 use syndic_client::client::Client;
 use syndic_client::interbank::words::{self, Words};
 use syndic_types::families::payment_return;
 use syndic_types::families::sealed::SealingKey;
 use syndic_types::instruction::Instruction;
 
-/// The instructions of a return or a recall, with its reason under seal if the review asks for that.
+/// The instructions of a return or a recall, with its reason under seal if the review asks for that, or without it if the
+/// keys cannot seal.
 pub(crate) async fn with_sealed_reason(
+    global: &GlobalArguments,
     client: &Client,
     signing: &SigningArguments,
     mut instruction: payment_return::Instruction,
 ) -> Result<Vec<Instruction>, Failure> {
     let Some(probe) = words::probe(&instruction) else { return Ok(vec![instruction.into()]) };
     let plan = Plan { instructions: vec![probe], signers: signing.signers()?.into_iter().collect(), ..Plan::default() };
-    let Some(readers) = words::readers(&review::findings(client, &plan).await?) else {
+    let found = review::findings(client, &plan).await?;
+    if found.iter().all(|finding| finding.code != PUBLIC_WORDS) {
         return Ok(vec![instruction.into()]);
-    };
+    }
     // The first attempt of an older client has published the words, and an older node recognises only an equal repeat.
     let first = first_request(client, signing).await.unwrap_or_default();
     if matches!(first.last(), Some(Instruction::PaymentReturn(first)) if first.reason == instruction.reason) {
         return Ok(vec![instruction.into()]);
     }
     let reason = std::mem::take(&mut instruction.reason);
-    with_note(client, signing, instruction.into(), &reason, &readers).await
+    if let Some(readers) = words::readers(&found) {
+        return with_note(client, signing, instruction.into(), &reason, &readers).await;
+    }
+    let (original, is_recall) = (&instruction.original, instruction.action == payment_return::Action::Recall);
+    let left_out =
+        syndic_rules::findings::words_left_out(if is_recall { original.payee } else { original.payer }.institution);
+    global.list_findings([left_out.clone()]);
+    output::note(format_args!("warning: {}; {}", left_out.message, left_out.advice.unwrap_or_default()));
+    Ok(vec![instruction.into()])
 }
 
 /// An instruction, followed by its words under seal.

@@ -6,7 +6,7 @@ use super::payout::LineResult;
 use super::requests::{PayOut, PayoutLine};
 use super::result::{TaskOutcome, TaskResult};
 use super::run::Call;
-use crate::client::{Client, ClientError};
+use crate::client::Client;
 use crate::outbound::Delivery;
 use crate::routing::{PayerSecret, Route, RouteError, Routes};
 use std::time::Duration;
@@ -90,11 +90,6 @@ impl Client {
             is_stopped = own.outcome == TaskOutcome::Unknown;
             *result = Some(own);
         }
-    }
-
-    /// Whether the payee is a customer of another bank, who is paid through the gateway.
-    pub(super) async fn is_proxy(&self, payer: AccountId, payee: AccountId) -> Result<bool, ClientError> {
-        Ok(self.gateway_for(&[(payer, payee)]).await?.is_some_and(|gateway| gateway.is_proxy(payee)))
     }
 
     /// The result of a task whose instruction with this index paid a proxy account.

@@ -1,40 +1,28 @@
-//! The tasks for accounts, payments, holds and returns.
+//! The tasks for accounts, payments and holds.
 
 use super::error::TaskError;
 use super::invoices::IDENTITY_PAID;
 use super::other_banks::{OTHER_SIGNER, lacks_account, warn};
-use super::requests::{Capture, Hold, OpenAccount, Pay, Release, ReturnPayment, Split};
+use super::requests::{Capture, Hold, OpenAccount, Pay, Release, Split};
 use super::result::{TaskOutcome, TaskResult};
 use super::run::{Call, Moment};
 use super::values::{milliseconds, optional, required};
 use crate::client::Client;
-use crate::interbank::words;
 use crate::routing::Route;
 use std::ops::ControlFlow;
 use std::time::Duration;
-use syndic_api_schema::booking::BookingsQuery;
 use syndic_api_schema::families::hold::{HOLD, HoldDetails, HoldQuery, HoldStatus};
-use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_details::PaymentDetails;
-use syndic_api_schema::payment_record::{PAYMENTS, PaymentPage, PaymentRecord};
-use syndic_api_schema::text::{AccountText, DigestText};
 use syndic_types::account::{AccountId, KeySet, Label};
 use syndic_types::calendar::DAY;
-use syndic_types::codec::Text;
 use syndic_types::families::hold::{self, HoldId};
-use syndic_types::families::payment_return::{self, Original, REASON_CODE_BYTES_MAX};
-use syndic_types::instruction::{Actor, Instruction, REASON_BYTES_MAX, Transfer, TransferAmount};
-use syndic_types::numbers::{Amount, Timestamp};
-use syndic_types::transaction::TransactionId;
+use syndic_types::instruction::{Actor, Instruction, Transfer, TransferAmount};
+use syndic_types::numbers::Timestamp;
 
 const HOLD_VALIDITY: Duration = Duration::from_millis(7 * DAY);
 const PARTS_MAX: usize = 32;
 const NO_HOLD: &str = "no hold had this reference, so nothing was released, and none can be made with it: if you expected \
                        one, correct the reference and use a new idempotency key";
-/// The most returns of one payment among which a task looks for the next number.
-const RETURNS_MAX: u32 = 100;
-/// The first protocol in which a return can name its part.
-const PARTS_SINCE: u32 = 4;
 
 fn hold_id(payer: AccountId, payee: AccountId, reference: &str) -> Result<HoldId, TaskError> {
     Ok(HoldId { payer, payee, reference: required("reference", reference)? })
@@ -226,121 +214,5 @@ impl Client {
         let named = HoldId { payer: found.payer.0, payee: found.payee.0, reference: found.reference.0.clone() };
         self.check_subject("hold", id, &named)?;
         Ok(details)
-    }
-
-    /// Gives some or all of a payment back. The node must have the payment's block.
-    ///
-    /// # Errors
-    /// Nothing was sent, for example because there is no such payment; see [`TaskError`].
-    pub async fn return_payment(&self, request: ReturnPayment<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        self.task(&call, async {
-            let code: Text<REASON_CODE_BYTES_MAX> = optional("reason_code", request.reason_code)?.unwrap_or_default();
-            let reason: Text<REASON_BYTES_MAX> = optional("reason", request.reason)?.unwrap_or_default();
-            let record = self.returnable(request.payee, request.payment).await?;
-            let (id, original) = record
-                .record_id()
-                .zip(record.original())
-                .ok_or_else(|| self.unreadable("the record of the payment is incomplete"))?;
-            // Fingerprints are stored, and have never had the end-to-end id.
-            let bare = Original { end_to_end_id: None, ..original.clone() };
-            let stated = match request.amount {
-                Some(amount) => Some(self.amount_of("amount", amount, original.asset).await?),
-                None => None,
-            };
-            let is_proxy = self.is_proxy(request.payee, original.payer).await?;
-            // The ledger checks both values, so a node that cannot search its history only costs further attempts.
-            let (rest, count) = self.rest_of(&record, &original).await.unwrap_or((original.amount, 0));
-            let mut amount = stated.unwrap_or(if rest.is_zero() { original.amount } else { rest });
-            let mut sequence = count.saturating_add(1);
-            let action = payment_return::Action::Return { amount, sequence };
-            let worded = payment_return::Instruction { original: original.clone(), action, code: code.clone(), reason };
-            // The fingerprint leaves sealed words out too: it is public, and would confirm a guess.
-            let (reason, note) = match self.readers_of_words(&call, &worded).await? {
-                Some(readers) => {
-                    let (chain, secret) = (self.chain().await?, words::random_secret().map_err(TaskError::Random)?);
-                    let note = words::note(chain, &worded.clone().into(), &worded.reason, &readers, &secret);
-                    (Text::default(), Some(note.map_err(|error| TaskError::input("reason", error))?))
-                }
-                None => (worded.reason, None),
-            };
-            loop {
-                let moment = self.moment().await?;
-                let numbered = |original: &Original, amount: Amount, sequence: u32| {
-                    let action = match record.is_repeat && moment.protocol >= PARTS_SINCE {
-                        true => payment_return::Action::ReturnPart { part: id.part, amount, sequence },
-                        false => payment_return::Action::Return { amount, sequence },
-                    };
-                    let (original, code, reason) = (original.clone(), code.clone(), reason.clone());
-                    Instruction::from(payment_return::Instruction { original, action, code, reason })
-                };
-                let mut instructions = call
-                    .claims(Actor::Account(request.payee), vec![numbered(&bare, stated.unwrap_or(Amount::ZERO), 0)])?;
-                instructions.push(numbered(&original, amount, sequence));
-                instructions.extend(note.clone());
-                let result = self.perform_reviewed(&call, moment, instructions, (true, false)).await?;
-                match result.code.as_deref() {
-                    Some("return_repeated") if sequence < RETURNS_MAX => sequence += 1,
-                    Some("return_exceeds_payment") if stated.is_none() => {
-                        let (rest, _) = self.rest_of(&record, &original).await?;
-                        if rest.is_zero() || rest >= amount {
-                            return Ok(result);
-                        }
-                        amount = rest;
-                    }
-                    // The return follows the two claims.
-                    _ if is_proxy => return Ok(self.delivered(&call, result, (2, original.payer)).await),
-                    _ => return Ok(result),
-                }
-            }
-        })
-        .await
-    }
-
-    /// What the returns and refunds in the node's history leave of a payment, and their number.
-    async fn rest_of(&self, record: &PaymentRecord, original: &Original) -> Result<(Amount, u32), TaskError> {
-        let query = BookingsQuery {
-            account: Some(AccountText(original.payee)),
-            counterparty: Some(AccountText(original.payer)),
-            from: Some(Whole(original.time.get())),
-            ..BookingsQuery::default()
-        };
-        let name = Some(if record.is_repeat { record.id.clone() } else { original.id.to_string() });
-        let later = self.pages::<PaymentPage>(PAYMENTS, &query).all().await?.payments;
-        let returns = later.iter().filter(|each| {
-            each.returns == name
-                && each.asset.0 == original.asset
-                && each.originator == Some(AccountText(original.payee))
-        });
-        Ok(returns.fold((original.amount, 0u32), |(rest, count), each| {
-            (rest.saturating_sub(each.amount.0), count.saturating_add(1))
-        }))
-    }
-
-    /// The one payment to an account that an id names, in full or by its beginning.
-    async fn returnable(&self, payee: AccountId, payment: &str) -> Result<PaymentRecord, TaskError> {
-        let transaction = payment.split(':').next().unwrap_or_default().parse::<TransactionId>();
-        let transaction =
-            transaction.map_err(|reason| TaskError::input("payment", format!("{payment:?}: {reason}")))?;
-        let query = BookingsQuery {
-            account: Some(AccountText(payee)),
-            transaction: Some(DigestText(transaction.0)),
-            ..BookingsQuery::default()
-        };
-        let PaymentPage { mut payments, missing_through, .. } =
-            self.pages::<PaymentPage>(PAYMENTS, &query).all().await?;
-        payments.retain(|record| {
-            let rest = record.id.strip_prefix(payment);
-            record.is_returnable
-                && record.beneficiary == Some(AccountText(payee))
-                && rest.is_some_and(|rest| rest.is_empty() || rest.starts_with([':', '.']))
-        });
-        if payments.len() > 1 {
-            let ids: Vec<&str> = payments.iter().map(|record| record.id.as_str()).collect();
-            return Err(TaskError::input("payment", format!("name one of these payments: {}", ids.join(", "))));
-        }
-        payments.pop().ok_or_else(|| match missing_through {
-            Some(through) => TaskError::MissingHistory { through: through.0 },
-            None => TaskError::input("payment", format!("{payment} is no payment to {payee} that can be returned")),
-        })
     }
 }

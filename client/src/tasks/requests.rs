@@ -282,6 +282,10 @@ requests! {
     } optional {
         /// The amount; all that is left by default.
         amount: &'a str,
+        /// An ISO 20022 reason code, such as `CUST`.
+        reason_code: &'a str,
+        /// The reason in words.
+        reason: &'a str,
     }
 
     /// Gives some or all of a payment back. Its payee signs.

@@ -4,19 +4,33 @@ use super::error::TaskError;
 use super::result::{TaskOutcome, TaskResult};
 use super::run::{Call, Moment};
 use crate::client::{Client, ClientError};
-use crate::interbank::words;
 use std::time::Duration;
 use syndic_api_schema::problem::{ProblemKind, SEARCH_INDEX};
 use syndic_api_schema::review::{Finding, PlannedPayment, ReviewRequest, TO_BANK};
 use syndic_api_schema::text::{AccountText, AssetText};
-use syndic_types::families::payment_return;
 use syndic_types::families::payout::Line;
-use syndic_types::families::sealed::SealingKey;
 use syndic_types::instruction::Instruction;
 
 const PAUSE: Duration = Duration::from_millis(100);
 
 impl Call<'_> {
+    /// Repeats a read while the node builds its search index.
+    pub(super) async fn once_indexed<T, F>(&self, read: impl Fn() -> F) -> Result<T, ClientError>
+    where
+        F: Future<Output = Result<T, ClientError>>,
+    {
+        loop {
+            match read().await {
+                Err(ClientError::Problem(problem))
+                    if problem.code == ProblemKind::NotReady
+                        && problem.instance.as_deref() == Some(SEARCH_INDEX)
+                        && self.left() > PAUSE => {}
+                answer => return answer,
+            }
+            tokio::time::sleep(PAUSE).await;
+        }
+    }
+
     fn review_request(&self, to_bank: bool) -> ReviewRequest {
         let mut request = ReviewRequest::default();
         request.signers = self.signers.iter().map(|signer| signer.public().to_string()).collect();
@@ -26,20 +40,9 @@ impl Call<'_> {
 }
 
 impl Client {
-    /// The findings of a review; none from an older node. It waits while the node builds its search index.
+    /// The findings of a review; none from an older node.
     async fn findings(&self, call: &Call<'_>, request: &ReviewRequest) -> Result<Vec<Finding>, ClientError> {
-        loop {
-            match self.review(request).await {
-                Err(ClientError::Problem(problem))
-                    if problem.code == ProblemKind::NotReady
-                        && problem.instance.as_deref() == Some(SEARCH_INDEX)
-                        && call.left() > PAUSE =>
-                {
-                    tokio::time::sleep(PAUSE).await;
-                }
-                review => return Ok(review?.map(|review| review.findings).unwrap_or_default()),
-            }
-        }
+        Ok(call.once_indexed(|| self.review(request)).await?.map(|review| review.findings).unwrap_or_default())
     }
 
     async fn review_instructions(
@@ -51,16 +54,6 @@ impl Client {
         let mut request = call.review_request(to_bank);
         request.instructions = instructions.iter().map(Into::into).collect();
         self.findings(call, &request).await
-    }
-
-    /// The keys to which the reason of a return must be sealed; none if it is sent as it is.
-    pub(super) async fn readers_of_words(
-        &self,
-        call: &Call<'_>,
-        instruction: &payment_return::Instruction,
-    ) -> Result<Option<Vec<SealingKey>>, ClientError> {
-        let Some(probe) = words::probe(instruction) else { return Ok(None) };
-        Ok(words::readers(&self.review_instructions(call, &[probe], false).await?))
     }
 
     /// Sends a transaction that could pay the wrong party, unless its review stops it.

@@ -85,6 +85,7 @@ mod dev {
     mod settlement_accounts;
     mod shop_books;
     mod shop_orders;
+    mod shop_points;
     mod signing;
     mod simulations;
     mod stakes;

@@ -217,7 +217,7 @@ const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v
     /v1/payment-details /v1/payment-identities \
     /v1/history /v1/names/check /v1/names/query /v1/payment-statuses /v1/open-items /v1/agreements/awards /v1/node \
     /v1/network /v1/health /v1/epochs \
-    /v1/interbank/channels /v1/interbank/bundles /v1/deposits /v1/direct/{id} /v1/returns/prepare /v1/settlement/points";
+    /v1/interbank/channels /v1/interbank/bundles /v1/deposits /v1/direct/{id} /v1/direct/{id}/recalls /v1/returns/prepare /v1/settlement/points";
 
 #[tokio::test]
 async fn every_route_refuses_a_missing_wrong_expired_or_revoked_credential() {
@@ -289,7 +289,7 @@ async fn a_visitor_gets_only_the_public_routes_whatever_token_it_has() {
                 OF_AN_ACCOUNT,
                 OUTBOUND,
                 "/v1/payment-checks /v1/payment-identities /v1/proofs/receipt /v1/payees /v1/aliases/query /v1/distributions",
-                "/v1/direct/{id}"
+                "/v1/direct/{id} /v1/direct/{id}/recalls"
             ])
         );
     }

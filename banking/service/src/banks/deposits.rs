@@ -4,6 +4,7 @@ use crate::Service;
 use crate::access::caller::{Caller, Scope};
 use crate::failure::{Failure, parsed};
 use crate::history::bookings::BookingReader;
+use crate::history::terms::reversal_term;
 use crate::state::pagination::{PageLimit, scan_prefixes};
 use std::sync::Arc;
 use syndic_api_schema::families::direct::views::{
@@ -16,12 +17,16 @@ use syndic_api_schema::uetr::Uetr;
 use syndic_storage::StateSnapshot;
 use syndic_types::codec;
 use syndic_types::families::direct::{Key, OPEN_TAG, State as Entry, UetrBytes, uetr_of};
+use syndic_types::families::payment_return::Action;
 use syndic_types::families::{sealed, settlement};
-use syndic_types::instruction::Instruction;
+use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::parties::NamesParties;
-use syndic_types::receipt::Outcome;
+use syndic_types::receipt::{EventKind, Outcome};
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
+
+/// The most transactions with returns and recalls that are read for one credit.
+const RECALLS_MAX: usize = 1_000;
 
 /// Returns the account and the keys for a deposit.
 pub async fn get_deposit_address(
@@ -113,17 +118,42 @@ pub async fn get_direct_instructions(
         move || Failure::not_found(format!("this node does not have the content of an applied transaction {id}"));
     let read = move |service: &Service| -> Result<DirectInstructions, Failure> {
         let at = service.locate(&id)?.ok_or_else(unknown)?;
-        let seen = |(index, instruction): (u8, &Instruction)| {
-            let Instruction::Direct(own) = instruction else { return None };
-            let is_seen =
-                caller.scope.is_all() || own.named_parties().into_iter().any(|party| caller.scope.covers(party));
-            is_seen.then(|| DirectInstruction { index, encoded: HexText(Hex(codec::encode(&**own))) })
-        };
         let found = BookingReader::new(service).any_at((at.height, at.position), |posted| {
             let all = posted.instructions.filter(|_| matches!(posted.receipt.outcome, Outcome::Applied { .. }))?;
-            Some((0u8..).zip(all).filter_map(seen).collect::<Vec<_>>())
+            Some((0u8..).zip(all).filter_map(|(index, each)| seen(&caller.scope, index, each)).collect::<Vec<_>>())
         })?;
         Ok(DirectInstructions { instructions: found.flatten().ok_or_else(unknown)? })
+    };
+    service.long_read(read).await
+}
+
+/// An instruction, if it is a direct one with a party in the scope.
+fn seen(scope: &Scope, index: u8, instruction: &Instruction) -> Option<DirectInstruction> {
+    let Instruction::Direct(own) = instruction else { return None };
+    let is_seen = scope.is_all() || own.named_parties().into_iter().any(|party| scope.covers(party));
+    is_seen.then(|| DirectInstruction { index, encoded: HexText(Hex(codec::encode(&**own))) })
+}
+
+/// Returns the recalls of a direct credit, oldest first.
+pub async fn get_direct_recalls(
+    service: Arc<Service>,
+    caller: Caller,
+    id: String,
+) -> Result<DirectInstructions, Failure> {
+    let id: PaymentId = parsed("id", &id)?;
+    let read = move |service: &Service| -> Result<DirectInstructions, Failure> {
+        let (kept, mut reader, mut instructions) = (service.heights_kept()?, BookingReader::new(service), Vec::new());
+        for place in service.indexed(&kept)?.find(reversal_term(id.transaction), kept, false, RECALLS_MAX)? {
+            reader.any_at(place, |posted| {
+                instructions.extend(posted.receipt.events.iter().filter_map(|event| {
+                    let EventKind::PaymentReturn(own) = &event.kind else { return None };
+                    let instruction = posted.instructions?.get(usize::from(event.instruction))?;
+                    seen(&caller.scope, event.instruction, instruction)
+                        .filter(|_| own.payment == id && own.action == Action::Recall)
+                }));
+            })?;
+        }
+        Ok(DirectInstructions { instructions })
     };
     service.long_read(read).await
 }

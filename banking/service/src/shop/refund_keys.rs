@@ -4,10 +4,11 @@
 //! another entrance made under the same key.
 
 use super::ledger_lines::Content;
-use super::refund_parts::{Parts, Reason};
+use super::refund_parts::{MoneyLeft, Parts, Reason};
 use crate::Service;
 use crate::failure::Failure;
 use syndic_api_schema::tenders::RefundQuery;
+use syndic_rules::returns::Deliveries;
 use syndic_types::families::idempotency::{self, Instruction as Claim};
 use syndic_types::families::payment_return::{self, Action};
 use syndic_types::hash::{self, Context};
@@ -59,8 +60,8 @@ impl<'a> Keys<'a> {
     pub(super) fn first_use(
         &self,
         service: &Service,
-        reason: &Reason,
-        has_hidden_words: bool,
+        (reason, has_hidden_words): (&Reason, bool),
+        deliveries: Option<&Deliveries>,
     ) -> Result<Option<(TransactionId, bool)>, Failure> {
         let Some(first) = service.first_use(&self.key)? else { return Ok(None) };
         let instructions = Content::read(service, first)?.map(|content| content.instructions).unwrap_or_default();
@@ -84,18 +85,21 @@ impl<'a> Keys<'a> {
                 return Ok(Some((first, true)));
             }
         }
+        let is_attempt = deliveries.is_some_and(|all| all.attempt_in(first).is_some());
         let has_fingerprint =
             instructions.iter().filter(|each| matches!(each, Instruction::Idempotency(_))).count() > 1;
-        Ok(Some((first, !has_fingerprint && made.is_some_and(|own| self.is_asked_for(own)))))
+        Ok(Some((first, !has_fingerprint && made.is_some_and(|own| self.is_asked_for(own, is_attempt)))))
     }
 
-    fn is_asked_for(&self, made: &payment_return::Instruction) -> bool {
+    /// A later attempt of a failed return names the payment in which that came back.
+    fn is_asked_for(&self, made: &payment_return::Instruction, is_attempt: bool) -> bool {
         let (amount, part) = match made.action {
             Action::Return { amount, .. } => (amount, None),
             Action::ReturnPart { amount, part, .. } => (amount, Some(part)),
             Action::Recall => return false,
         };
-        self.parts.money.as_ref().is_some_and(|money| (money.original.key(), money.part) == (made.original.key(), part))
+        let is_named = |money: &MoneyLeft| (money.original.key(), money.part) == (made.original.key(), part);
+        (is_attempt || self.parts.money.as_ref().is_some_and(is_named))
             && self.asked().map_or(self.parts.left() == 0, |asked| asked == amount.get())
     }
 }

@@ -40,7 +40,7 @@ pub(super) struct MoneyLeft {
     pub(super) part: Option<u16>,
     pub(super) left: Amount,
     /// The number of the last return.
-    sequence: u32,
+    pub(super) sequence: u32,
     pub(super) is_refundable: bool,
 }
 

@@ -11,10 +11,12 @@ use super::refund_parts::{MoneyLeft, Parts, Reason};
 use super::{invalid, orders};
 use crate::Service;
 use crate::access::caller::{Caller, Scope};
+use crate::banks::locations::shared_account;
 use crate::failure::{Failure, parsed};
 use crate::history::missing::missing_history;
 use crate::objects::vouchers::asset_of;
 use crate::source::NodeSource;
+use crate::state::ledger_view::LedgerView;
 use crate::statuses::tracking::Tracker;
 use std::sync::Arc;
 use syndic_api_schema::families::idempotency::CONFLICT;
@@ -43,6 +45,8 @@ const ALL_RETURNED: &str = "already_returned";
 const TOO_MUCH: &str = "return_exceeds_payment";
 const SPLITS: &str = "refund_splits_voucher";
 const NOT_PAID: &str = "order_not_paid";
+/// The ledger's code for a return to an account that is closed.
+pub(super) const CLOSED: &str = "account_closed";
 
 /// A plan, and what its entrances need beside the JSON.
 #[derive(Default)]
@@ -180,17 +184,33 @@ impl Refund {
         plan.asset = self.parts.asset.to_string();
         plan.decimals = asset_of(service, self.parts.asset)?.decimals;
         plan.refundable = Whole(refundable(&self.parts.all));
+        plan.returns = self.parts.money.as_ref().map(|money| money.sequence);
         let payer = self.parts.money.as_ref().map(|money| AccountText(money.original.payer));
         plan.remote_payee = payer.filter(|_| self.deliveries.is_some());
         let keys = Keys::of(&self.query, &self.parts);
         let claims = keys.as_ref().map(|keys| keys.claims(&self.reason)).unwrap_or_default();
         let has_hidden_words = plan.is_reason_public == Some(false);
-        let first = keys.map(|keys| keys.first_use(service, &self.reason, has_hidden_words)).transpose()?.flatten();
+        let first = keys
+            .map(|keys| keys.first_use(service, (&self.reason, has_hidden_words), self.deliveries.as_ref()))
+            .transpose()?
+            .flatten();
         let mut planned = Planned { plan, instructions: claims };
         planned = match first {
             Some((first, is_same)) => self.repeated(service, scope, planned, first, is_same)?,
             None => self.share(planned),
         };
+        if let Some(MoneyLeft { original, .. }) = &self.parts.money
+            && planned.plan.status == RefundPlanStatus::Ready
+            && shared_account(&LedgerView::of(service)?, original.payer)?.is_some_and(|payer| payer.has_moved)
+        {
+            let message = format!(
+                "account {} is closed, because its holder has moved to its bank's own books, where no refund reaches it: pay the \
+                 amount to the same account id with a transfer",
+                original.payer
+            );
+            self.parts.all.iter_mut().for_each(|part| part.amount = Whole(0));
+            planned = planned.refuse(RefundPlanStatus::TooMuch, CLOSED, message);
+        }
         if planned.plan.status == RefundPlanStatus::Ready {
             planned.plan.instructions = planned.instructions.iter().map(InstructionFields::from).collect();
             let list = List::<Instruction, INSTRUCTIONS_MAX>::try_from(planned.instructions.clone()).ok();
@@ -243,7 +263,10 @@ impl Refund {
         // A refund that came back can be all that is left.
         let last =
             came_back.first().filter(|_| came_back.len() == 1 && self.parts.left() == 0).map(|back| back.amount.0);
-        let again = self.deliveries.as_ref().and_then(|all| all.to_send_again(asked.or(last).map(Amount::new)));
+        let again = self
+            .deliveries
+            .as_ref()
+            .and_then(|all| all.to_send_again(asked.or(last).map(Amount::new), self.query.sequence.unwrap_or(0)));
         // Without an amount, the caller takes the plan for a refund of everything.
         let leaves_some = !is_return && asked.is_none() && !came_back.is_empty() && (last.is_none() || again.is_none());
         if let Some(back) = again.filter(|_| !leaves_some) {

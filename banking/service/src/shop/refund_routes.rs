@@ -1,7 +1,7 @@
 //! The routes that give the plan of a refund in another form.
 
 use super::invalid;
-use super::refund_plan::{self, Planned, TOO_LATE, unknown_payment};
+use super::refund_plan::{self, CLOSED, Planned, TOO_LATE, unknown_payment};
 use crate::Service;
 use crate::access::caller::Caller;
 use crate::failure::Failure;
@@ -77,7 +77,7 @@ fn failure_of(plan: RefundPlan, request: &PrepareReturnRequest) -> Failure {
             .with_hint("check that transaction; use a new key only for a further return"),
         (_, Some(0)) => invalid("amount", "it must be more than zero"),
         // The return follows the two claims.
-        _ if code == TOO_LATE => refused(2),
+        _ if [TOO_LATE, CLOSED].contains(&code.as_str()) => refused(2),
         (_, amount) => invalid(if amount.is_some() { "amount" } else { "payment" }, &message),
     }
 }

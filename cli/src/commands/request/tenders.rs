@@ -5,12 +5,12 @@ use crate::context::{GlobalArguments, amount_text};
 use crate::submission::acting::{Signed, SigningArguments, act, act_signed, with_reference};
 use clap::Args;
 use syndic_back_office::assets::AssetBook;
-use syndic_back_office::failure::{Failure, parse};
+use syndic_back_office::failure::{Exit, Failure, parse};
 use syndic_back_office::sending::instructions_of;
 use syndic_client::api::families::idempotency::IdempotencyKeyText;
 use syndic_client::api::number::Whole;
 use syndic_client::api::tenders::{
-    PAYMENT_PLAN, PaymentPlan, PaymentPlanQuery, REFUND_PLAN, RefundPlan, RefundPlanQuery, RefundPlanStatus,
+    PAYMENT_PLAN, PaymentPlan, PaymentPlanQuery, REFUND, RefundDelivery, RefundPlan, RefundPlanStatus, RefundQuery,
 };
 use syndic_client::api::text::{AccountText, PaymentText};
 use syndic_client::client::Client;
@@ -102,38 +102,37 @@ impl Refund {
             Failure::usage("this request has no payment that the credential may read")
                 .hint("see `syndic request outcome`")
         })?;
-        let mut query =
-            RefundPlanQuery::new(AccountText(parse("payee", &asked.to)?), PaymentText(parse("payment", payment)?));
+        let mut query = RefundQuery::new(AccountText(parse("payee", &asked.to)?));
+        query.payment = Some(payment.to_owned());
         query.amount =
             self.amount.as_ref().map(|text| book.amount(text, &asked.asset)).transpose()?.map(|own| Whole(own.get()));
         query.idempotency_key = Some(IdempotencyKeyText(parse("--name", &self.name)?));
-        let plan: RefundPlan = client.fetch(REFUND_PLAN, &query).await?;
-        let first = plan.transaction.as_ref().map(|id| id.0.to_string()).unwrap_or_default();
-        let left = book.text(plan.refundable.0, &plan.asset);
-        let ended: u64 = plan.parts.iter().filter(|part| !part.is_refundable).map(|part| part.left.0).sum();
-        match plan.status {
-            RefundPlanStatus::TooMuch if ended > 0 && plan.refundable.0 > 0 => {
-                let ended = book.text(ended, &plan.asset);
-                return Err(Failure::usage(format!("the time for refunds has ended for {ended} of this payment"))
-                    .hint(format!("to refund the other {left} or less, give that amount")));
-            }
-            RefundPlanStatus::Ready => {}
-            RefundPlanStatus::Done => {
+        let plan: RefundPlan = client.fetch(REFUND, &query).await?;
+        let message = plan.message.clone().unwrap_or_default();
+        match (plan.status, plan.delivery) {
+            (RefundPlanStatus::Ready, _) => {}
+            (RefundPlanStatus::Done, Some(RefundDelivery::Delivered)) => {
+                let first = plan.transaction.as_ref().map(|id| id.0.to_string()).unwrap_or_default();
                 global.answer(&plan, || format!("already refunded by transaction {first}"));
                 return Ok(());
             }
-            RefundPlanStatus::KeyConflict => {
-                return Err(Failure::usage(format!(
-                    "transaction {first} has used the name {:?} for something else",
-                    self.name
-                ))
-                .hint("give each refund a name of its own"));
+            (RefundPlanStatus::Done, Some(RefundDelivery::Returned)) => {
+                return Err(
+                    Failure::new(Exit::Refused, message).hint("to send it again, repeat the command with a new --name")
+                );
             }
-            RefundPlanStatus::SplitsVoucher => {
-                return Err(Failure::usage("this amount would take a part of a voucher, which goes back only whole")
-                    .hint(format!("refund less, or all {left}")));
+            (RefundPlanStatus::Done, _) => {
+                return Err(Failure::new(Exit::Unknown, message).hint("repeat the command later, with the same --name"));
             }
-            _ => return Err(Failure::usage(format!("only {left} can still be refunded"))),
+            (RefundPlanStatus::KeyConflict, _) => {
+                return Err(Failure::usage(message)
+                    .hint("check that transaction; only a further refund needs a name of its own"));
+            }
+            _ if plan.refundable.0 > 0 => {
+                let left = book.text(plan.refundable.0, &plan.asset);
+                return Err(Failure::usage(message).hint(format!("to refund {left} or less, give that amount")));
+            }
+            _ => return Err(Failure::usage(message)),
         }
         let instructions = plan.instructions.iter().map(Instruction::try_from).collect::<Result<_, _>>();
         act(global, client, &self.signing, &book.paying_in(&plan.asset), instructions.map_err(Failure::usage)?).await

@@ -87,7 +87,7 @@ fn a_checkout_is_paid_with_a_voucher_a_card_and_money_and_refunded_to_each() {
     let refund = |rest: &str| format!("syndic request refund {request} {rest} $BOB");
     office.run(&format!("{first}; {first}", first = refund("35 --name note-1"))).done();
     assert_eq!(held(), "99200 3000 0");
-    office.refused(&refund("1 --name note-1"), "for something else");
+    office.refused(&refund("1 --name note-1"), "for another request");
     office.refused(&refund("10 --name note-2"), "only whole");
     office.refused(&refund("14 --name note-2"), "13.00 EUR can still be refunded");
     office.run(&refund("--name note-2")).done();

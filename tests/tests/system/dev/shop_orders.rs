@@ -55,6 +55,9 @@ async fn an_order_has_one_payable_link_and_a_paid_one_gets_none() {
     let payment = state().await.payment.unwrap();
     let refund = ReturnPayment::new(account, &payment).amount("2.50");
     client.return_payment(refund, Call::new("refund", &signers)).await.unwrap().require_done().unwrap();
+    let again = RefundOrder::new(account, "A-1").amount("2.50");
+    let again = client.refund_order(again, Call::new("refund", &signers)).await.unwrap();
+    assert_eq!(again.outcome, TaskOutcome::AlreadyDone);
     let last = state().await;
     assert_eq!(
         (last.status, [last.paid, last.refunded, last.refundable].join(" ")),
@@ -77,6 +80,26 @@ async fn an_order_whose_hold_was_released_gets_a_new_link() {
     let second = client.request_payment(terms(), Call::for_order(&signers)).await.unwrap().request.unwrap();
     office.run(&format!("syndic request pay {second} --by $EMPLOYER $ALICE")).done();
     assert_eq!(client.get_order(account, "A-1").await.unwrap().status, Status::Paid);
+}
+
+#[tokio::test]
+async fn a_captured_order_is_refunded_once_through_any_entrance() {
+    let Shop { office, client, account, key, euro } = Shop::open();
+    let signers: [&dyn Signer; 1] = [&key];
+    let terms = Request::new(account, "A-1", euro, "10.00").order("A-1");
+    let link = client.request_hold(terms, None, Call::for_order(&signers)).await.unwrap().request.unwrap();
+    office.run(&format!("syndic request accept {link} --by $EMPLOYER $ALICE")).done();
+    let refund = async |amount| {
+        client.refund_order(RefundOrder::new(account, "A-1").amount(amount), Call::new("note", &signers)).await.unwrap()
+    };
+    assert_eq!(refund("3").await.code.as_deref(), Some("order_not_paid"));
+    office.run(&format!("syndic hold capture A-1 8 --from $EMPLOYER --to {account} $BOB")).done();
+    assert_eq!(refund("3").await.outcome, TaskOutcome::Done);
+    assert_eq!(refund("4").await.outcome, TaskOutcome::KeyConflict);
+    let payment = client.get_order(account, "A-1").await.unwrap().payment.unwrap();
+    let again = client.return_payment(ReturnPayment::new(account, &payment).amount("3"), Call::new("note", &signers));
+    assert_eq!(again.await.unwrap().outcome, TaskOutcome::AlreadyDone);
+    assert_eq!(office.received(), [500, 0]);
 }
 
 #[tokio::test]

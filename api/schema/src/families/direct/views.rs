@@ -15,6 +15,8 @@ pub const DEPOSITS: &str = "/v1/deposits";
 pub const DEPOSIT: &str = "/v1/deposits/{deposit}";
 /// The direct payments of a transaction ([`DirectInstructions`]).
 pub const DIRECT: &str = "/v1/direct/{id}";
+/// The recalls of a direct credit ([`DirectInstructions`]).
+pub const DIRECT_RECALLS: &str = "/v1/direct/{id}/recalls";
 
 /// Names a bank and a currency.
 #[json(query)]

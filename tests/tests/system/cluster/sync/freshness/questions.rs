@@ -15,7 +15,7 @@ const PARAMETERS: &[(&str, &str)] = &[
     ("asset|currency|from_asset|to_asset", "PTS"),
     ("institution|bank|debtor", "AB"),
     ("transaction|module|contract", "$TRANSACTION"),
-    ("payment|deposit|pull|payout|auction", "$TRANSACTION:0"),
+    ("payment|deposit|pull|payout|auction|/v1/direct/{id}/recalls id", "$TRANSACTION:0"),
     ("offer", "$OFFER:0"),
     ("request", "$REQUEST:0"),
     ("key|gift|card|code", "$KEY"),
