@@ -107,6 +107,13 @@ class Sale:
     def await_delivery(self) -> None:
         until("the buyer to get the return", lambda: self.buyer.gain() > -PRICE)
 
+    def expect_sent_again(self, refund: str) -> None:
+        self.await_delivery()
+        last = self.seller.get(f"payments?account={self.seller}")["payments"][-1]
+        self.expect("the payment that it returns", last.get("returns"), refund.partition(".")[0])
+        self.expect("the work list after it", self.work_list(), [])
+        self.expect_returned_once()
+
     def expect_returned_once(self) -> None:
         """The seller's balance shows a second return even while that is in transit."""
         gains = [f"{account.gain():.2f}" for account in (self.buyer, self.seller)]
@@ -127,11 +134,14 @@ def http_sends_a_failed_return_again(sale: Sale) -> None:
     sale.expect(
         "the return with a new key", sale.http.perform([call])[0], {"outcome": "done", "code": None, "findings": []}
     )
-    sale.await_delivery()
-    last = sale.seller.get(f"payments?account={sale.seller}")["payments"][-1]
-    sale.expect("the payment that it returns", last.get("returns"), refund.partition(".")[0])
-    sale.expect("the work list after it", sale.work_list(), [])
-    sale.expect_returned_once()
+    sale.expect_sent_again(refund)
+
+
+def the_sdk_sends_a_failed_return_again(sale: Sale) -> None:
+    with sale.buyer_blocked():
+        refund = sale.fail_return(sale.payment, "first")
+    sale.expect("the return with a new key", sale.return_by_sdk(sale.payment, "again"), ("done", None, []))
+    sale.expect_sent_again(refund)
 
 
 def a_further_return_replaces_a_failed_one(sale: Sale) -> None:
@@ -148,8 +158,8 @@ def a_further_return_replaces_one_that_failed_twice(sale: Sale) -> None:
 
 def _replace(sale: Sale, refund: str) -> None:
     sale.expect_item(refund, has_command=True)
-    further = sale.return_by_sdk(sale.payment, "further")
-    sale.expect("the SDK's further return", further, ("done", None, ["earlier_return_failed"]))
+    further = sign(sale.call("return_payment"), "return", sale.payment, str(RETURNED), "--sequence=2")
+    sale.expect("the further return", (further["outcome"], further["findings"]), ("done", ["earlier_return_failed"]))
     sale.await_delivery()
     sale.expect_item(sale.last_return_of(sale.payment), has_command=False)
 
@@ -160,6 +170,7 @@ def _replace(sale: Sale, refund: str) -> None:
 
 CASES = (
     http_sends_a_failed_return_again,
+    the_sdk_sends_a_failed_return_again,
     a_further_return_replaces_a_failed_one,
     a_further_return_replaces_one_that_failed_twice,
 )

@@ -162,6 +162,22 @@ def test_an_order_keeps_the_link_of_a_hold_and_says_what_is_held(shop: Shop) -> 
     assert (shop.order().status, shop.order().held) == ("authorised", Decimal(10))
 
 
+def test_a_captured_hold_is_refunded_once_through_either_task(shop: Shop) -> None:
+    shop.complete("accept", shop.client.request_hold(**shop.terms, order="7"))
+    own: dict[str, Any] = {"payee": shop.own.id, "signers": shop.own.key}
+    note: dict[str, Any] = own | {"amount": "3", "reason_code": "CUST", "reason": "Cold & wet", "idempotency_key": "a"}
+    assert ending(shop.client.refund_order(**note, order="7")) == ("refused", "order_not_paid")
+    shop.client.capture(**own, payer=shop.customer.id, reference="ORDER-7", amount="8", idempotency_key="c")
+    first = shop.client.refund_order(**note, order="7")
+    again = shop.client.return_payment(**note, payment=str(shop.order().payment))
+    assert (first.outcome, again.outcome, again.transaction) == ("done", "already_done", first.transaction)
+    state = shop.order()
+    assert [state.refunded, state.refundable, state.refund_pending, state.refund_returned] == [3, 5, 0, 0]
+    assert "Cold & wet" in str(shop.client.get(f"/v1/payments?account={shop.customer.id}"))
+    with pytest.raises(ValueError, match=r"^payment: "):
+        shop.client.return_payment(**note, payment="ab" * 32)
+
+
 @pytest.mark.parametrize(("order", "time_zone", "offset"), [("7", "Asia/Tokyo", 9), (None, "America/Panama", -5)])
 def test_a_subscription_renews_on_its_day(shop: Shop, order: str | None, time_zone: str, offset: int) -> None:
     network, client, zone = shop.network, shop.client, timezone(timedelta(hours=offset))

@@ -12,7 +12,7 @@ from scripted import CHAIN, Response, ScriptedNode, problem
 import syndic
 from syndic import Client, PayoutLine, wire
 from syndic._crypto import digest
-from syndic._tasks import checkout, payout, values
+from syndic._tasks import payout, values
 from syndic.proofs._statements import _receipt_tree
 
 ASSET: Response = (200, {"asset": "DEM", "issuer": "AB", "kind": "currency", "decimals": 2, "name": "", "supply": "0"})
@@ -33,28 +33,6 @@ def executed(state: str = "applied", **fields: object) -> Response:
 
 def refusal(code: str, **fields: object) -> Response:
     return problem(422, "refused-dry-run", reason=code, payment_transaction="22", **fields)
-
-
-def test_a_plan_must_only_refund_the_payment_and_no_more_than_was_asked() -> None:
-    shop, payment = syndic.AccountId.parse("CD23-2002"), wire.PaymentId(transaction=bytes(32), instruction=4)
-    original = wire.PaymentReturnOriginal(id=payment, payer=shop, payee=shop, asset="DEM", amount=900, time=0)
-    action = wire.PaymentReturnActionReturn(amount=300, sequence=1)
-    money = wire.InstructionPaymentReturn(
-        wire.PaymentReturnInstruction(original=original, action=action, code="", reason="")
-    )
-
-    def read(index: int, asked: int | None, *planned: wire.Instruction) -> object:
-        plan = {"status": "ready", "asset": "DEM", "decimals": 2, "refundable": "900"}
-        encoded = checkout.INSTRUCTIONS.encode(planned).hex()
-        return checkout._read_refund(f"{'00' * 32}:{index}", asked, plan | {"encoded": encoded})
-
-    assert read(4, 300, money)
-    with pytest.raises(ValueError, match="more than was asked"):
-        read(4, 599, money, money)
-    with pytest.raises(ValueError, match="no refund"):
-        read(3, None, money)
-    with pytest.raises(ValueError, match="no refund"):
-        read(4, None, money, wire.InstructionRequestCancel(request=payment))
 
 
 def test_vouchers_need_protocol_6(node: ScriptedNode, client: Client) -> None:

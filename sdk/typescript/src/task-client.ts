@@ -8,9 +8,9 @@ import * as mandates from './tasks/mandates.js';
 import { type PayeeCheck, confirmPayee } from './tasks/other-banks.js';
 import * as payments from './tasks/payments.js';
 import { payOut } from './tasks/payout.js';
+import { refundOrder, returnPayment } from './tasks/refunds.js';
 import type * as requests from './tasks/requests.js';
 import type { PayoutResult, TaskResult } from './tasks/result.js';
-import { returnPayment } from './tasks/returns.js';
 import type { Ledger } from './tasks/task.js';
 import * as vouchers from './tasks/vouchers.js';
 import { runKeyed } from './tasks/window.js';
@@ -114,13 +114,13 @@ export class TaskClient extends Client {
   }
 
   /** The state of an order, with what was paid and refunded. One that never had a link is `unpaid`. */
-  getOrder(request: requests.GetOrderRequest): Promise<checkout.ShopOrderState> {
+  getOrder(request: requests.GetOrderRequest): Promise<Required<checkout.ShopOrderState>> {
     return checkout.getOrder(this.ledger(), request);
   }
 
   /** Refunds a paid order: first its gift cards, then its money, and last its vouchers, whole. The payee signs. */
   refundOrder(request: requests.RefundOrderRequest): Promise<TaskResult> {
-    return runKeyed(checkout.refundOrder, this.ledger(), request);
+    return runKeyed(refundOrder, this.ledger(), request);
   }
 
   /** Ends an open request. The payee signs. */

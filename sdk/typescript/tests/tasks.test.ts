@@ -160,27 +160,63 @@ test("the timeout ends a task's reads, and keeps time for each node", { timeout:
   assert.deepEqual([...asked], nodes);
 });
 
-test('a plan must only refund the payment, and no more than was asked', async () => {
-  const id = `${FIRST}:4`;
-  const money = (of: string): sdk.Instruction => ({
-    type: 'PaymentReturn',
-    original: { id: of, payer: ALICE, payee: BOB, asset: 'DEM', amount: 900n, time: 0n },
-    action: { type: 'Return', amount: 300n, sequence: 1 },
-    code: '',
-    reason: '',
+const PAID = `${FIRST}:4`;
+const credit = { payee: BOB, amount: '5.99', signers, idempotencyKey: 'r' };
+
+const money = (id: string, payee = BOB): sdk.Instruction => ({
+  type: 'PaymentReturn',
+  original: { id, payer: ALICE, payee, asset: 'DEM', amount: 900n, time: 0n },
+  action: { type: 'Return', amount: 300n, sequence: 1 },
+  code: '',
+  reason: '',
+});
+
+/** A node whose plan for every refund has these instructions. `asked` gets the queries. */
+function planning(planned: sdk.Instruction[], more: object = {}, asked: URL[] = []): ReturnType<typeof scriptedClient> {
+  const encoded = planned.map((each) => sdk.toHex(sdk.encode(sdk.codecs.Instruction, each)));
+  const plan = { status: 'ready', decimals: 2, payment: PAID, encoded: `0${planned.length}${encoded.join('')}` };
+  return scriptedClient(applied, undefined, undefined, {
+    '/v1/reviews': () => ({ findings: [], is_complete: true }),
+    '/v1/refund': ({ url }) => {
+      asked.push(url);
+      return { ...plan, ...more };
+    },
   });
-  const refund = (...planned: sdk.Instruction[]): Promise<sdk.TaskResult> => {
-    const encoded = planned.map((each) => sdk.toHex(sdk.encode(sdk.codecs.Instruction, each)));
-    const { client } = scriptedClient(applied, undefined, undefined, {
-      '/v1/shop-order': () => ({ checkout: { kind: 'payment', asset: 'DEM' }, payment: id }),
-      '/v1/refund-plan': () => ({ status: 'ready', encoded: `0${planned.length}${encoded.join('')}` }),
-    });
-    return client.refundOrder({ payee: BOB, order: '7', amount: '5.99', signers, idempotencyKey: 'r' });
-  };
-  assert.equal((await refund(money(id))).outcome, 'done');
-  await assert.rejects(refund(money(id), money(id)), /no refund/);
+}
+
+test('a plan must only refund the payment, and no more than was asked', async () => {
+  const refund = (...planned: sdk.Instruction[]): Promise<sdk.TaskResult> =>
+    planning(planned).client.refundOrder({ ...credit, order: '7' });
+  assert.equal((await refund(money(PAID))).outcome, 'done');
+  await assert.rejects(refund(money(PAID), money(PAID)), /no refund/);
   await assert.rejects(refund(money(`${FIRST}:3`)), /no refund/);
-  await assert.rejects(refund(money(id), { type: 'RequestCancel', request: id }), /no refund/);
+  await assert.rejects(refund(money(PAID, ALICE)), /no refund/);
+  await assert.rejects(refund(money(PAID), { type: 'RequestCancel', request: PAID }), /no refund/);
+  const { client } = planning([money(PAID)]);
+  await assert.rejects(client.returnPayment({ ...credit, payment: `${FIRST}:40` }), /another payment/);
+});
+
+test('words that may not be public are sealed or left out, and the node never sees them', async () => {
+  const leftOut = { code: 'words_left_out', severity: 'warning', message: '' };
+  const cases: [object, string[], object[]][] = [
+    [{ readers: ['09'.padEnd(64, '0')] }, ['PaymentReturn', 'Sealed'], []],
+    [{ findings: [leftOut] }, ['PaymentReturn'], [leftOut]],
+  ];
+  for (const [plan, sent, findings] of cases) {
+    const asked: URL[] = [];
+    const { client, submitted } = planning([money(PAID)], { is_reason_public: false, ...plan }, asked);
+    const result = await client.refundOrder({ ...credit, order: '7', reason: 'Insulin' });
+    assert.deepEqual([submitted[0]?.instructions.map(({ type }) => type), result.findings], [sent, findings]);
+    assert.doesNotMatch(asked.join(), /Insulin/);
+  }
+});
+
+test('a return at a node that lacks the payment names the missing history', async () => {
+  const { client } = scriptedClient(applied, undefined, undefined, {
+    '/v1/refund': () => problem(409, 'malformed'),
+    '/v1/payments': () => ({ payments: [], missing_through: '7' }),
+  });
+  await assert.rejects(client.returnPayment({ ...credit, payment: PAID }), { missingThrough: '7' });
 });
 
 test('vouchers need protocol 6', async () => {

@@ -119,15 +119,19 @@ class OrderState:
     amount: Decimal | None
     #: The customer, once it has paid or agreed.
     payer: AccountId | None
-    #: The id for `return_payment`.
+    #: The payment or the capture.
     payment: str | None
     #: What its hold still reserves.
     held: Decimal
     #: What was paid or captured.
     paid: Decimal
     refunded: Decimal
-    #: What is left to refund.
+    #: What is left to refund, including `refund_returned`.
     refundable: Decimal
+    #: The refunds that are on their way to another bank. They are neither in `refunded` nor in `refundable`.
+    refund_pending: Decimal = Decimal(0)
+    #: The refunds that came back from another bank, and were not sent again.
+    refund_returned: Decimal = Decimal(0)
 
 
 @dataclass(frozen=True, kw_only=True)

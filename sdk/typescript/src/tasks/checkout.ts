@@ -3,10 +3,8 @@
 import { parseAccount } from '../account-id.js';
 import { formatAmount } from '../amount.js';
 import type { Api, GetOptions } from '../api.js';
-import { fromHex } from '../bytes.js';
-import { decode, invalid, list } from '../codec.js';
+import { invalid } from '../codec.js';
 import { ConnectionError, ProblemError, messageOf } from '../errors.js';
-import * as codecs from '../generated/codecs.js';
 import type { CheckoutKind, Instruction, Period } from '../generated/types.js';
 import { idempotencyKey } from '../instructions.js';
 import { throwIfAborted } from '../timing.js';
@@ -18,8 +16,6 @@ import { checkFields, checkName, millisecondsOf, optional } from './values.js';
 const FIELDS = 'payee reference asset amount note? returnUrl? validFor? order?';
 /** How often a call follows a new plan after the order has changed under it. */
 const PLANS_MAX = 4;
-/** The refusals which mean that another refund came between a plan and its transaction. */
-const REFUNDED_SINCE = ['return_repeated', 'return_exceeds_payment', 'card_changed', 'not_redeemed'];
 
 const ENDED = 'an earlier call made this link, which has expired or was cancelled: name an `order` to get a new one';
 const CANCEL_FIRST = 'the first link may still be paid, so cancel it first, or name an `order`';
@@ -79,15 +75,19 @@ export interface ShopOrderState {
   amount: string | undefined;
   /** The customer, once it has paid or agreed. */
   payer: string | undefined;
-  /** For `returnPayment`. */
+  /** The payment or the capture. */
   payment: string | undefined;
   /** What its hold still reserves. */
   held: string;
   /** What was paid or captured. */
   paid: string;
   refunded: string;
-  /** What is left to refund. */
+  /** What is left to refund, including `refundReturned`. */
   refundable: string;
+  /** The refunds that are on their way to another bank. They are neither in `refunded` nor in `refundable`. */
+  refundPending?: string;
+  /** The refunds that came back from another bank, and were not sent again. */
+  refundReturned?: string;
 }
 
 const requestId = (text: string): string =>
@@ -192,7 +192,7 @@ async function ask(task: Task, fields: MandateFields, kind: CheckoutKind): Promi
 }
 
 /** A query would turn any other value into a text, so that all orders called `null` were one. */
-function checkOrder(payee: string, order: unknown): void {
+export function checkOrder(payee: string, order: unknown): void {
   parseAccount(payee);
   if (typeof order !== 'string') invalid('order: expected a string');
 }
@@ -230,7 +230,7 @@ export async function requestOutcome(ledger: Ledger, fields: requests.RequestOut
   return { request, status, kind, payee, asset, amount, reference, until, payer, payment };
 }
 
-export async function getOrder(ledger: Ledger, fields: requests.GetOrderRequest): Promise<ShopOrderState> {
+export async function getOrder(ledger: Ledger, fields: requests.GetOrderRequest): Promise<Required<ShopOrderState>> {
   checkFields('getOrder', fields, 'payee order signal?');
   const { payee, order, signal } = fields;
   checkOrder(payee, order);
@@ -248,68 +248,9 @@ export async function getOrder(ledger: Ledger, fields: requests.GetOrderRequest)
     paid: decimal(found.paid),
     refunded: decimal(found.refunded),
     refundable: decimal(found.refundable),
+    refundPending: decimal(found.refund_pending ?? '0'),
+    refundReturned: decimal(found.refund_returned ?? '0'),
   };
-}
-
-/** The amount that an instruction states, or undefined if it has no place in a refund of the payment. */
-function refundedBy(instruction: Instruction, payment: string): bigint | undefined {
-  if (instruction.type === 'Idempotency' || instruction.type === 'VoucherReverse') return 0n;
-  if (instruction.type === 'Card' && instruction.value.type === 'Refund') return instruction.value.amount;
-  if (instruction.type !== 'PaymentReturn' || instruction.original.id !== payment) return undefined;
-  return instruction.action.type === 'Return' ? instruction.action.amount : undefined;
-}
-
-/** The instructions of a plan, unless they do anything but refund the payment, or refund more than was asked for. */
-function refundInstructions(encoded: string, payment: string, asked: bigint | undefined): Instruction[] | undefined {
-  let instructions: readonly Instruction[];
-  try {
-    instructions = decode(list(64, codecs.Instruction), fromHex(encoded));
-  } catch {
-    return undefined;
-  }
-  let total = 0n;
-  for (const instruction of instructions) {
-    const amount = refundedBy(instruction, payment);
-    if (amount === undefined) return undefined;
-    total += amount;
-  }
-  return total <= (asked ?? total) ? [...instructions] : undefined;
-}
-
-/** The result of a plan that has nothing to send. */
-function withoutRefund({ status, transaction, refundable, decimals, asset }: Api['RefundPlan']): TaskResult {
-  if (status === 'done') return new TaskResult('already_done', { transaction });
-  if (status === 'key-conflict') {
-    return new TaskResult('key_conflict', { transaction, code: 'idempotency_key_conflict' });
-  }
-  const left = formatAmount(refundable, decimals);
-  const [code, reason] =
-    status === 'splits-voucher'
-      ? ['refund_splits_voucher', `a voucher goes back only whole: refund less, or all ${left}`]
-      : ['return_exceeds_payment', `only ${left} ${asset} can still be refunded`];
-  return new TaskResult('refused', { code, reason });
-}
-
-export async function refundOrder(ledger: Ledger, fields: requests.RefundOrderRequest): Promise<TaskResult> {
-  const task = new Task(ledger, 'refundOrder', fields, 'payee order amount?');
-  const { payee: account, order, amount, signal } = fields;
-  checkOrder(account, order);
-  const { checkout, payment } = await ledger.client.get('/v1/shop-order', { query: { account, order }, signal });
-  if (checkout?.kind !== 'payment' || !payment) {
-    return new TaskResult('refused', { code: 'order_not_paid', reason: 'no payment has paid this order' });
-  }
-  const asked = amount === undefined ? undefined : await task.units('amount', amount, checkout.asset);
-  const key = { idempotency_key: fields.idempotencyKey, key_date: fields.keyDate };
-  const query = { account, payment, amount: asked?.toString(), ...key };
-  for (let plans = 0; plans < PLANS_MAX; plans++) {
-    const plan = await ledger.client.get('/v1/refund-plan', { query, signal });
-    if (plan.status !== 'ready') return withoutRefund(plan);
-    const instructions = refundInstructions(plan.encoded ?? '', payment, asked);
-    if (!instructions) throw new ConnectionError(ledger.transport.node, 'the plan is no refund');
-    const [result] = await task.submit(() => instructions);
-    if (!wasOvertaken(result) && !REFUNDED_SINCE.includes(result.code ?? '')) return result;
-  }
-  return new TaskResult('unknown', { reason: 'other calls keep refunding the order' });
 }
 
 export async function cancelRequest(ledger: Ledger, fields: requests.CancelRequestRequest): Promise<TaskResult> {

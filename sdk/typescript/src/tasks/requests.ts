@@ -176,6 +176,8 @@ export interface RefundOrderRequest extends TaskOptions {
   order: string;
   /** The default is all that is left. */
   amount?: string | undefined;
+  reasonCode?: string | undefined;
+  reason?: string | undefined;
 }
 
 export interface RequestOutcomeRequest extends Pick<TaskOptions, 'signal'> {

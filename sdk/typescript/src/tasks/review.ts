@@ -11,23 +11,29 @@ const PAUSE = 100;
 const isIndexing = (error: unknown): boolean =>
   error instanceof ProblemError && error.code === 'not-ready' && error.problem.instance === 'search-index';
 
-/** An older node finds nothing. It waits while the node builds its search index. */
-export async function findingsOf(
-  task: Task,
-  plan: Pick<ReviewRequest, 'instructions' | 'payments'>,
-): Promise<Finding[]> {
-  const { ledger, signal, overrides } = task;
-  const signers = task.signers.map((signer) => signer.fullKey ?? signer.publicKey);
+/** Repeats a read while the node builds its search index. */
+export async function onceIndexed<T>({ ledger, signal }: Task, read: () => Promise<T>): Promise<T> {
   const end = performance.now() + ledger.deadline.left();
   for (;;) {
     try {
-      return (await ledger.client.review({ ...plan, signers, overrides }, signal))?.findings ?? [];
+      return await read();
     } catch (error) {
       if (!isIndexing(error) || performance.now() + PAUSE >= end) throw error;
     }
     await sleep(PAUSE, signal);
     throwIfAborted(signal);
   }
+}
+
+/** An older node finds nothing. */
+export async function findingsOf(
+  task: Task,
+  plan: Pick<ReviewRequest, 'instructions' | 'payments'>,
+): Promise<Finding[]> {
+  const { ledger, signal, overrides } = task;
+  const signers = task.signers.map((signer) => signer.fullKey ?? signer.publicKey);
+  const review = await onceIndexed(task, () => ledger.client.review({ ...plan, signers, overrides }, signal));
+  return review?.findings ?? [];
 }
 
 /** The result of a request that is not signed, if one of these findings stops it. */

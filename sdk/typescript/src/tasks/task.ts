@@ -52,8 +52,8 @@ export interface Clock {
   protocol: number;
 }
 
-/** `isFingerprint` asks for the form that is equal in every call of one request. Its `now` and `start` are 0. */
-export type Build = (clock: Clock, isFingerprint: boolean) => Instruction[];
+/** With `now` and `start` at 0, it must give the same in every call of one request. */
+export type Build = (clock: Clock) => Instruction[];
 
 export interface Sending {
   /** Whether instruction 1 claims the request's fingerprint. */
@@ -127,17 +127,17 @@ export class Task {
   }
 
   /** For instructions that contain the time. A second key, the request's fingerprint, identifies a repeat. */
-  async claimWithFingerprint(by: string, build: Build, review?: Sending['review']): Promise<TaskResult> {
+  async claimWithFingerprint(by: string, build: Build): Promise<TaskResult> {
     const claim = this.claimOf(by);
     const withClaims = (clock: Clock): Instruction[] => {
-      const timeless = [claim, ...build({ ...clock, now: 0n, start: 0n }, true)];
+      const timeless = [claim, ...build({ ...clock, now: 0n, start: 0n })];
       const key = digestOf(NAME_CONTEXT, tuple(text(4), list(64, codecs.Instruction)), ['task', timeless]);
-      return [claim, this.claimOf(by, key), ...build(clock, false)];
+      return [claim, this.claimOf(by, key), ...build(clock)];
     };
-    return (await this.submit(withClaims, { hasFingerprint: true, review }))[0];
+    return (await this.submit(withClaims, { hasFingerprint: true }))[0];
   }
 
-  async submit(build: (clock: Clock) => Instruction[], sending: Sending = {}): Promise<Sent> {
+  async submit(build: Build, sending: Sending = {}): Promise<Sent> {
     const { hasFingerprint = false, review = 'after-refusal' } = sending;
     const status = await this.status();
     const start = BigInt(status.block_time);

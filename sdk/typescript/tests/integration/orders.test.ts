@@ -25,7 +25,7 @@ const statusOf = async ({ request = '' }: sdk.RequestResult): Promise<string> =>
 
 const ending = ({ outcome, code }: sdk.TaskResult): string => [outcome, code].join(' ').trim();
 
-// The first two tests run commands, which need the real clock.
+// The first three tests run commands, which need the real clock.
 test('an order is paid with a card, a voucher and money, and refunded to each', TIMEOUT, async () => {
   const [shop, buyer] = [await network.newAccount({ balances: {} }), await network.newAccount()];
   const { account: payee, signer: signers } = shop;
@@ -57,6 +57,24 @@ test('an order is paid with a card, a voucher and money, and refunded to each', 
   assert.deepEqual([await refund('b'), await refund('b')].map(ending), ['done', 'already_done']);
   const { status, refunded } = await client.getOrder({ payee, order });
   assert.deepEqual([status, refunded], ['refunded', '48.00']);
+});
+
+test('a captured hold is refunded once through either task', TIMEOUT, async () => {
+  const shop = await newShop();
+  const { payee, signers, reference } = shop;
+  const { request } = (await client.requestHold({ ...shop, order })).requireDone();
+  const options = [`--by=${customer.account}`, `--key=${customer.keyFile}`, `--node=${network.url}`];
+  await run('syndic', 'request', 'accept', request, ...options);
+  const note = { payee, signers, amount: '3', reasonCode: 'CUST', reason: 'Cold & wet', idempotencyKey: 'a' };
+  assert.equal(ending(await client.refundOrder({ ...note, order })), 'refused order_not_paid');
+  await client.capture({ payer: customer.account, payee, reference, amount: '8', signers, idempotencyKey: 'c' });
+  const first = await client.refundOrder({ ...note, order });
+  const { payment = '', refunded, refundable, refundPending, refundReturned } = await client.getOrder({ payee, order });
+  assert.deepEqual([refunded, refundable, refundPending, refundReturned], ['3.00', '5.00', '0.00', '0.00']);
+  const again = await client.returnPayment({ ...note, payment });
+  assert.deepEqual([first.outcome, again.outcome, again.transaction], ['done', 'already_done', first.transaction]);
+  assert.match(JSON.stringify(await client.get('/v1/payments', { query: { account: payee } })), /Cold & wet/);
+  await assert.rejects(client.returnPayment({ ...note, payment: 'ab'.repeat(32) }), sdk.InputError);
 });
 
 test('a subscription renews on its day', TIMEOUT, async () => {

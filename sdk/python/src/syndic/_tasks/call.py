@@ -1,7 +1,7 @@
 """One call of a task: claims its idempotency key, submits, and interprets the outcome."""
 
 import time
-from collections.abc import Callable, Coroutine, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
@@ -24,7 +24,7 @@ from syndic.transactions import DEFAULT_VALIDITY_MS
 Build = Callable[[Moment], Sequence[wire.Instruction]]
 
 TIMEOUT = timedelta(seconds=30)
-#: How long to wait before asking again for a review that needs the search index, in seconds.
+#: How long to wait before asking again for an answer that needs the search index, in seconds.
 INDEX_PAUSE = 0.1
 CALL_AGAIN = "call again with the same idempotency key and arguments"
 NOT_CHANGED = "; nothing was changed"
@@ -78,23 +78,26 @@ class Call:
         with _deadline.stopped():
             return Sealer(chain, await self.session._transport.io.offload(partial(payer_secret, self.signers)))
 
-    async def findings(
-        self, fixed: Sequence[wire.Instruction] = (), payments: Sequence[PlannedPayment] = ()
-    ) -> tuple[Finding, ...]:
-        """The findings of a review; none from an older node. It waits while the node builds its search index."""
+    async def once_indexed[T](self, read: Callable[[], Awaitable[T]]) -> T:
+        """Repeats a read while the node builds its search index."""
         deadline = time.monotonic() + self.timeout
         while True:
             try:
-                review = await self.session.review(
-                    fixed, payments=payments, signers=self.signers, overrides=self._overrides
-                )
+                return await read()
             except ApiError as error:
                 is_indexing = (error.code, error.problem.instance) == ("not-ready", "search-index")
                 if not is_indexing or time.monotonic() + INDEX_PAUSE >= deadline:
                     raise
                 await self.session._transport.io.sleep(INDEX_PAUSE)
-            else:
-                return review.findings if review else ()
+
+    async def findings(
+        self, fixed: Sequence[wire.Instruction] = (), payments: Sequence[PlannedPayment] = ()
+    ) -> tuple[Finding, ...]:
+        """The findings of a review; none from an older node."""
+        review = await self.once_indexed(
+            partial(self.session.review, fixed, payments=payments, signers=self.signers, overrides=self._overrides)
+        )
+        return review.findings if review else ()
 
     async def submit(self, build: Build) -> Outcome:
         """Raises only if nothing was sent that can be applied."""
@@ -146,9 +149,7 @@ class Call:
         claim = self._claim(by, self.key)
         return await self.execute(lambda _: [claim, *fixed], review_first=review_first)
 
-    async def perform_varying(
-        self, by: AccountId | str, build: Build, request: Build | None = None, *, review_first: bool = False
-    ) -> TaskResult:
+    async def perform_varying(self, by: AccountId | str, build: Build) -> TaskResult:
         """For instructions that differ between calls. A second claim stands for the request, without its times.
 
         The ledger reports the last used key, so a conflict of the second claim means that this request was applied.
@@ -156,10 +157,10 @@ class Call:
         claim = self._claim(by, self.key)
 
         def claimed(moment: Moment) -> list[wire.Instruction]:
-            timeless = (request or build)(replace(moment, now=0, start=0))
+            timeless = build(replace(moment, now=0, start=0))
             return [claim, self._claim(by, values.fingerprint([claim, *timeless])), *build(moment)]
 
-        return await self.execute(claimed, review_first=review_first, has_fingerprint=True)
+        return await self.execute(claimed, has_fingerprint=True)
 
 
 def stopped_by(findings: tuple[Finding, ...]) -> TaskResult | None:

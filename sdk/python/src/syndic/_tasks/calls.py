@@ -9,12 +9,13 @@ from syndic import _deadline, codec, wire
 from syndic._identifiers import AccountId, PublicKey
 from syndic._key_dates import KeyDate
 from syndic._session import Moment
-from syndic._tasks import earlier, other_banks, returns, single_payment, values
+from syndic._tasks import earlier, other_banks, single_payment, values
 from syndic._tasks.call import TIMEOUT, Call, timed
 from syndic._tasks.checkout import CheckoutTasks
 from syndic._tasks.invoices import Invoice
 from syndic._tasks.mandates import MandateTasks
 from syndic._tasks.payout import Payout
+from syndic._tasks.refunds import Refund, refund
 from syndic._tasks.sealing import Names
 from syndic._tasks.values import Account, Amount, Signers
 from syndic._tasks.window import check_undated, keyed
@@ -276,9 +277,14 @@ class Tasks(CheckoutTasks, MandateTasks):
     ) -> TaskResult:
         """Returns `amount` or the rest of a payment: a transaction id or an entry's `payment`. Its payee signs."""
         call = Call(self, signers, idempotency_key, timeout, key_date=key_date)
-        return await returns.return_payment(
-            call, AccountId.parse(payee), payment, amount, reason_code or "", reason or ""
+        request = Refund(
+            payee=AccountId.parse(payee),
+            payment=payment,
+            amount=amount,
+            reason_code=reason_code or "",
+            reason=reason or "",
         )
+        return await refund(call, request)
 
     @keyed
     async def issue_voucher(

@@ -1,18 +1,19 @@
 """The tasks for a checkout: ask a customer for a payment, a hold or a mandate, and learn the outcome."""
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import partial
 from typing import Any
 
-from syndic import _json, codec, instructions, wire
+from syndic import _json, instructions, wire
 from syndic._identifiers import AccountId
 from syndic._key_dates import KeyDate
 from syndic._session import Moment, Session
 from syndic._tasks import values
-from syndic._tasks.call import CALL_AGAIN, TIMEOUT, Call, TaskGroup, already_done, key_conflict, refused
+from syndic._tasks.call import CALL_AGAIN, TIMEOUT, Call, TaskGroup
+from syndic._tasks.refunds import Refund, refund
 from syndic._tasks.values import Account, Amount, Signers
 from syndic._tasks.window import keyed, keyed_without_order
 from syndic._transport import require_subject
@@ -24,12 +25,9 @@ VALIDITY = timedelta(minutes=30)
 REFERENCE_BYTES_MAX = 36
 OFFERS_SINCE = 5
 VOUCHERS_SINCE = 6
-INSTRUCTIONS = codec.List(64, wire.INSTRUCTION)
 PERIODS = {each.name.lower().replace("_", "-"): each for each in wire.Period}
 #: How often a call follows a new plan after the order has changed under it.
 PLANS_MAX = 4
-#: The refusals which mean that another refund came between a plan and its transaction.
-REFUNDED_SINCE = ("return_repeated", "return_exceeds_payment", "card_changed", "not_redeemed")
 ENDED = "an earlier call made this link, which has expired or was cancelled: name an `order` to get a new one"
 CANCEL_FIRST = "the first link may still be paid, so cancel it first, or name an `order`"
 
@@ -69,51 +67,10 @@ class _Order:
     paid: int
     refunded: int
     refundable: int
+    refund_pending: int = 0
+    refund_returned: int = 0
     checkout: _Checkout | None = None
     payment: str | None = None
-
-
-@dataclass(frozen=True, kw_only=True)
-class _RefundPlan:
-    status: str
-    asset: str
-    decimals: int
-    refundable: int
-    transaction: str | None = None
-    encoded: str | None = None
-
-
-def _read_refund(payment: str, asked: int | None, document: Any) -> Sequence[wire.Instruction] | TaskResult:
-    """The instructions of a plan for a refund, or the result of one that has nothing to send."""
-    plan = _json.parse(_RefundPlan, document)
-    left = from_minor_units(plan.refundable, plan.decimals)
-    match plan.status:
-        case "ready":
-            planned = INSTRUCTIONS.decode(bytes.fromhex(plan.encoded or ""))
-            total = sum(_refunded_by(each, payment) for each in planned)
-            if asked is not None and total > asked:
-                raise ValueError("the plan refunds more than was asked for")
-            return planned
-        case "done":
-            return already_done(plan.transaction)
-        case "key-conflict":
-            return key_conflict(plan.transaction, "idempotency_key_conflict", ())
-        case "splits-voucher":
-            return refused("refund_splits_voucher", f"a voucher goes back only whole: refund less, or all {left}")
-    return refused("return_exceeds_payment", f"only {left} {plan.asset} can still be refunded")
-
-
-def _refunded_by(instruction: wire.Instruction, payment: str) -> int:
-    """The amount that an instruction states. Raises `ValueError` if it has no place in a refund of the payment."""
-    match instruction:
-        case wire.InstructionIdempotency() | wire.InstructionVoucherReverse():
-            return 0
-        case wire.InstructionCard(value=wire.CardInstructionRefund(amount=amount)):
-            return amount
-        case wire.InstructionPaymentReturn(value=own) if isinstance(own.action, wire.PaymentReturnActionReturn):
-            if f"{own.original.id.transaction.hex()}:{own.original.id.instruction}" == payment:
-                return own.action.amount
-    raise ValueError("the plan is no refund")
 
 
 def _was_overtaken(result: TaskResult) -> bool:
@@ -284,7 +241,8 @@ class CheckoutTasks(TaskGroup):
 
     async def get_order(self, *, payee: Account, order: str) -> OrderState:
         """The state of an order, with what was paid and refunded. One that never had a link is `unpaid`."""
-        found = await self._order(payee, order)
+        query = {"account": AccountId.parse(payee), "order": _order_name(order)}
+        found = await self._transport.read("/v1/shop-order", query, partial(_json.parse, _Order))
         checkout = found.checkout
         decimal = partial(from_minor_units, decimals=checkout.decimals if checkout else 0)
         return OrderState(
@@ -298,6 +256,8 @@ class CheckoutTasks(TaskGroup):
             paid=decimal(found.paid),
             refunded=decimal(found.refunded),
             refundable=decimal(found.refundable),
+            refund_pending=decimal(found.refund_pending),
+            refund_returned=decimal(found.refund_returned),
         )
 
     @keyed
@@ -310,40 +270,24 @@ class CheckoutTasks(TaskGroup):
         idempotency_key: str,
         key_date: KeyDate | None = None,
         amount: Amount | None = None,
+        reason_code: str | None = None,
+        reason: str | None = None,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
         """Refunds `amount` of a paid order, or all that is left. The payee signs.
 
-        Its gift cards come first, then its money, and last its vouchers, which go back only whole.
+        Its gift cards come first, then its money, and last its vouchers, which go back only whole. A refund to another
+        bank can be `pending` or `returned`.
         """
         call = Call(self, signers, idempotency_key, timeout, key_date=key_date)
-        found = await self._order(payee, order)
-        if not (found.checkout and found.checkout.kind == "payment" and found.payment):
-            return refused("order_not_paid", "no payment has paid this order")
-        asked = None if amount is None else await self._units("amount", amount, found.checkout.asset)
-        query = {
-            "account": AccountId.parse(payee),
-            "payment": found.payment,
-            "amount": asked,
-            "idempotency_key": call.key,
-            "key_date": call.key_date,
-        }
-
-        def build(planned: Sequence[wire.Instruction], _: Moment) -> Sequence[wire.Instruction]:
-            return planned
-
-        for _ in range(PLANS_MAX):
-            plan = await self._transport.read("/v1/refund-plan", query, partial(_read_refund, found.payment, asked))
-            if isinstance(plan, TaskResult):
-                return plan
-            result = await call.execute(partial(build, plan))
-            if not _was_overtaken(result) and result.code not in REFUNDED_SINCE:
-                return result
-        return TaskResult(outcome=TaskOutcome.UNKNOWN, message=f"other calls keep refunding the order: {CALL_AGAIN}")
-
-    async def _order(self, payee: Account, order: str) -> _Order:
-        query = {"account": AccountId.parse(payee), "order": _order_name(order)}
-        return await self._transport.read("/v1/shop-order", query, partial(_json.parse, _Order))
+        request = Refund(
+            payee=AccountId.parse(payee),
+            order=_order_name(order),
+            amount=amount,
+            reason_code=reason_code or "",
+            reason=reason or "",
+        )
+        return await refund(call, request)
 
     def _call(
         self, signers: Signers, key: str | None, key_date: KeyDate | None, order: str | None, timeout: timedelta
