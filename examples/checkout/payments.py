@@ -84,6 +84,9 @@ def request(order: Order) -> None:
 
 def fulfil(order: Order) -> None:
     state = state_of(order)
+    if state.refund_pending or state.refund_returned:
+        # The order stays `paid` until the customer's bank has accepted the refund.
+        return
     if state.status == "paid":
         orders.change(order, status="paid", ship_for=state.payment)
     elif state.status == "authorised":
@@ -136,6 +139,7 @@ def collect(order: Order) -> None:
 
 
 def refund(payment: str, amount: str, credit_note: str) -> None:
+    """A subscription's order has many payments, so this names the shipment's. Otherwise `refund_order` is enough."""
     client.return_payment(
         payee=ACCOUNT, payment=payment, amount=amount, signers=key, idempotency_key=f"refund-{credit_note}"
     ).require_done()

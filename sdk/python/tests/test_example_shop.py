@@ -5,6 +5,7 @@ import sqlite3
 import sys
 from collections.abc import Iterator
 from contextlib import closing
+from dataclasses import replace
 from datetime import timedelta
 from decimal import Decimal
 from functools import partial
@@ -124,6 +125,19 @@ def test_open_links_are_paid_accepted_or_renewed(shop: Upgrade) -> None:
     shop.orders.change(shop.orders.find("late"), status="new")
     assert shop.sweep()["late"] == ("open", 0)
     assert shop.state("late").link not in (None, late.link)
+
+
+@pytest.mark.parametrize("field", ["refund_pending", "refund_returned"])
+def test_an_order_is_not_shipped_while_its_refund_has_not_arrived(
+    shop: Upgrade, monkeypatch: pytest.MonkeyPatch, field: str
+) -> None:
+    shop.complete("pay", shop.place("tea"))
+    state_of = shop.payments.state_of
+    with monkeypatch.context() as patch:
+        # Only a refund to another bank takes time, and this network has one ledger.
+        patch.setattr(shop.payments, "state_of", lambda order: replace(state_of(order), **{field: Decimal(10)}))
+        assert shop.sweep() == {"tea": ("open", 0)}
+    assert shop.sweep() == {"tea": ("paid", 1)}
 
 
 def test_a_migration_that_fails_changes_nothing(shop: Upgrade, monkeypatch: pytest.MonkeyPatch) -> None:
