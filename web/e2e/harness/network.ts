@@ -12,6 +12,8 @@ export interface Network {
   prefixedUrl: string;
   protectedUrl: string;
   loopbackUrl: string;
+  /** The second node's loopback API. Only that node has a brand. */
+  brandedUrl: string;
   caFile: string;
   /** The first node's `node.toml`. */
   config: string;

@@ -1,5 +1,5 @@
 // Founds and starts the smallest network, of four validators. The first node has every kind of listener, and the
-// second a public listener under a path prefix.
+// second a brand, and a public listener under a path prefix.
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { openSync } from 'node:fs';
@@ -20,6 +20,11 @@ issuer = "AB"
 kind = "currency"
 decimals = 2
 name = "Euro"
+`;
+/** Yellow is the hardest case for contrast: neither white text on it nor text in it can be read. */
+const BRAND = `brand_name = "Sunrise <Bank>"
+brand_colour = "#ffd400"
+brand_logo = ${JSON.stringify(join(import.meta.dirname, 'logo.png'))}
 `;
 
 async function freePorts(count) {
@@ -86,6 +91,7 @@ export async function startNetwork(programs, directory, children) {
     if (listener) await appendFile(configOf(code), '\npublic_rate_limit = 0\n');
     const other = `${INSTITUTIONS[1 - index]}=${publicUrls[1 - index]}`;
     if (listener) await appendFile(configOf(code), `member_urls = "${other}"\n`);
+    if (index === 1) await appendFile(configOf(code), BRAND);
   });
   await Promise.all(initialising);
   await writeFile(join(directory, 'genesis.toml'), GENESIS);
@@ -120,6 +126,7 @@ export async function startNetwork(programs, directory, children) {
     prefixedUrl: publicUrls[1],
     protectedUrl: `https://${protectedApi}`,
     loopbackUrl: `http://${addresses[4]}`,
+    brandedUrl: `http://${addresses[5]}`,
     caFile: join(directory, 'AB/tls/ca.pem'),
     config: configOf('AB'),
     genesisFile: join(directory, 'genesis.json'),
