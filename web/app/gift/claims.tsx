@@ -1,4 +1,4 @@
-import { count, dateTime, money, shortAccount } from '../shared/format.ts';
+import { count, dateTime, money, pointsText, shortAccount } from '../shared/format.ts';
 import { Badge, Row, Text } from '../shared/ui/index.ts';
 import type { GiftView } from './gift.ts';
 import { t } from './messages.ts';
@@ -10,9 +10,9 @@ function luckiest({ gift }: GiftView): string | undefined {
 }
 
 export function Claims({ view }: { view: GiftView }) {
-  const { gift, voucher, share: own } = view;
+  const { gift, unit, voucher, share: own } = view;
   const quantity = (units: string): string => {
-    if (!voucher) return money(units, gift);
+    if (!voucher) return unit.kind === 'points' ? pointsText(units, unit.decimals) : money(units, unit);
     return voucher.terms.worth === undefined ? money(units, voucher.currency) : t.vouchers(count(units));
   };
   const winner = luckiest(view);

@@ -2,7 +2,7 @@ import { normalizeAccount } from '@syndic/sdk';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { setTitle } from '../shared/brand.ts';
 import { isChatBrowser } from '../shared/chat-browser.ts';
-import { dateTime, money, shortAccount, unitName } from '../shared/format.ts';
+import { dateTime, money, pointsText, shortAccount, unitName } from '../shared/format.ts';
 import { type Action, useAction, useLoad } from '../shared/hooks.ts';
 import { giftSuffix, giftUrl } from '../shared/ledger.ts';
 import { withMark } from '../shared/ledgers.ts';
@@ -15,6 +15,7 @@ import {
   Notice,
   RedPacket,
   Sheet,
+  ShopMark,
   Text,
   VoucherCard,
 } from '../shared/ui/index.ts';
@@ -75,7 +76,7 @@ function Voucher({ view, from }: { view: GiftView; from: string }) {
 }
 
 function Packet({ view, from, claiming }: { view: GiftView; from: string; claiming: Claiming }) {
-  const { gift, share, state } = view;
+  const { gift, unit, pointsShop, share, state } = view;
   const canOpen = state === 'open' && canUseWallet(view);
   const amount = share?.amount ?? (gift.shares === 1 ? gift.amount : undefined);
   return (
@@ -85,9 +86,17 @@ function Packet({ view, from, claiming }: { view: GiftView; from: string; claimi
           {t.open}
         </button>
       )}
-      {amount !== undefined && <p class="amount">{money(amount, gift)}</p>}
+      {amount !== undefined && (
+        <p class="amount">{unit.kind === 'points' ? pointsText(amount, unit.decimals) : money(amount, unit)}</p>
+      )}
+      {pointsShop && (
+        <p class="gift-shop">
+          <ShopMark name={pointsShop} size="small" />
+          <Text>{pointsShop}</Text>
+        </p>
+      )}
       <p>
-        <Text>{unitName({ asset: gift.asset, name: gift.asset_name })}</Text>
+        <Text>{unitName(unit)}</Text>
         {gift.is_random && gift.shares > 1 && !share && ` · ${t.lucky}`}
       </p>
     </RedPacket>

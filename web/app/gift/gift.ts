@@ -3,10 +3,12 @@ import { type Api, derivedAccount, parseAccount, paymentId } from '@syndic/sdk';
 import { type Card, findCard } from '../shared/cards.ts';
 import { findDeposit } from '../shared/deposits.ts';
 import { CodedError, RefusalError, UserError } from '../shared/errors.ts';
+import type { Unit } from '../shared/format.ts';
 import { addAccount, ensureKey, loadKey } from '../shared/keystore.ts';
-import { chainId, type Ledger, ledgerNow, ownLedger } from '../shared/ledger.ts';
+import { chainId, type Ledger, ledgerNow, ownLedger, unitOn } from '../shared/ledger.ts';
 import { ledgerAt, SHARED, speaksFor } from '../shared/ledgers.ts';
 import { ownNetwork } from '../shared/network.ts';
+import { pointsIssuer } from '../shared/points-issuer.ts';
 import { publicKeyOf, signerOf } from '../shared/secrets.ts';
 import { local } from '../shared/store.ts';
 import { isExpired, loadVoucher, type VoucherInfo } from '../shared/voucher.ts';
@@ -20,7 +22,10 @@ export interface GiftView {
   on: Ledger;
   gift: Api['Gift'];
   state: GiftState;
+  unit: Unit;
   voucher?: VoucherInfo;
+  /** The public name of the shop whose points the gift holds. */
+  pointsShop?: string;
   /** Present for a printed gift card, which also pays without being claimed. */
   card?: Card;
   /** The share that this browser claimed. */
@@ -91,7 +96,13 @@ export async function loadGift(secret: Uint8Array, at: string): Promise<GiftView
   const [key, on] = [publicKeyOf(secret), await ledgerAt(at)];
   const [gift] = await Promise.all([on.client.find('/v1/gifts/{gift}', { path: { gift: key } }), chainId()]);
   if (!gift || !speaksFor(on, gift.from)) return null;
-  const [voucher, wallet] = await Promise.all([loadVoucher(gift.asset, on), loadKey('wallet')]);
+  const [unit, voucher, wallet] = await Promise.all([
+    unitOn(on, gift.asset),
+    loadVoucher(gift.asset, on),
+    loadKey('wallet'),
+  ]);
+  // Points can be claimed even if the node cannot name their shop.
+  const issuer = unit.kind === 'points' ? await pointsIssuer(gift.asset, on).catch(() => undefined) : undefined;
   const accounts = on === ownLedger ? await walletAccounts(gift) : (wallet?.accounts ?? []);
   const known = claimants.get(key) ?? storedClaimant(key);
   const share = gift.claimed.find(({ by }) => by === known?.by || (on.id !== SHARED && accounts.includes(by)));
@@ -103,7 +114,9 @@ export async function loadGift(secret: Uint8Array, at: string): Promise<GiftView
   const view = {
     on,
     gift,
+    unit,
     voucher,
+    pointsShop: issuer?.shop?.label,
     card: found?.is_link ? undefined : found,
     share,
     accounts,
