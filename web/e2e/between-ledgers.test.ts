@@ -65,7 +65,6 @@ async function payQr(customer: Party, shop: Party, screen: string): Promise<void
 
 async function showCode({ page }: Party): Promise<string> {
   await visit(page, '#/payment-code');
-  await press(page, 'Show the code');
   return readQr(page.getByRole('img', { name: 'Payment code' }));
 }
 
@@ -239,7 +238,7 @@ browserTest('a shared customer pays private ones, and learns what is impossible'
   await visit(page, mandateLink(shop));
   await see(page, 'cannot collect from your account');
   await paste(erin, `${cd.url}/wallet#offer=${'ab'.repeat(32)}:0`);
-  await see(page, 'only within one ledger');
+  await see(page, 'You cannot take part in its offers');
 
   await paste(erin, await giftOf(alice, 'DEM', 200n));
   await see(page, PUBLIC);

@@ -116,8 +116,6 @@ for (const words of [IN_ENGLISH, IN_CHINESE]) {
     await enterTotal(till, '48');
     await check(till, 'till-bill', '48.00');
     const payer = await newTab(link(home, toCode));
-    await check(payer, 'new-code', words.showCode);
-    await press(payer, words.showCode);
     const code = await payer.getByTestId('payment-code').innerText();
     await check(payer, 'code');
     await enterCode(till, code);
@@ -128,7 +126,7 @@ for (const words of [IN_ENGLISH, IN_CHINESE]) {
 
     // They become 24 of the bookshop's points.
     const holder = await newTab(link(home, toPoints));
-    await check(holder, 'points', `48 “${words.cafePoints}”`, words.convertTo, bookshop);
+    await check(holder, 'points', `48 ${words.cafePoints}`, words.convertTo, bookshop);
     await link(holder, words.convertTo).click();
     await check(holder, 'convert', `24 “${bookPoints}”`);
     await press(holder, words.review);
@@ -186,7 +184,7 @@ for (const words of [IN_ENGLISH, IN_CHINESE]) {
     await check(buyer, 'paid-books', words.paid, parts);
     await closeResult(buyer, words.done);
     await buyer.evaluate(() => (location.hash = '#/'));
-    await check(buyer, 'wallet', '437.00', `4 “${bookPoints}”`);
+    await check(buyer, 'wallet', '437.00', `4 ${bookPoints}`);
     const [customer = ''] = /AB\d\d-\d+/.exec(await buyer.locator('main').innerText()) ?? [];
     const { balances } = await node.api.get('/v1/accounts/{account}/balances', { path: { account: customer } });
     assert.ok(balances.every(({ asset, available }) => !asset.startsWith('STARTBOKV') || available === '0'));

@@ -187,8 +187,7 @@ async function scan({ words }: Story, till: Device, code: Locator): Promise<void
 /** The customer shows a payment code, and the till scans it for what is still due of a bill. */
 async function payByCode(story: Story, till: Device, { wallet }: Customer, total: string, due = total): Promise<void> {
   const { words } = story;
-  await follow(wallet, words.paymentCode);
-  await press(wallet, words.showCode);
+  await follow(wallet, words.toPaymentCode);
   await scan(story, till, wallet.getByRole('img', { name: words.paymentCode }));
   await shows(till.page, `${words.received} ${total}`, due);
   await shows(wallet, words.paid, due, words.shop);
@@ -202,6 +201,7 @@ async function redeem(story: Story, till: Device, shop: string, customer: Custom
   const { words } = story;
   const { account, card } = customer;
   await press(card, words.present);
+  await press(card, words.onlyVoucher);
   const shortCode = await card.getByTestId('short-code').innerText();
   await check(story, card, 'code');
   await enterTotal(story, till, '12.80');

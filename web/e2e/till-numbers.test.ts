@@ -59,7 +59,7 @@ startTest(
     await wallet.waitForURL(({ pathname }) => pathname.endsWith('/wallet'));
     await wallet.goto(`${wallet.url().replace(/#.*/, '')}#/payment-code`);
     await wallet.getByRole('checkbox', { name: /Weekend/ }).check();
-    await press(wallet, 'Show the code');
+    await shows(wallet, /With Weekend/);
     const code = await wallet.getByTestId('payment-code').innerText();
     await Promise.all([desk.close(), wallet.close()]);
 

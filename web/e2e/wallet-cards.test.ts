@@ -42,6 +42,8 @@ browserTest('a card shows its terms, and its code survives a reload and reports 
   await check(page, 'card');
 
   await button(page, 'Use at the till').dblclick();
+  await see(page, /With Winter coffee ×\s1$/);
+  await button(page, 'Use only the voucher').dblclick();
   const short = await page.getByTestId('short-code').innerText();
   assert.match(await page.getByRole('timer').innerText(), /^Valid for [0-5]:\d\d$/);
   await check(page, 'code');
@@ -50,15 +52,17 @@ browserTest('a card shows its terms, and its code survives a reload and reports 
   const scanned = await readQr(page.getByRole('img', { name: 'Redemption code' }));
   assert.equal(scanned, toHex(readRedemptionCode(short, network.chain)));
   assert.equal(await balanceOf(customer.account, asset), 1n);
+  assert.deepEqual((await api.get('/v1/restricted-keys', { query: { owner: customer.account } })).keys, []);
   await redeem(fromHex(scanned), shop, 2400n);
   await see(page, 'You saved €5.00');
-  await see(page, 'Station Kiosk');
+  await see(page, 'Bill total€24.00“Winter coffee”€5.00Rest of the bill€19.00');
+  await see(page, /ShopStation Kiosk.*Transaction[0-9a-f]{64}/);
   await check(page, 'code-redeemed');
   await closeResult(page);
 
   // A code that has ended is replaced, and one that is put back redeems nothing.
   await press(page, 'Bookshop card');
-  await press(page, 'Use at the till');
+  for (const name of ['Use at the till', 'Use only the voucher']) await press(page, name);
   const unused = await page.getByTestId('short-code').innerText();
   assert.equal(await balanceOf(customer.account, giftCard), 0n);
   const { publicKey } = await signerFromSeed(readRedemptionCode(unused, network.chain));

@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import * as sdk from '@syndic/sdk';
-import { payWithCode, readPaymentCode } from '../app/shared/payment-code.ts';
+import { payWithCode } from '../app/shared/payment-code.ts';
 import { operatorKeyFile } from './harness/fixtures.ts';
-import { api, balanceOf, browserTest, cli, eventually, network, operator, readQr, send } from './harness/index.ts';
+import { api, balanceOf, browserTest, cli, eventually, network, operator, send } from './harness/index.ts';
 import { newAccount, newMerchant } from './harness/index.ts';
 import { button, check, closeResult, confirm, customerWithVouchers, fill, follow } from './wallet-steps.ts';
-import { inMilliseconds, press, see, visit } from './wallet-steps.ts';
+import { changeLimit, inMilliseconds, press, see, shownCode, visit } from './wallet-steps.ts';
 
 const { currency: asset } = network;
 
@@ -15,16 +15,17 @@ browserTest('a payment code pays once within its limit, and asks above it', asyn
   const [customer, shop] = await Promise.all([newAccount({ funds: 9000n }), newMerchant({ label: 'Lotus Café' })]);
   const { page } = await open('wallet', { identity: customer });
   const showCode = async () => {
-    await press(page, 'Show the code');
-    const code = readPaymentCode(await readQr(page.getByRole('img', { name: 'Payment code' })), network.chain);
+    const code = await shownCode(page);
     const signer = await sdk.signerFromSeed(code.seed);
     const take = async (amount: bigint) =>
       (await api.send([payWithCode(code, { to: shop.account, asset, amount })], [signer])).state;
     return { reference: code.reference, take };
   };
-  await follow(page, 'Payment code');
-  await fill(page, 'Pay without asking, up to', '20');
-  await check(page, 'payment-code-limit');
+  await follow(page, /^Pay$/);
+  const replaced = await showCode();
+  await see(page, 'Pays up to €50.00 without asking');
+  await changeLimit(page, '20.00');
+  assert.equal(await replaced.take(100n), 'refused');
   const first = await showCode();
   await check(page, 'payment-code');
   assert.equal(await first.take(2001n), 'refused');
@@ -33,13 +34,23 @@ browserTest('a payment code pays once within its limit, and asks above it', asyn
   await page.getByRole('dialog', { name: 'Paid' }).filter({ hasText: 'Lotus Café' }).getByText('€12.50').waitFor();
   await closeResult(page);
 
-  await follow(page, 'Payment code');
-  assert.equal(await page.getByLabel('Pay without asking, up to').inputValue(), '20.00');
+  // A code that paid while nobody looked is not the success of the next purchase.
+  await follow(page, /^Pay$/);
+  const unseen = await showCode();
+  await press(page, 'Back');
+  await see(page, 'Cards and vouchers');
+  assert.equal(await unseen.take(250n), 'applied');
+  await follow(page, /^Pay$/);
+  await see(page, 'Your last code paid €2.50. Nothing new has been paid.');
+  assert.equal(await page.getByRole('dialog').count(), 0);
+  await check(page, 'payment-code-paid-earlier');
+  await press(page, 'Show a new code');
+  await see(page, 'Pays up to €20.00 without asking');
   const second = await showCode();
   // A code that can still pay is shown again, with its confirmation.
   await page.evaluate(() => void (location.hash = '#/'));
-  await follow(page, 'Payment code');
-  await see(page, 'Cancel the code');
+  await follow(page, /^Pay$/);
+  assert.equal((await showCode()).reference, second.reference);
   const charge = { to: shop.account, from: customer.account, asset, amount: 3000n, times: 1, note: '' };
   const until = inMilliseconds(600_000);
   await send([{ type: 'RequestCreate', ...charge, reference: second.reference, until }], [shop.signer]);
@@ -49,7 +60,7 @@ browserTest('a payment code pays once within its limit, and asks above it', asyn
   assert.match(await page.getByRole('dialog').innerText(), /€30\.00\s+Shop\s+Lotus Café/);
   await confirm(page, 'Pay now', 'Paid');
   assert.equal(await second.take(100n), 'refused');
-  assert.equal(await balanceOf(shop.account), 4250n);
+  assert.equal(await balanceOf(shop.account), 4500n);
   await press(page, 'Activity');
   await see(page, 'Lotus Café');
 });

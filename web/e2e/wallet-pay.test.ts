@@ -43,6 +43,10 @@ browserTest('a double tap, a reload and a second tab pay once', async ({ open })
   await check(page, 'pay-result');
   await page.reload();
   await paid.waitFor();
+  const { page: explorer } = await open('', { listener: 'loopback' });
+  await explorer.getByRole('searchbox').first().fill(await page.locator('dt:text-is("Transaction") + dd').innerText());
+  await explorer.keyboard.press('Enter');
+  await see(explorer, '€12.50');
   await closeResult(page);
   await see(page, '€37.50');
 
@@ -55,7 +59,7 @@ browserTest('a double tap, a reload and a second tab pay once', async ({ open })
   await closeResult(second);
 
   // A new form is empty. It warns of the equal payment, and makes it on request.
-  await follow(page, 'Pay');
+  await follow(page, 'Send');
   assert.equal(await page.getByLabel('Amount').inputValue(), '');
   await fillPayment(page, bob.account, '12.50');
   await see(page, 'You already sent this account the same amount');
@@ -75,7 +79,7 @@ browserTest('a result that a closed tab displayed answers no later payment', asy
   await closed.close();
 
   for (const amount of ['2', '4.50']) {
-    await follow(page, 'Pay');
+    await follow(page, 'Send');
     await fillPayment(page, bob.account, amount);
     await confirm(page, 'Pay now', 'Paid');
   }

@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict';
 import * as sdk from '@syndic/sdk';
 import { writePaymentCode } from '../app/shared/emv.ts';
-import { payWithCode, readPaymentCode } from '../app/shared/payment-code.ts';
-import { balanceOf, browserTest, network, newAccount, newMerchant, newVoucher } from './harness/index.ts';
-import { operator, readQr, send } from './harness/index.ts';
-import { check, closeResult, confirm, fill, follow, inMilliseconds, press, see, visit } from './wallet-steps.ts';
+import { payWithCode } from '../app/shared/payment-code.ts';
+import { balanceOf, browserTest, network, newAccount, newMerchant } from './harness/index.ts';
+import { newVoucher, operator, send } from './harness/index.ts';
+import { check, closeResult, confirm, fill, follow, inMilliseconds, press, see, shownCode } from './wallet-steps.ts';
+import { visit } from './wallet-steps.ts';
 
 const { institution: own, otherInstitution: other } = network;
 
@@ -74,8 +75,8 @@ browserTest('points are earned, converted at the shown rate, and spent', async (
   await press(page, 'Cards');
   await see(page, '350');
   await check(page, 'home-points');
-  await follow(page, /350 “Stars”/);
-  await see(page, 'Issued byLotus Café');
+  await follow(page, /350 Stars Lotus Café/);
+  await page.getByRole('heading', { name: 'Lotus Café' }).waitFor();
   await see(page, '100 “Stars” for 50 “Miles” · Paper Kite');
   await check(page, 'points');
   await follow(page, /Convert to Miles/);
@@ -101,24 +102,30 @@ browserTest('points are earned, converted at the shown rate, and spent', async (
   assert.deepEqual(await points(), [150n, 80n]);
 
   await see(page, 'No bank converts these points');
-  await follow(page, 'Swaps for these points');
+  await follow(page, 'Find them in the market');
   const rows = page.getByRole('link', { name: /Book token/ });
   await rows.waitFor();
   assert.match(await rows.innerText(), /30 “Miles”/);
   await check(page, 'market-points');
 
   await visit(page, `#/points/${cafe.asset}`);
-  await follow(page, /Pay at the till/);
-  await press(page, 'Show the code');
-  const code = readPaymentCode(await readQr(page.getByRole('img', { name: 'Payment code' })), network.chain);
+  await press(page, 'Pay at the till');
+  const code = await shownCode(page);
+  await see(page, 'This code pays only with “Stars”');
+  await check(page, 'payment-code-in-points');
+  // A till that cannot take these points asks for money, and the limit is not the reason.
+  const charge = { to: cafe.account, from: customer.account, asset: network.currency, amount: 450n, times: 1 };
+  const terms = { reference: code.reference, note: '', until: inMilliseconds(600_000) };
+  const { id } = await send([{ type: 'RequestCreate', ...charge, ...terms }], [cafe.signer]);
+  await see(page, 'Your code is for “Stars”, but this bill is not.');
+  assert.equal(await page.getByText('above your limit').count(), 0);
+  await send([{ type: 'RequestCancel', request: sdk.paymentId(id, 0) }], [cafe.signer]);
   const payment = payWithCode(code, { to: cafe.account, asset: cafe.asset, amount: 20n });
   await send([payment], [await sdk.signerFromSeed(code.seed)]);
   await page.getByRole('dialog', { name: 'Paid' }).getByText('20 “Stars”').waitFor();
   await closeResult(page);
   await press(page, 'Activity');
-  for (const name of [/Points converted.*−200/, /Points converted.*\+80/]) {
-    await page.getByRole('button', { name }).waitFor();
-  }
+  await page.getByRole('button', { name: /Points converted.*(\+80 “Miles”.*−200|−200 “Stars”.*\+80)/ }).waitFor();
 });
 
 browserTest('a counter code’s name is doubted only if the payee is no shop', async ({ open }) => {

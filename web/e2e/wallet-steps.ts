@@ -1,14 +1,17 @@
 // Steps that the wallet's tests share.
 import type { Locator, Page } from 'playwright-core';
+import { type PaymentCode, readPaymentCode } from '../app/shared/payment-code.ts';
 import {
   activate,
   checkScreen,
   cli,
   enterText,
   type Holder,
+  network,
   newAccount,
   newMerchant,
   newVoucher,
+  readQr,
   transfer,
 } from './harness/index.ts';
 
@@ -36,6 +39,18 @@ export async function confirm(page: Page, name: string, result: string): Promise
 export async function closeResult(page: Page, name = 'Done'): Promise<void> {
   await page.getByRole('dialog').getByRole('button', { name, exact: true }).click();
   await page.getByRole('dialog').waitFor({ state: 'detached' });
+}
+
+export const shownCode = async (page: Page): Promise<PaymentCode> =>
+  readPaymentCode(await readQr(page.getByRole('img', { name: 'Payment code' })), network.chain);
+
+/** Replaces the payment code on the screen with one of this limit. */
+export async function changeLimit(page: Page, limit: string): Promise<void> {
+  await press(page, 'Change the limit');
+  await fill(page, 'Pay without asking, up to', limit);
+  await check(page, 'payment-code-limit');
+  await press(page, 'Use this limit');
+  await see(page, `Pays up to €${limit} without asking`);
 }
 
 /** Checks a screen. A run that saves screenshots also checks it in the other language and in dark. */

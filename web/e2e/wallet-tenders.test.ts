@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict';
 import * as sdk from '@syndic/sdk';
 import type { Page } from 'playwright-core';
-import { type PaymentCode, payWithCode, readPaymentCode, voucherSeedsOf } from '../app/shared/payment-code.ts';
+import { type PaymentCode, payWithCode, voucherSeedsOf } from '../app/shared/payment-code.ts';
 import { api, balanceOf, browserTest, eventually, type Holder, network } from './harness/index.ts';
-import { newAccount, newMerchant, newVoucher, readQr, send, transfer } from './harness/index.ts';
-import { button, check, closeResult, fill, follow, inMilliseconds, press, see, visit } from './wallet-steps.ts';
+import { newAccount, newMerchant, newVoucher, send, transfer } from './harness/index.ts';
+import { button, changeLimit, check, closeResult, follow, inMilliseconds, press, see } from './wallet-steps.ts';
+import { shownCode, visit } from './wallet-steps.ts';
 
 const { currency: asset } = network;
 
@@ -98,22 +99,20 @@ browserTest('a gift card and vouchers pay a checkout, alone or with money', asyn
   await see(page, parts);
 
   await visit(page, '#/activity');
-  const rows = page.getByRole('button', { name: /Lotus Café.*Part of a purchase of €70\.00/ });
-  await rows.nth(3).waitFor();
+  const rows = page.getByRole('button', { name: /Lotus Café.*Birthday card/ });
+  const sale = rows.filter({ hasText: '−€70.00' });
+  await sale.waitFor();
   await check(page, 'activity-parts');
-  await rows.first().click();
-  await dialog(page, 'Payment', parts).waitFor();
+  assert.equal(await page.getByRole('button', { name: /^(Payment|Voucher redeemed)/ }).count(), 2);
+  await sale.click();
+  await dialog(page, 'Payment', parts).filter({ hasText: 'Bill total€70.00' }).waitFor();
+  await check(page, 'activity-receipt');
 });
 
-async function showCode(page: Page): Promise<PaymentCode> {
-  await press(page, 'Show the code');
-  return readPaymentCode(await readQr(page.getByRole('img', { name: 'Payment code' })), network.chain);
-}
-
 /** What a till sends: the redemption of the code's first voucher, and the rest in money. */
-async function take(shop: Holder, code: PaymentCode, spend: bigint, amount: bigint): Promise<void> {
+async function take(shop: Holder, code: PaymentCode, spend: bigint, amount: bigint, sale = ''): Promise<void> {
   const first = await sdk.signerFromSeed(voucherSeedsOf(code)[0] ?? assert.fail());
-  const accept: sdk.Instruction = { type: 'VoucherAccept', code: first.publicKey, by: shop.account, spend, sale: '' };
+  const accept: sdk.Instruction = { type: 'VoucherAccept', code: first.publicKey, by: shop.account, spend, sale };
   if (amount === 0n) return void (await send([accept], [shop.signer, first]));
   const pay = payWithCode(code, { to: shop.account, asset, amount });
   await send([accept, pay], [shop.signer, first, await sdk.signerFromSeed(code.seed)]);
@@ -127,11 +126,13 @@ async function isRevoked({ account, key }: PaymentCode): Promise<boolean> {
 browserTest('one code carries vouchers and money, and what the till leaves comes back', async ({ open }) => {
   const { shop, customer, card, voucher, holds } = await parties(9000n, 3000n);
   const { page } = await open(`wallet#/card/${voucher}`, { identity: customer });
-  await follow(page, /Pay with this and money/);
-  await box(page, /Birthday card/).check();
+  await press(page, 'Use at the till');
+  const replaced = await shownCode(page);
   await check(page, 'payment-code-vouchers');
-  const cancelled = await showCode(page);
+  await box(page, /Birthday card/).check();
   await see(page, /With Coffee <b>voucher ×\s1 \+ Birthday card €30\.00/);
+  const cancelled = await shownCode(page);
+  assert.ok(await isRevoked(replaced));
   await check(page, 'payment-code-with-vouchers');
   assert.deepEqual(await holds(), [9000n, 0n, 1n]);
   await visit(page, `#/card/${card}`);
@@ -141,13 +142,28 @@ browserTest('one code carries vouchers and money, and what the till leaves comes
   assert.deepEqual([await holds(), await isRevoked(cancelled)], [[9000n, 3000n, 2n], true]);
 
   await visit(page, `#/payment-code-with/${voucher},${card}`);
-  await take(shop, await showCode(page), 1200n, 700n);
+  await take(shop, await shownCode(page), 1200n, 700n);
   await dialog(page, 'Paid', /€12\.00“Coffee <b>voucher”€5\.00Money€7\.00/).waitFor();
   await eventually(async () => assert.deepEqual(await holds(), [8300n, 3000n, 1n]));
   await closeResult(page);
 
+  // A till can redeem the voucher first, and take the rest afterwards. It is still one sale.
+  const other = await parties(1000n, 100n);
+  const { page: phone } = await open(`wallet#/payment-code-with/${other.voucher}`, { identity: other.customer });
+  const inSteps = await shownCode(phone);
+  await take(other.shop, inSteps, 1280n, 0n, 'T-7');
+  await see(phone, 'The shop has redeemed');
+  const rest = payWithCode(inSteps, { to: other.shop.account, asset, amount: 780n, remittance: 'T-7' });
+  await send([rest], [await sdk.signerFromSeed(inSteps.seed)]);
+  const receipt = /Bill total€12\.80“Coffee <b>voucher”€5\.00Money€7\.80ShopLotus Café.*SaleT-7/;
+  await dialog(phone, 'Paid', receipt).waitFor();
+  await closeResult(phone);
+  await press(phone, 'Activity');
+  await phone.getByRole('button', { name: /Lotus Café · T-7.*−€12\.80/ }).click();
+  await dialog(phone, 'Payment', receipt).waitFor();
+
   await visit(page, `#/payment-code-with/${card},${voucher}`);
-  const unused = await showCode(page);
+  const unused = await shownCode(page);
   await take(shop, unused, 1000n, 0n);
   await dialog(page, 'Paid', /€10\.00“Birthday card”€10\.00Money€0\.00ShopLotus Café/).waitFor();
   await eventually(async () => assert.deepEqual([await holds(), await isRevoked(unused)], [[8300n, 2000n, 1n], true]));
@@ -155,11 +171,11 @@ browserTest('one code carries vouchers and money, and what the till leaves comes
 
   // A code that has ended elsewhere is renewed with its vouchers.
   await visit(page, `#/payment-code-with/${voucher},${card}`);
-  const ended = await showCode(page);
+  const ended = await shownCode(page);
   await send([sdk.revokeRestrictedKey({ owner: customer.account, key: ended.key })], [customer.signer]);
   await press(page, 'Show a new code');
-  await fill(page, 'Pay without asking, up to', '10');
-  const code = await showCode(page);
+  await changeLimit(page, '10.00');
+  const code = await shownCode(page);
   assert.deepEqual(await holds(), [8300n, 0n, 0n]);
 
   await newRequest(shop, 'WithVouchers', { amount: 6000n, reference: code.reference, from: customer.account });
@@ -174,7 +190,7 @@ browserTest('one code carries vouchers and money, and what the till leaves comes
 browserTest('a charge in money alone gives the code’s vouchers back', async ({ open }) => {
   const { shop, customer, card, holds } = await parties(9000n, 3000n);
   const { page } = await open(`wallet#/payment-code-with/${card}`, { identity: customer });
-  const code = await showCode(page);
+  const code = await shownCode(page);
   await newRequest(shop, undefined, { amount: 6000n, reference: code.reference, from: customer.account });
   await see(page, 'accepts only money');
   for (const name of ['Continue', 'Pay now']) await press(page, name);

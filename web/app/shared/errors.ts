@@ -23,7 +23,7 @@ const byCode = defineMessages<Record<string, string>>(
   {
     malformed: 'The request is not valid. Check what you entered.',
     duplicate: 'This was already submitted.',
-    expired: 'The request expired before it reached the ledger. Nothing was changed, so you can try again.',
+    expired: 'The request expired before it reached the bank. Nothing was changed, so you can try again.',
     'too-far-ahead': "This device's clock is ahead. Correct it and try again.",
     'try-later': 'The service is busy. Try again in a moment.',
     'not-found': 'Not found.',

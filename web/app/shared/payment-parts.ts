@@ -20,12 +20,10 @@ export interface Step {
   by?: string;
   to?: string;
   code?: string;
+  sale?: string;
 }
 
-export interface Purchase {
-  shop: string;
-  /** Its whole amount. Cash or a paper card may have paid some of it. */
-  amount: string;
+interface Purchase {
   redemptions: { place: number; code: string }[];
   /** Absent if no money followed the redemptions. */
   money: string | undefined;
@@ -35,19 +33,19 @@ const isRedeeming = (step: Step | undefined): boolean =>
   step?.kind === 'voucher-show' || step?.kind === 'voucher-accept';
 
 /** The purchase to which an instruction belongs: some redemptions, and the payment that directly follows them. */
-export function purchaseAt(steps: readonly Step[], place: number): Purchase | undefined {
+function purchaseAt(steps: readonly Step[], place: number): Purchase | undefined {
   let [start, end] = [place, place];
   while (isRedeeming(steps[start - 1])) start--;
   while (isRedeeming(steps[end])) end++;
-  const { by: shop, amount } = steps[end - 1] ?? {};
-  if (start === end || shop === undefined || amount === undefined) return undefined;
+  const shop = steps[end - 1]?.by;
+  if (start === end || shop === undefined) return undefined;
   const last = steps[end];
   const isPaying = last?.kind === 'request-pay' || (last?.kind === 'transfer' && last.to === shop);
   if (place === end && !isPaying) return undefined;
   const redemptions = steps
     .slice(start, end)
     .flatMap(({ kind, code }, index) => (kind === 'voucher-accept' && code ? [{ place: start + index, code }] : []));
-  return { shop, amount, redemptions, money: isPaying && last.amount !== '0' ? last.amount : undefined };
+  return { redemptions, money: isPaying && last.amount !== '0' ? last.amount : undefined };
 }
 
 /** A refund lowers what the ledger says that a gift card has paid. The posting stays. */

@@ -1,27 +1,18 @@
-// The account's history, newest first.
-import type { Api, Client } from '@syndic/sdk';
+// The account's history, newest first. A sale is one row, and its receipt has the parts.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { dateTime, money } from '../shared/format.ts';
-import { useLoad } from '../shared/hooks.ts';
+import { dateTime, money, pointsText } from '../shared/format.ts';
+import { useLatest, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
-import { instructionsOf } from '../shared/instructions.ts';
-import { accountText, isCashAccount } from '../shared/internal-accounts.ts';
-import { cached, ledger } from '../shared/ledger.ts';
-import { bankOf, proxiesAmong } from '../shared/other-banks.ts';
-import { ibanInNote, nameInNote } from '../shared/payment-details.ts';
-import { loadParts, type Purchase, purchaseAt, type Step } from '../shared/payment-parts.ts';
-import { shopNames } from '../shared/shops.ts';
-import { Button, Empty, Facts, Loaded, Row, Sheet, Text } from '../shared/ui/index.ts';
-import { partFacts } from '../shared/ui/payment-parts.tsx';
-import { withUnsealed } from '../shared/unsealed.ts';
-import { loadAsset, loadSum, shortSumText, type Sum, sumText } from './assets.ts';
+import { accountText } from '../shared/internal-accounts.ts';
+import { Button, Empty, ErrorNotice, type Fact, Loading, Row, Sheet, Text } from '../shared/ui/index.ts';
+import { PaymentReceipt } from '../shared/ui/payment-parts.tsx';
+import { type Entry, type History, loadHistory } from './activity-entries.ts';
+import { isOfCode, type Item, loadItems } from './activity-items.ts';
+import { shortSumText, type Sum, sumText } from './assets.ts';
 import { DAY, useWallet } from './context.ts';
-import type { Fact } from './flow.tsx';
 import { refundIntent } from './mandates.tsx';
 import { OutboundBadge } from './other-bank.tsx';
-import { reasons } from './reasons.ts';
-import { sealedPartOf } from './remote-payment.ts';
 import { Tab } from './screen.tsx';
 import { words } from './words.ts';
 
@@ -35,8 +26,7 @@ const t = defineMessages(
     customerOf: (bank: string) => `A customer of bank ${bank}`,
     sealed: 'The name and note are sealed. Ask your bank to show them here.',
     balance: 'Balance afterwards',
-    partOf: (sum: string) => `Part of a purchase of ${sum}`,
-    purchase: 'Purchase',
+    earned: 'Points earned',
     claims: 'Who got what',
     refund: 'Get this debit refunded',
   },
@@ -49,8 +39,7 @@ const t = defineMessages(
     customerOf: (bank) => `${bank} 银行的客户`,
     sealed: '对方户名和附言已加密。如需在此查看，请联系您的开户银行。',
     balance: '交易后余额',
-    partOf: (sum) => `组合支付，消费金额 ${sum}`,
-    purchase: '消费金额',
+    earned: '获得积分',
     claims: '查看领取记录',
     refund: '申请退回这笔扣款',
   },
@@ -67,6 +56,8 @@ const titles = defineMessages<Record<string, [credit: string, debit: string]>>(
     'card-pay': ['Gift card payment', 'Gift card payment'],
     'card-refund': ['Refund to gift card', 'Refund to gift card'],
     offer: ['Swap', 'Swap'],
+    bought: ['Bought', 'Bought'],
+    sold: ['Sold', 'Sold'],
     auction: ['Auction', 'Auction'],
     'direct-debit': ['Direct debit', 'Direct debit'],
     'direct-debit-refund': ['Direct debit refunded', 'Direct debit refunded'],
@@ -90,6 +81,8 @@ const titles = defineMessages<Record<string, [credit: string, debit: string]>>(
     'card-pay': ['礼品卡消费', '礼品卡消费'],
     'card-refund': ['退款至礼品卡', '退款至礼品卡'],
     offer: ['交换', '交换'],
+    bought: ['购买', '购买'],
+    sold: ['售出', '售出'],
     auction: ['拍卖', '拍卖'],
     'direct-debit': ['代扣收款', '自动扣款'],
     'direct-debit-refund': ['扣款退回', '扣款退回'],
@@ -106,113 +99,10 @@ const titles = defineMessages<Record<string, [credit: string, debit: string]>>(
   },
 );
 
-/** The run of the order keys under which shops award points. */
-const AWARD_RUN = 'points';
-const PAGE_SIZE = 15;
 const REFUNDABLE_FOR = 56 * DAY;
 
-interface Entry {
-  booking: Api['Booking'];
-  sum: Sum;
-  kind: string;
-  gift?: string | undefined;
-  /** The purchase of which a voucher paid some or all. */
-  purchase?: Purchase | undefined;
-  /** The counterparty's public name, if it is a shop. */
-  shop?: string | undefined;
-  /** The name of a counterparty on another ledger. */
-  name?: string | undefined;
-  /** The IBAN of such a counterparty, if its account id is derived from it. */
-  iban?: string | undefined;
-  /** The bank of a counterparty whose account is sealed. */
-  bank?: string | undefined;
-  /** How a debit went to another ledger. */
-  leaves?: 'proxy' | 'deposit' | undefined;
-}
-
-type Instructions = (Step & { gift?: string })[];
-const instructions = new Map<string, Promise<Instructions>>();
-
-function instructionsIn(client: Client, transaction: string): Promise<Instructions> {
-  return cached(instructions, transaction, async () => {
-    const status = await client.find('/v1/transactions/{transaction}', { path: { transaction } });
-    return instructionsOf(status?.content) as Instructions;
-  });
-}
-
-/** The ledger has only the bank's settlement account and hashes. The browser that paid knows the rest. */
-async function describeDeposit(booking: Api['Booking'], settlement: string): Promise<Partial<Entry>> {
-  const known = await sealedPartOf(booking);
-  const texts = { counterparty: known?.to ?? settlement, remittance: known?.note, end_to_end_id: known?.reference };
-  const bank = known ? undefined : bankOf(settlement);
-  return { booking: { ...booking, ...texts }, name: known?.name, bank, leaves: 'deposit' };
-}
-
-const settlementAccounts = new Map<string, Promise<string | undefined>>();
-
-async function isSettlement(account: string, { of }: Sum): Promise<boolean> {
-  const query = { bank: bankOf(account), currency: of.asset };
-  const load = async () => (await ledger.find('/v1/deposit-address', { query }))?.account;
-  return of.kind === 'currency' && (await cached(settlementAccounts, JSON.stringify(query), load)) === account;
-}
-
-async function describe(client: Client, booking: Api['Booking'], proxies: Set<string>): Promise<Entry> {
-  const isGeneral = booking.kind === 'other' || booking.kind === 'transfer';
-  const mayBeDirect = isGeneral || booking.kind === 'return';
-  const [transaction = '', index] = booking.payment.split(':');
-  const all = mayBeDirect ? await instructionsIn(client, transaction) : [];
-  const [instruction, next] = all.slice(Number(index));
-  const purchase = booking.direction === 'debit' ? purchaseAt(all, Number(index)) : undefined;
-  const isPayOut = isGeneral && instruction?.kind !== 'transfer' && payeeOf(booking).some(isCashAccount);
-  const named = instruction?.kind === 'direct-claim' ? 'gift-claim' : instruction?.kind;
-  const kind = isPayOut ? 'issuance' : (isGeneral && named) || booking.kind;
-  const entry = { booking, sum: await loadSum(booking), kind, gift: instruction?.gift, purchase };
-  const { counterparty, direction } = booking;
-  if (counterparty === undefined) return entry;
-  if (booking.unsealed) {
-    const { kind: line, counterparty: customer, name, iban } = booking.unsealed;
-    const leaves = direction === 'debit' && line === 'payment' ? 'deposit' : undefined;
-    return { ...entry, booking: { ...withUnsealed(booking), counterparty: customer }, name, iban, leaves };
-  }
-  if (next?.kind === 'direct-deposit') return { ...entry, ...(await describeDeposit(booking, counterparty)) };
-  if (!proxies.has(counterparty)) {
-    // A payee cannot read the transaction of a direct credit.
-    const isSealed = instruction
-      ? instruction.kind?.startsWith('direct-')
-      : mayBeDirect && (await isSettlement(counterparty, entry.sum));
-    return isSealed ? { ...entry, bank: bankOf(counterparty) } : entry;
-  }
-  // The gateway words a return's reason in English. An ordinary refund has the code MS02.
-  const code = booking.reason_code ?? '';
-  const remittance = code === 'MS02' ? undefined : (reasons[code] ?? booking.remittance);
-  return {
-    ...entry,
-    booking: { ...booking, remittance },
-    name: nameInNote(booking),
-    iban: ibanInNote(booking),
-    leaves: direction === 'debit' ? 'proxy' : undefined,
-  };
-}
-
-/** The account that a debit paid, or none. */
-const payeeOf = ({ direction, counterparty }: Api['Booking']): string[] =>
-  direction === 'debit' && counterparty !== undefined ? [counterparty] : [];
-
-async function loadPage(client: Client, account: string, after: string | undefined) {
-  const page = await client.get('/v1/bookings', { query: { account, newest_first: true, limit: PAGE_SIZE, after } });
-  const parties = page.bookings.flatMap(({ counterparty }) => counterparty ?? []);
-  const proxies = await proxiesAmong(client, parties);
-  const described = await Promise.all(page.bookings.map((booking) => describe(client, booking, proxies)));
-  // The booking of a redemption has no counterparty.
-  const shops = await shopNames([...parties, ...described.flatMap(({ purchase }) => purchase?.shop ?? [])]);
-  const shopOf = ({ booking, purchase }: Entry) => shops.get(booking.counterparty ?? purchase?.shop ?? '');
-  const entries = described.map((entry): Entry => ({ ...entry, shop: shopOf(entry) }));
-  return { ...page, entries };
-}
-
-function titleOf({ kind: general, booking, sum }: Entry): string {
-  let kind = general === 'issuance' && sum.of.kind !== 'currency' ? 'issued' : general;
-  if (sum.of.kind === 'points' && booking.run === AWARD_RUN) kind = 'award';
+function titleOf({ kind: general, main: { booking, sum } }: Item): string {
+  const kind = general === 'issuance' && sum.of.kind !== 'currency' ? 'issued' : general;
   const pair = titles[kind] ?? titles[kind.split('-')[0] ?? ''] ?? titles.transfer;
   return pair?.[booking.direction === 'credit' ? 0 : 1] ?? kind;
 }
@@ -221,18 +111,20 @@ const partyOf = ({ bank, iban, booking }: Entry): string =>
   bank ? t.customerOf(bank) : (iban ?? accountText(booking.counterparty ?? ''));
 
 const signOf = ({ booking }: Entry) => (booking.direction === 'credit' ? '+' : '−');
+const signedText = (entry: Entry): string => signOf(entry) + sumText(entry.sum);
+const earnedText = ({ sum }: Entry): string => `+${pointsText(sum.amount, sum.of.decimals)}`;
 
-/** The whole amount of a purchase that had several parts. */
-function combinedText({ purchase, sum }: Entry): string | undefined {
-  if (!purchase || (purchase.redemptions.length < 2 && !purchase.money)) return undefined;
-  return money(purchase.amount, sum.of.voucher?.currency ?? sum.of);
-}
+/** What all parts of a sale paid together. */
+const paidText = ({ entries, bill, paid }: Item): string | undefined =>
+  bill && paid !== undefined && entries.length > 1 ? `−${money(paid, bill.unit)}` : undefined;
 
-async function loadPartFacts(client: Client, { booking, purchase }: Entry): Promise<Fact[]> {
-  const found = purchase && (await loadParts(client, booking.payment));
-  if (!found) return [];
-  const currency = await loadAsset(found.currency);
-  return [[t.purchase, money(purchase.amount, currency)], ...partFacts(found.parts, currency)];
+/** The money comes first, because a long line is cut off. */
+function tendersText(entries: Entry[]): string {
+  const sums = new Map<string, Sum>();
+  for (const { sum } of [...entries].reverse()) {
+    sums.set(sum.of.asset, { of: sum.of, amount: sum.amount + (sums.get(sum.of.asset)?.amount ?? 0n) });
+  }
+  return [...sums.values()].map(sumText).join(' + ');
 }
 
 export function Activity(): JSX.Element {
@@ -240,102 +132,117 @@ export function Activity(): JSX.Element {
   const totals = holdings.map(({ asset, available, held }) => `${asset}:${available + held}`).join();
   return (
     <Tab id="activity" title={t.title}>
-      <Bookings key={totals} />
+      <Items key={totals} />
     </Tab>
   );
 }
 
-/** One page of bookings, followed on request by the next. */
-function Bookings({ after }: { after?: string }): JSX.Element {
-  const { account, client } = useWallet();
-  const page = useLoad(() => loadPage(client, account, after), [after]);
-  const [hasMore, setHasMore] = useState(false);
-  const [opened, setOpened] = useState<Entry>();
+function Items(): JSX.Element {
+  const wallet = useWallet();
+  const [earlier, setEarlier] = useState<History>();
+  const load = async () => {
+    const history = await loadHistory(wallet.client, wallet.account, earlier);
+    return { history, items: await loadItems(wallet, history.entries) };
+  };
+  const loaded = useLoad(load, [earlier]);
+  const { history, items = [] } = useLatest(loaded.data) ?? {};
+  const [opened, setOpened] = useState<Item>();
   return (
-    <Loaded of={page}>
-      {({ entries, next, missing_through: missing }) => (
-        <>
-          {entries.length === 0 && !after && !next && <Empty icon="history" title={t.none} />}
-          <ul class="list">
-            {entries.map((entry, index) => (
-              <BookingRow key={index} entry={entry} onClick={() => setOpened(entry)} />
-            ))}
-          </ul>
-          {opened && <Details entry={opened} onClose={() => setOpened(undefined)} />}
-          {next && (hasMore || entries.length === 0) ? (
-            <Bookings after={next} />
-          ) : (
-            next && (
-              <Button kind="quiet" block onClick={() => setHasMore(true)}>
-                {common.more}
-              </Button>
-            )
-          )}
-          {!next && missing && <p class="muted small center">{t.incomplete}</p>}
-        </>
+    <>
+      {history && items.length === 0 && <Empty icon="history" title={t.none} />}
+      <ul class="list">
+        {items.map((item, index) => (
+          <ItemRow key={index} item={item} onClick={() => setOpened(item)} />
+        ))}
+      </ul>
+      {opened && <Details item={opened} onClose={() => setOpened(undefined)} />}
+      <ErrorNotice error={loaded.error} onRetry={loaded.reload} />
+      {!history && loaded.loading && <Loading />}
+      {history?.next && !loaded.error && (
+        <Button kind="quiet" block busy={loaded.loading} onClick={() => setEarlier(history)}>
+          {common.more}
+        </Button>
       )}
-    </Loaded>
+      {history?.isIncomplete && <p class="muted small center">{t.incomplete}</p>}
+    </>
   );
 }
 
-function BookingRow({ entry, onClick }: { entry: Entry; onClick: () => void }): JSX.Element {
-  const { booking, sum } = entry;
-  const payee = entry.leaves && booking.counterparty;
-  const subject = sum.of.voucher ? sum.of.name : booking.remittance;
-  const about = [entry.shop ?? entry.name, subject].filter(Boolean).join(' · ') || partyOf(entry);
-  const whole = combinedText(entry);
+function ItemRow({ item, onClick }: { item: Item; onClick: () => void }): JSX.Element {
+  const { main, entries, award, shop, sale } = item;
+  const { booking, sum } = main;
+  const payee = main.leaves && booking.counterparty;
+  const subject = sum.of.voucher && entries.length === 1 ? sum.of.name : (sale ?? booking.remittance);
+  const about = [shop ?? main.name, subject].filter(Boolean).join(' · ') || partyOf(main);
+  const paid = paidText(item);
+  const others = entries.filter((entry) => entry !== main).map(signedText);
+  const parts = paid ? tendersText(entries) : others.join(' · ');
   return (
     <Row
-      title={titleOf(entry)}
+      title={titleOf(item)}
       detail={
         <>
-          {about && (
-            <span class="wallet-one-line">
-              <Text>{about}</Text>
+          {[about, parts].filter(Boolean).map((line) => (
+            <span key={line} class="wallet-one-line">
+              <Text>{line}</Text>
             </span>
-          )}
-          {whole && <span class="wallet-line">{t.partOf(whole)}</span>}
+          ))}
           {dateTime(booking.time)}{' '}
-          {payee && <OutboundBadge payment={booking.payment} payee={payee} isDeposit={entry.leaves === 'deposit'} />}
+          {payee && <OutboundBadge payment={booking.payment} payee={payee} isDeposit={main.leaves === 'deposit'} />}
         </>
       }
-      value={<span class={`wallet-${booking.direction}`}>{signOf(entry) + shortSumText(sum)}</span>}
+      value={
+        <>
+          <span class={`wallet-${booking.direction}`}>{paid ?? signOf(main) + shortSumText(sum)}</span>{' '}
+          {award && <span class="wallet-line wallet-credit small">{earnedText(award)}</span>}
+        </>
+      }
       onClick={onClick}
     />
   );
 }
 
-function Details({ entry, onClose }: { entry: Entry; onClose: () => void }): JSX.Element {
-  const { account, client, go, review } = useWallet();
-  const { booking, sum, gift } = entry;
+function factsOf({ main, entries, bill, award, shop, sale }: Item): Fact[] {
+  const { booking, sum, name } = main;
   const { counterparty, remittance, end_to_end_id: reference } = booking;
+  const hasReference = reference !== undefined && reference !== sale && !isOfCode(main);
+  const others = bill ? [] : entries.filter((entry) => entry !== main);
+  return [
+    ...others.map((entry) => [<Text key="name">{entry.sum.of.name}</Text>, signOf(entry) + shortSumText(entry.sum)]),
+    award && [t.earned, earnedText(award)],
+    name !== undefined && [t.name, <Text key="name">{name}</Text>],
+    counterparty !== undefined && (shop === undefined || main.leaves) && [t.otherAccount, partyOf(main)],
+    remittance !== undefined && remittance !== sale && [words.note, <Text key="note">{remittance}</Text>],
+    hasReference && [words.reference, <Text key="reference">{reference}</Text>],
+    [t.balance, shortSumText({ amount: BigInt(booking.balance), of: sum.of })],
+  ];
+}
+
+function Details({ item, onClose }: { item: Item; onClose: () => void }): JSX.Element {
+  const { account, client, go, review } = useWallet();
+  const { main, bill, shop, sale } = item;
+  const { booking, sum, gift } = main;
   const isDebit = booking.kind === 'direct-debit' && booking.direction === 'debit';
   const isRefundable = isDebit && Date.now() - Number(booking.time) < REFUNDABLE_FOR;
-  const parts = useLoad(() => loadPartFacts(client, entry), [entry]).data ?? [];
   const refund = () => {
     onClose();
     review(refundIntent(client, account, booking, sum));
   };
   return (
-    <Sheet title={titleOf(entry)} onClose={onClose}>
+    <Sheet title={titleOf(item)} onClose={onClose}>
       <div class="stack">
         <p class="amount center">
-          <Text>{signOf(entry) + sumText(sum)}</Text>
+          <Text>{paidText(item) ?? signedText(main)}</Text>
         </p>
-        <Facts
-          items={[
-            ...parts,
-            [words.time, dateTime(booking.time)],
-            entry.shop !== undefined && [words.shop, <Text key="shop">{entry.shop}</Text>],
-            entry.name !== undefined && [t.name, <Text key="name">{entry.name}</Text>],
-            counterparty !== undefined && [t.otherAccount, partyOf(entry)],
-            remittance !== undefined && [words.note, <Text key="note">{remittance}</Text>],
-            reference !== undefined && [words.reference, <Text key="reference">{reference}</Text>],
-            [t.balance, shortSumText({ amount: BigInt(booking.balance), of: sum.of })],
-            [words.transaction, <Text key="payment">{booking.payment}</Text>],
-          ]}
+        <PaymentReceipt
+          bill={bill}
+          shop={shop}
+          facts={factsOf(item)}
+          time={booking.time}
+          sale={sale}
+          transaction={booking.payment}
         />
-        {entry.bank && <p class="muted small">{t.sealed}</p>}
+        {main.bank && <p class="muted small">{t.sealed}</p>}
         {gift && (
           <Button kind="secondary" block onClick={() => go(`gift/${gift}`)}>
             {t.claims}

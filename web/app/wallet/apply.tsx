@@ -23,7 +23,7 @@ const t = defineMessages(
       `For an account at ${bank} whose key and backup are lost. The bank checks your identity. ` +
       'The old key then has at least 3 days to object.',
     name: 'Full name',
-    private: 'Only the bank sees this. It is not put on the ledger.',
+    private: 'Only your bank sees this.',
     contact: 'Phone or email',
     required: 'Please fill this in.',
     send: 'Ask the bank',
@@ -54,7 +54,7 @@ const t = defineMessages(
     accountRule: (bank) => `${bank}审核通过后，将为你开立账户。`,
     recoveryRule: (bank) => `适用于密钥和备份都已丢失的${bank}账户。银行核实身份后，原密钥仍有至少 3 天可提出异议。`,
     name: '姓名',
-    private: '仅银行可见，不会记录在账本上。',
+    private: '仅你的开户银行可见。',
     contact: '手机号或邮箱',
     required: '请填写此项。',
     send: '提交申请',

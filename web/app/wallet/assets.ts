@@ -112,9 +112,12 @@ export function shortSumText({ amount, of }: Sum): string {
   return isCounted(of) ? t.pieces(count(amount)) : money(amount, of.voucher?.currency ?? of);
 }
 
-/** For trades. Points keep their code there, because another shop can issue points of the same name. */
+const isAmbiguous = ({ asset, name, kind }: Asset): boolean =>
+  kind === 'points' && [...assets.values()].some((other) => other.name === name && other.asset !== asset);
+
+/** Another shop can issue points of the same name. Only then do they keep their code. */
 export const sumsText = (sums: Sum[]): string =>
-  sums.map((sum) => sumText(sum) + (sum.of.kind === 'points' ? ` (${sum.of.asset})` : '')).join(' + ');
+  sums.map((sum) => sumText(sum) + (isAmbiguous(sum.of) ? ` (${sum.of.asset})` : '')).join(' + ');
 
 export const legOf = ({ amount, of }: Sum): { asset: string; amount: bigint } => ({ asset: of.asset, amount });
 

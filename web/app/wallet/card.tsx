@@ -24,8 +24,6 @@ const t = defineMessages(
     reserved: 'Reserved',
     showing: 'In use',
     use: 'Use at the till',
-    withCode: 'Pay with this and money',
-    withCodeHint: 'One code at the till for both',
     showAgain: 'Show the code again',
     give: 'Forward as a gift',
     packet: 'Share in a red packet',
@@ -43,8 +41,6 @@ const t = defineMessages(
     reserved: '占用中',
     showing: '待核销',
     use: '立即使用',
-    withCode: '与余额组合支付',
-    withCodeHint: '出示一个付款码即可',
     showAgain: '查看券码',
     give: '转赠好友',
     packet: '装进红包',
@@ -119,6 +115,7 @@ function CardActions({ holding, isRefused }: { holding: Holding; isRefused: bool
   const hasMoney = !wallet.on.id && availableOf(wallet.holdings, voucher.terms.currency) > 0n;
   const use = () => {
     if (code) wallet.go(`code/${code.until}`);
+    else if (hasMoney) wallet.go(`payment-code-with/${asset}`);
     else wallet.perform(presentIntent(wallet, holding));
   };
   const give = () => {
@@ -138,9 +135,6 @@ function CardActions({ holding, isRefused }: { holding: Holding; isRefused: bool
       {!isTransferable && <p class="muted center">{t.notTransferable}</p>}
       {wallet.on.id && <p class="muted small center">{t.elsewhere}</p>}
       <ul class="list">
-        {hasMoney && canUse && available > 0n && (
-          <Row icon="qr" title={t.withCode} detail={t.withCodeHint} href={hrefOf(`payment-code-with/${asset}`)} />
-        )}
         {held > 0n && (
           <Row
             icon="clock"

@@ -1,24 +1,25 @@
 // A voucher's redemption code at the till, and what became of it.
-import type { Api } from '@syndic/sdk';
+import type { Api, Instruction } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { dateTime, money } from '../shared/format.ts';
+import { money } from '../shared/format.ts';
 import { useLoad, useNow } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { chainId, ledgerNow } from '../shared/ledger.ts';
 import { derivePaymentCode } from '../shared/payment-code.ts';
 import { publicKeyOf, toHex } from '../shared/secrets.ts';
-import { Button, Empty, Loaded, Loading, ResultScreen, Text } from '../shared/ui/index.ts';
+import { Button, Empty, Loaded, Loading, ResultScreen } from '../shared/ui/index.ts';
+import { PaymentReceipt } from '../shared/ui/payment-parts.tsx';
 import { QrCode } from '../shared/ui/qr.tsx';
 import type { VoucherInfo } from '../shared/voucher.ts';
-import { type Holding, isCounted, loadAsset } from './assets.ts';
+import { type Asset, isCounted, loadAsset } from './assets.ts';
 import { CheckedCard, useAvailability } from './availability.tsx';
+import { billOf } from './bill.ts';
 import { MINUTE, type Session, useWallet } from './context.ts';
 import { redemptionCode } from './derived.ts';
-import type { Fact, Intent } from './flow.tsx';
-import { findVouchers } from './payment-code-state.ts';
+import type { Intent } from './flow.tsx';
+import { findDebits, findVouchers, transactionOf } from './payment-code-state.ts';
 import { Screen } from './screen.tsx';
-import { words } from './words.ts';
 
 const t = defineMessages(
   {
@@ -37,9 +38,6 @@ const t = defineMessages(
     reversedHint: 'The voucher is back in your wallet.',
     saved: (sum: string) => `You saved ${sum}`,
     used: (sum: string) => `${sum} used`,
-    voucher: 'Voucher',
-    shop: 'Shop',
-    purchase: 'Purchase',
   },
   {
     title: '请向收银员出示',
@@ -57,16 +55,17 @@ const t = defineMessages(
     reversedHint: '卡券已退回卡包。',
     saved: (sum) => `已优惠 ${sum}`,
     used: (sum) => `已抵扣 ${sum}`,
-    voucher: '卡券',
-    shop: '门店',
-    purchase: '消费金额',
   },
 );
 
 const SHOWN_FOR = 5 * MINUTE;
 
-/** Presents one voucher, or all of a stored balance: the purchase then takes what it needs. */
-export function presentIntent({ account, identity, on }: Session, holding: Holding): Intent {
+/** Presents one voucher, or all of a stored balance: the purchase then takes what it needs. `first` may free it. */
+export function presentIntent(
+  { account, identity, on }: Session,
+  holding: Asset & { available: bigint },
+  first: Instruction[] = [],
+): Intent {
   const until = Math.round(ledgerNow()) + SHOWN_FOR;
   const { asset } = holding;
   const amount = isCounted(holding) ? 1n : holding.available;
@@ -75,7 +74,7 @@ export function presentIntent({ account, identity, on }: Session, holding: Holdi
     receipt: { result: 'presented', next: `code/${until}`, isShownByNext: true },
     instructions: async () => {
       const code = publicKeyOf(redemptionCode(identity.seed, account, until, await on.chain()).seed);
-      return [{ type: 'VoucherShow', from: account, asset, amount, code, until: BigInt(until) }];
+      return [...first, { type: 'VoucherShow', from: account, asset, amount, code, until: BigInt(until) }];
     },
   };
 }
@@ -171,10 +170,12 @@ function Code({ short, hex, shown, voucher }: Presented): JSX.Element {
 }
 
 function Redeemed({ shown, voucher }: Presented): JSX.Element {
-  const { go } = useWallet();
+  const wallet = useWallet();
   const done = () => {
-    go('', { replace: true });
+    wallet.go('', { replace: true });
   };
+  const find = async () => transactionOf(shown, await findDebits(wallet, Number(shown.redeemed_at ?? shown.until)));
+  const transaction = useLoad(find, [shown.code]).data;
   if (shown.status === 'reversed') {
     return (
       <ResultScreen tone="warning" title={t.reversed} onDone={done}>
@@ -182,14 +183,13 @@ function Redeemed({ shown, voucher }: Presented): JSX.Element {
       </ResultScreen>
     );
   }
-  const { redeemed_by: merchant = '', redeemed_at: time, paid = '0', spend } = shown;
+  const { redeemed_by: merchant = '', redeemed_at: time, paid = '0', spend, sale } = shown;
   const shop = voucher.shops.find(({ account }) => account === merchant)?.label ?? merchant;
-  const facts: Fact[] = [
-    [t.voucher, <Text key="name">{voucher.name}</Text>],
-    [t.shop, <Text key="shop">{shop}</Text>],
-    spend !== undefined && [t.purchase, money(spend, voucher.currency)],
-    time !== undefined && [words.time, dateTime(time)],
-  ];
+  const bill = billOf([{ name: voucher.name, amount: paid }], voucher.currency, [spend]);
   const amount = (voucher.terms.worth === undefined ? t.used : t.saved)(money(paid, voucher.currency));
-  return <ResultScreen tone="success" title={t.redeemed} amount={amount} facts={facts} onDone={done} />;
+  return (
+    <ResultScreen tone="success" title={t.redeemed} amount={amount} onDone={done}>
+      <PaymentReceipt bill={bill} shop={shop} time={time} sale={sale} transaction={transaction} />
+    </ResultScreen>
+  );
 }

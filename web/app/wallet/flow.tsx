@@ -14,10 +14,12 @@ import { checkSimilar, type Outgoing, SimilarPaymentError } from '../shared/simi
 import { BackToShop } from '../shared/ui/checkout.tsx';
 import { Findings } from '../shared/ui/findings.tsx';
 import { ConfirmSheet, Notice, ResultScreen, Text, toast } from '../shared/ui/index.ts';
-import { partFacts } from '../shared/ui/payment-parts.tsx';
+import { PaymentReceipt } from '../shared/ui/payment-parts.tsx';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import type { Sum } from './assets.ts';
+import { billOf } from './bill.ts';
 import type { Session, Wallet } from './context.ts';
+import { Earned } from './earned.tsx';
 import { followTrades, forgetTrade } from './followed-trades.ts';
 import { OutboundResult } from './other-bank.tsx';
 import { conversionRefusals, type ResultKind, results } from './results.ts';
@@ -63,11 +65,13 @@ const SCOPE = 'wallet';
 
 export type Fact = [ComponentChildren, ComponentChildren] | false | undefined;
 
-/** The account has its own row, so that a name can neither imitate it nor reorder its characters. */
+/**
+ * A shop's bank has approved its name, so that stands for the account. Any other name gets a row beside the account's,
+ * so that it can neither imitate the account nor reorder its characters.
+ */
 export function payeeFacts(account: string, name: string | undefined, shop?: string): Fact[] {
   return [
-    shop ? [words.shop, <Text key="shop">{shop}</Text>] : undefined,
-    [words.to, account],
+    shop ? [words.shop, <Text key="shop">{shop}</Text>] : [words.to, account],
     name && name !== shop ? [words.unverifiedName, <Text key="name">{name}</Text>] : undefined,
   ];
 }
@@ -397,29 +401,34 @@ function Ended({ outcome, onDone }: { outcome: Outcome; onDone: () => void }): J
       </ResultScreen>
     );
   }
-  const time = outcome.status?.time;
-  const facts: Fact[] = [
-    ...(receipt?.parts ? partFacts(receipt.parts.parts, receipt.parts.unit) : []),
-    ...(receipt?.to === undefined ? [] : payeeFacts(receipt.to, receipt.toName, receipt.toShop)),
-    time !== undefined && [words.time, dateTime(time)],
-    [words.transaction, outcome.transaction.slice(0, 16)],
-  ];
+  const { parts, to, toName, toShop } = receipt ?? {};
+  const slip = (
+    <PaymentReceipt
+      bill={parts && parts.parts.length > 0 ? billOf(parts.parts, parts.unit, []) : undefined}
+      facts={to === undefined ? [] : payeeFacts(to, toName, toShop)}
+      time={outcome.status?.time}
+      transaction={outcome.transaction}
+    />
+  );
   const repeat = outcome.isRepeat && <Notice>{t.repeat}</Notice>;
   // Otherwise this result would cover the next checkout.
   const onLeave = () => acknowledge(SCOPE, outcome.id).catch(report);
   const back = <BackToShop url={receipt?.returnUrl} kind="primary" onLeave={onLeave} />;
   if (receipt?.isOutbound && receipt.to !== undefined) {
     const payment = `${outcome.transaction}:0`;
-    const shown = { amount: amountOf(receipt), facts, onDone, whenPaid: back, isDeposit: receipt.isDeposit };
+    const shown = { amount: amountOf(receipt), onDone, whenPaid: back, isDeposit: receipt.isDeposit };
     return (
       <OutboundResult key={payment} payment={payment} payee={receipt.to} {...shown}>
+        {slip}
         {repeat}
       </OutboundResult>
     );
   }
   const title = results[receipt?.result ?? 'done'];
   return (
-    <ResultScreen tone="success" title={title} amount={amountOf(receipt)} facts={facts} onDone={onDone}>
+    <ResultScreen tone="success" title={title} amount={amountOf(receipt)} onDone={onDone}>
+      {receipt?.result === 'paid' && to && toShop && <Earned shop={to} transaction={outcome.transaction} />}
+      {slip}
       {repeat}
       {back}
     </ResultScreen>

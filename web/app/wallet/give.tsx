@@ -29,11 +29,11 @@ const t = defineMessages(
     wrongShares: 'Enter a number from 1 to 100.',
     tooLittle: (least: string) => `That is too little for so many people. It needs at least ${least}.`,
     greeting: 'Greeting',
-    greetingHint: 'It stays on the ledger, so leave out names and personal details.',
+    greetingHint: 'It can never be deleted, so leave out names and personal details.',
     giftGreeting: 'A little something for you',
     packetGreeting: 'Best wishes!',
     name: 'Nickname (optional)',
-    nameHint: 'It travels in the link, and is not put on the ledger.',
+    nameHint: 'It is only in the link. The bank does not keep it.',
     makeGift: 'Create the gift link',
     makePacket: 'Fill the red packet',
     claimBy: 'Can be claimed until',
@@ -52,11 +52,11 @@ const t = defineMessages(
     wrongShares: '请输入 1 到 100 之间的整数。',
     tooLittle: (least) => `总额不够分，至少需要 ${least}。`,
     greeting: '祝福语',
-    greetingHint: '祝福语会永久记录在账本上，请勿填写姓名等个人信息。',
+    greetingHint: '祝福语无法删除，请勿填写姓名等个人信息。',
     giftGreeting: '一点心意，请收下',
     packetGreeting: '恭喜发财，大吉大利',
     name: '你的昵称（选填）',
-    nameHint: '昵称只包含在链接中，不会记录在账本上。',
+    nameHint: '昵称只包含在链接中，银行不会保存。',
     makeGift: '确认转赠',
     makePacket: '塞进红包',
     claimBy: '领取截止',
@@ -126,7 +126,7 @@ export function Give({ asset, isPacket }: { asset: string; isPacket: boolean }):
   ];
 
   return (
-    <Screen title={title} parent={asset ? `card/${asset}` : ''}>
+    <Screen title={title} parent={asset && `${holding.kind === 'points' ? 'points' : 'card'}/${asset}`}>
       {!isPacket && <HeldCard holding={holding} compact />}
       {isPacket && <Segmented label={t.division} items={divisions} current={division} onSelect={setDivision} />}
       <Form onSubmit={submit}>

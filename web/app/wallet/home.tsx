@@ -13,6 +13,7 @@ import { HeldCard } from './card.tsx';
 import { LostRequests } from './cash-list.tsx';
 import { useWallet } from './context.ts';
 import { useOtherCards } from './other-cards.tsx';
+import { PointsTiles } from './points-tiles.tsx';
 import { ConsentOffer } from './recovery-consent.tsx';
 import { hrefOf, Tab } from './screen.tsx';
 import { Trades } from './trades.tsx';
@@ -26,6 +27,8 @@ const t = defineMessages(
     frozen: 'frozen',
     scan: 'Scan',
     pay: 'Pay',
+    send: 'Send',
+    more: 'More',
     receive: 'Receive',
     packet: 'Red packet',
     reserved: 'Reserved',
@@ -43,7 +46,9 @@ const t = defineMessages(
     reservedPart: (sum) => `另有 ${sum} 占用中`,
     frozen: '已冻结',
     scan: '扫一扫',
-    pay: '转账',
+    pay: '付款',
+    send: '转账',
+    more: '更多',
     receive: '收款',
     packet: '发红包',
     reserved: '进行中',
@@ -60,22 +65,15 @@ const t = defineMessages(
 const expiryOf = (holding: Holding) => Number(holding.voucher?.terms.until);
 
 function Balance({ holding }: { holding: Holding }): JSX.Element {
-  const content = (
-    <>
+  return (
+    <p class="wallet-balance">
       <strong>{money(holding.available, holding)}</strong>
       <span>
         <Text>{unitName(holding)}</Text>
         {holding.held > 0n && ` · ${t.reservedPart(money(holding.held, holding))}`}
         {holding.isFrozen && ` · ${t.frozen}`}
       </span>
-    </>
-  );
-  if (holding.kind !== 'points') return <p class="wallet-balance">{content}</p>;
-  return (
-    <a class="wallet-balance" href={hrefOf(`points/${holding.asset}`)}>
-      {content}
-      <Icon name="chevron" />
-    </a>
+    </p>
   );
 }
 
@@ -85,14 +83,16 @@ export function Home(): JSX.Element {
   const application = useLoad(() => storedApplication(identity.publicKey), []).data;
   const backedUp = useLoad(() => isBackedUp(identity.publicKey), []);
   const others = useOtherCards();
-  const balances = holdings.filter((holding) => !holding.voucher);
+  const balances = holdings.filter(({ voucher, kind }) => !voucher && kind !== 'points');
   const cards = holdings.filter((holding) => holding.voucher).sort((left, right) => expiryOf(left) - expiryOf(right));
   const expired = cards.filter((card) => expiryOf(card) <= ledgerNow());
   const usable = cards.filter((card) => !expired.includes(card));
   const actions = [
     ['scan', 'scan', t.scan],
-    ['pay', 'send', t.pay],
-    ['payment-code', 'qr', words.paymentCode],
+    ['payment-code', 'qr', t.pay],
+    ['pay', 'send', t.send],
+  ] as const;
+  const more = [
     ['receive', 'receive', t.receive],
     ['packet', 'packet', t.packet],
     ['top-up', 'plus', words.topUp],
@@ -137,21 +137,12 @@ export function Home(): JSX.Element {
       {application?.kind === 'recovery' && (
         <ApplicationStatus identity={identity} application={application} onEnded={reopen} />
       )}
-      {(reservations.length > 0 || backedUp.data === false) && (
+      <PointsTiles />
+      {backedUp.data === false && (
         <ul class="list">
-          {reservations.length > 0 && (
-            <Row
-              icon="clock"
-              title={t.reserved}
-              detail={t.reservedHint}
-              value={String(reservations.length)}
-              href={hrefOf('reserved')}
-            />
-          )}
-          {backedUp.data === false && <Row icon="key" title={t.backup} detail={t.backupHint} href={hrefOf('backup')} />}
+          <Row icon="key" title={t.backup} detail={t.backupHint} href={hrefOf('backup')} />
         </ul>
       )}
-      <Trades />
       <h2>{t.cards}</h2>
       {usable.map(cardOf)}
       {others.cards}
@@ -167,7 +158,23 @@ export function Home(): JSX.Element {
         </details>
       )}
       {others.footer}
+      <Trades />
       <ConsentOffer />
+      <h2>{t.more}</h2>
+      <ul class="list">
+        {reservations.length > 0 && (
+          <Row
+            icon="clock"
+            title={t.reserved}
+            detail={t.reservedHint}
+            value={String(reservations.length)}
+            href={hrefOf('reserved')}
+          />
+        )}
+        {more.map(([route, icon, text]) => (
+          <Row key={route} icon={icon} title={text} href={hrefOf(route)} />
+        ))}
+      </ul>
     </Tab>
   );
 }

@@ -1,6 +1,6 @@
 // The wallet without a connection: the last balances that this device saw, with their time, and nothing to act on.
 import type { JSX } from 'preact';
-import { dateTime, money, unitName } from '../shared/format.ts';
+import { dateTime, money, quantity, unitName } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
@@ -59,7 +59,13 @@ export function OfflineWallet({ account }: { account: string }): JSX.Element {
       <ul class="list">
         {sums.map(
           ({ amount, of }) =>
-            !of.voucher && <Row key={of.asset} title={<Text>{unitName(of)}</Text>} value={money(amount, of)} />,
+            !of.voucher && (
+              <Row
+                key={of.asset}
+                title={<Text>{unitName(of)}</Text>}
+                value={of.kind === 'points' ? quantity(amount, of.decimals) : money(amount, of)}
+              />
+            ),
         )}
       </ul>
       {sums.map(

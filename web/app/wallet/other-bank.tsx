@@ -13,6 +13,7 @@ import type { Fact, Intent } from './flow.tsx';
 import { reasons } from './reasons.ts';
 import { type NameCheck, type Payment, remotePayment } from './remote-payment.ts';
 import { results } from './results.ts';
+import { words } from './words.ts';
 
 const t = defineMessages(
   {
@@ -21,7 +22,7 @@ const t = defineMessages(
     noMatch: 'The account is not in this name. It may be a mistake or a scam, so check with the payee first:',
     unchecked: 'The account holder’s name has not been checked.',
     toShared: 'The payee and the amount are visible to all banks of the network. Your name and account are not.',
-    perhapsShared: 'If the payee is on the shared ledger, the amount is visible to all banks of the network.',
+    perhapsShared: 'Depending on the payee’s account, the amount may be visible to all banks of the network.',
     fromShared:
       'Your account and the amount are visible to all banks of the network. ' +
       'The payee, the note and the reference are not.',
@@ -42,7 +43,7 @@ const t = defineMessages(
     noMatch: '户名与以下名称不符，可能是填写错误或诈骗，请先向对方核实：',
     unchecked: '户名未经核实。',
     toShared: '收款方和金额对本网络的所有银行可见，你的姓名和账号不会公开。',
-    perhapsShared: '如果收款方在共享账本上，金额将对本网络的所有银行可见。',
+    perhapsShared: '视收款方的账户而定，金额可能对本网络的所有银行可见。',
     fromShared: '你的账号和金额对本网络的所有银行可见，收款方、备注和参考号不会公开。',
     final: '这是跨行付款，对方银行接收后无法撤回。',
     waiting: '付款处理中…',
@@ -76,7 +77,10 @@ export function toOtherBank(wallet: Wallet, route: RemoteRoute, payment: Payment
   const receipt = { ...intent.receipt, isOutbound: true, isDeposit: route.kind === 'deposit' };
   // Building the instructions opens a proxy account or stores a deposit's texts, so the review takes the payment instead.
   const subject = { payments: [{ payer: wallet.account, payee: payment.to, asset: payment.sum.of.asset }] };
-  return { ...intent, ...remotePayment(wallet, route, payment), details, receipt, subject };
+  // Another bank has approved the shop's name, so the account is shown too.
+  const account: Fact = receipt.toShop !== undefined && [words.to, payment.iban ?? payment.to];
+  const facts = [...(intent.facts ?? []), account];
+  return { ...intent, ...remotePayment(wallet, route, payment), facts, details, receipt, subject };
 }
 
 export function NameNotice({ name, match }: { name: string; match: NameCheck['match'] }): JSX.Element {
@@ -136,7 +140,6 @@ function useOutbound(outbound: Outbound, wait: number, every: number) {
 
 interface ResultProps extends Outbound {
   amount: ComponentChildren;
-  facts: Fact[];
   onDone: () => void;
   whenPaid?: ComponentChildren;
   children?: ComponentChildren;

@@ -112,7 +112,7 @@ function CodeForm({ code, of, charges, shop }: Payable): JSX.Element {
           items={[
             shop !== undefined && [words.shop, <Text key="shop">{shop}</Text>],
             claimed !== undefined && [t.name, <Text key="name">{claimed}</Text>],
-            [words.account, accountText(code.account)],
+            shop === undefined && [words.account, accountText(code.account)],
             code.reference !== undefined && [words.reference, <Text key="reference">{code.reference}</Text>],
             extra?.kind === 'fixed' && [t.fee, sumText({ amount: charges.feeOn(0n), of })],
             extra?.kind === 'percent' && [t.fee, `${Number(extra.value)}%`],

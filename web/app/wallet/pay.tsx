@@ -27,12 +27,14 @@ import { type Intent, payeeFacts } from './flow.tsx';
 import { NameNotice, toOtherBank } from './other-bank.tsx';
 import { reasons } from './reasons.ts';
 import { checkName, type Payment, sealedPartOf } from './remote-payment.ts';
-import { Screen } from './screen.tsx';
+import { hrefOf, Screen } from './screen.tsx';
 import { words } from './words.ts';
 
 export const payText = defineMessages(
   {
     title: 'Pay',
+    send: 'Send',
+    packet: 'Send a red packet instead',
     payee: 'Account to pay',
     with: 'Pay with',
     self: 'This is your own account.',
@@ -46,7 +48,9 @@ export const payText = defineMessages(
     payeeHint: 'An account number or an IBAN.',
   },
   {
-    title: '转账',
+    title: '付款',
+    send: '转账',
+    packet: '改为发红包',
     payee: '对方账号',
     with: '付款方式',
     self: '不能转给自己。',
@@ -135,7 +139,7 @@ export function Pay({ asset, to }: { asset?: string; to?: string }): JSX.Element
   });
   if (!holding) {
     return (
-      <Screen title={t.title}>
+      <Screen title={t.send}>
         <Empty icon="wallet" title={words.nothingToSpend} />
       </Screen>
     );
@@ -150,7 +154,7 @@ export function Pay({ asset, to }: { asset?: string; to?: string }): JSX.Element
     }
   };
   return (
-    <Screen title={t.title}>
+    <Screen title={t.send}>
       <Form onSubmit={submit}>
         <AccountField label={t.payee} hint={t.payeeHint} input={payee} />
         {asksName && (
@@ -164,6 +168,11 @@ export function Pay({ asset, to }: { asset?: string; to?: string }): JSX.Element
           {words.review}
         </Button>
       </Form>
+      {!to && (
+        <a class="button button-quiet" href={hrefOf('packet')}>
+          {t.packet}
+        </a>
+      )}
     </Screen>
   );
 }

@@ -4,11 +4,13 @@ import { CodedError, RefusalError, UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { chainId, ledger } from '../shared/ledger.ts';
 import { isProxyAccount } from '../shared/other-banks.ts';
-import { derivePaymentCode, type PaymentCode, revokePaymentCode, voucherSeedsOf } from '../shared/payment-code.ts';
+import { derivePaymentCode, type PayingKey, type PaymentCode, pointsCodesOf } from '../shared/payment-code.ts';
+import { revokePaymentCode, voucherSeedsOf } from '../shared/payment-code.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
 import { currentShopName } from '../shared/shops.ts';
-import { type Holding, isCounted, loadSum, type Sum } from './assets.ts';
+import { loadSum, type Sum } from './assets.ts';
 import { MINUTE, type Session } from './context.ts';
+import { worthWhenPaid } from './customer-points.ts';
 
 const t = defineMessages(
   {
@@ -46,37 +48,66 @@ export interface CodePayment {
   shop?: string | undefined;
   /** The shop is on another ledger, so the payment can still be returned. */
   isOutbound?: boolean;
+  /** What points paid of a bill in money. */
+  worth?: Sum | undefined;
 }
 
-export interface CodeState {
-  code: PaymentCode;
-  /** Absent once the ledger no longer has the code's key. */
+/** A key that can make one transfer: the code's own, or one that offers points beside it. */
+export interface KeyState {
+  code: PayingKey;
+  /** Absent once the ledger no longer has the key. */
   limit: Sum | undefined;
   payment: CodePayment | undefined;
+}
+
+export interface CodeState extends KeyState {
+  code: PaymentCode;
+  points: KeyState[];
   charges: Charge[];
   vouchers: CodeVoucher[];
-  /** The purchase, if the vouchers have paid all of it and the code nothing. */
-  covered: { sum: Sum; to: string; shop: string | undefined; time: string | undefined } | undefined;
+  /** The purchase, if the vouchers have paid all of it and no key anything. */
+  covered: Covered | undefined;
 }
 
-async function findKey({ client, account }: Session, code: PaymentCode): Promise<Api['RestrictedKey'] | undefined> {
-  for await (const entry of client.list('/v1/restricted-keys', 'keys', { query: { owner: account } })) {
-    if (entry.key === code.key) return entry;
-  }
-  return undefined;
+interface Covered {
+  to: string;
+  shop: string | undefined;
+  time: string | undefined;
+  transaction: string | undefined;
 }
 
-/** Searches all bookings since the code was made, so that later ones cannot hide its payment. */
-async function findPayment(session: Session, code: PaymentCode, until: string): Promise<CodePayment | undefined> {
-  const from = String(Number(until) - CODE_VALID_FOR - CLOCK_MARGIN);
-  const query = { account: session.account, from, newest_first: true };
-  for await (const booking of session.client.list('/v1/bookings', 'bookings', { query })) {
-    if (booking.direction !== 'debit' || booking.end_to_end_id !== code.reference) continue;
-    const shop = booking.counterparty === undefined ? undefined : await currentShopName(booking.counterparty);
-    const isOutbound = await isProxyAccount(session.client, booking.counterparty ?? session.account);
-    return { sum: await loadSum(booking), booking, shop, isOutbound };
+async function findKeys({ client, account }: Session): Promise<Api['RestrictedKey'][]> {
+  const keys: Api['RestrictedKey'][] = [];
+  for await (const entry of client.list('/v1/restricted-keys', 'keys', { query: { owner: account } })) keys.push(entry);
+  return keys;
+}
+
+/** All debits since a time, so that later ones cannot hide a payment. */
+export async function findDebits({ client, account }: Session, since: number): Promise<Api['Booking'][]> {
+  const query = { account, from: String(since), newest_first: true };
+  const debits: Api['Booking'][] = [];
+  for await (const booking of client.list('/v1/bookings', 'bookings', { query })) {
+    if (booking.direction === 'debit') debits.push(booking);
   }
-  return undefined;
+  return debits;
+}
+
+async function paymentOf(session: Session, booking: Api['Booking']): Promise<CodePayment> {
+  const shop = booking.counterparty === undefined ? undefined : await currentShopName(booking.counterparty);
+  const isOutbound = await isProxyAccount(session.client, booking.counterparty ?? session.account);
+  const sum = await loadSum(booking);
+  // The payment is shown even if the node cannot say what the points were worth.
+  const worth = sum.of.kind === 'points' ? await worthWhenPaid(session, booking).catch(() => undefined) : undefined;
+  return { sum, booking, shop, isOutbound, worth };
+}
+
+async function keyState(session: Session, code: PayingKey, keys: Api['RestrictedKey'][], debits: Api['Booking'][]) {
+  const key = keys.find((each) => each.key === code.key);
+  const booking = debits.find(({ end_to_end_id: reference }) => reference === code.reference);
+  const limit = key?.terms.daily_limits?.[0];
+  const spent = key?.spent_today.find(({ amount }) => amount !== '0');
+  const payment = booking ? await paymentOf(session, booking) : spent && { sum: await loadSum(spent) };
+  return { code, limit: limit && (await loadSum(limit)), payment } satisfies KeyState;
 }
 
 async function findCharges({ client, account }: Session, code: PaymentCode): Promise<Charge[]> {
@@ -94,16 +125,7 @@ async function findCharges({ client, account }: Session, code: PaymentCode): Pro
   return charges;
 }
 
-/** Presents one of each voucher, and all of a gift card: the purchase then takes what it needs. */
-export function presentWith(code: PaymentCode, cards: Holding[], until: number): Instruction[] {
-  return voucherSeedsOf(code).flatMap((seed, place): Instruction[] => {
-    const card = cards[place];
-    if (!card) return [];
-    const terms = { asset: card.asset, amount: isCounted(card) ? 1n : card.available, until: BigInt(until) };
-    return [{ type: 'VoucherShow', from: code.account, code: publicKeyOf(seed), ...terms }];
-  });
-}
-
+/** The wallet fills a code's places with vouchers first. */
 export async function findVouchers({ client }: Session, code: PaymentCode): Promise<CodeVoucher[]> {
   const vouchers: CodeVoucher[] = [];
   for (const seed of voucherSeedsOf(code)) {
@@ -117,43 +139,62 @@ export async function findVouchers({ client }: Session, code: PaymentCode): Prom
 export const withStatus = ({ vouchers }: Pick<CodeState, 'vouchers'>, status: Api['ShownStatus']): CodeVoucher[] =>
   vouchers.filter(({ shown }) => shown.status === status);
 
-async function findCovered(vouchers: CodeVoucher[]): Promise<CodeState['covered']> {
+/** A redemption does not name its transaction. Two debits of one voucher in one block cannot be told apart. */
+export function transactionOf(shown: Api['ShownVoucher'], debits: Api['Booking'][]): string | undefined {
+  const found = debits.filter(({ asset, time }) => asset === shown.asset && time === shown.redeemed_at);
+  const [only, other] = new Set(found.map(({ payment }) => payment.split(':')[0]));
+  return other === undefined ? only : undefined;
+}
+
+async function findCovered(vouchers: CodeVoucher[], debits: Api['Booking'][]): Promise<Covered | undefined> {
   const redeemed = withStatus({ vouchers }, 'redeemed').map(({ shown }) => shown);
   const [first] = redeemed;
   if (first?.spend === undefined || first.redeemed_by === undefined) return undefined;
-  const { spend: amount, redeemed_by: to, redeemed_at: time, terms } = first;
+  const { spend: amount, redeemed_by: to, redeemed_at: time } = first;
   if (redeemed.reduce((all, { paid = '0' }) => all + BigInt(paid), 0n) < BigInt(amount)) return undefined;
-  return { sum: await loadSum({ asset: terms.currency, amount }), to, shop: await currentShopName(to), time };
+  return { to, shop: await currentShopName(to), time, transaction: transactionOf(first, debits) };
 }
 
 export async function loadCodeState(session: Session, until: string): Promise<CodeState> {
   const code = derivePaymentCode(session.identity.seed, session.account, until, await chainId());
-  const [key, charges] = await Promise.all([findKey(session, code), findCharges(session, code)]);
-  // Read after the key, so that a key that has paid and gone is not taken for an unused one.
-  const booked = await findPayment(session, code, until);
-  const limit = key?.terms.daily_limits?.[0];
-  const spent = key?.spent_today.find(({ amount }) => amount !== '0');
-  const payment = booked ?? (spent && { sum: await loadSum(spent) });
+  const [keys, charges] = await Promise.all([findKeys(session), findCharges(session, code)]);
+  // Read after the keys, so that a key that has paid and gone is not taken for an unused one.
+  const debits = await findDebits(session, Number(until) - CODE_VALID_FOR - CLOCK_MARGIN);
+  const own = await keyState(session, code, keys, debits);
+  const places = await Promise.all(pointsCodesOf(code).map((each) => keyState(session, each, keys, debits)));
+  const points = places.filter(({ limit, payment }) => limit ?? payment);
   // Read after the payment, so that a payment is never shown without the vouchers of its transaction.
   const vouchers = await findVouchers(session, code);
-  const covered = payment ? undefined : await findCovered(vouchers);
-  return { code, limit: limit && (await loadSum(limit)), payment, charges, vouchers, covered };
+  const covered = [own, ...points].some(({ payment }) => payment) ? undefined : await findCovered(vouchers, debits);
+  return { ...own, code, points, charges, vouchers, covered };
 }
+
+/** The code's transfers, points first. */
+export const paymentsOf = (state: CodeState): CodePayment[] =>
+  [...state.points, state].flatMap(({ payment }) => payment ?? []);
+
+export const isPaid = (state: CodeState): boolean => paymentsOf(state).length > 0 || state.covered !== undefined;
+
+/** The vouchers and points that the code still offers. */
+export const carriedBy = (state: CodeState): Sum[] => [
+  ...withStatus(state, 'open').map(({ sum }) => sum),
+  ...state.points.flatMap(({ limit, payment }) => (limit && !payment ? limit : [])),
+];
 
 export const withdrawals = (state: CodeState): Instruction[] =>
   withStatus(state, 'open').map(({ shown }) => ({ type: 'VoucherWithdraw', code: shown.code }));
 
 /** Ends all that a till could still take with the code. The ledger does not revoke a code that has paid. */
 export const endings = (state: CodeState): Instruction[] => [
-  ...(state.limit && !state.payment ? [revokePaymentCode(state.code)] : []),
+  ...[state, ...state.points].flatMap(({ code, limit, payment }) => (limit && !payment ? revokePaymentCode(code) : [])),
   ...withdrawals(state),
 ];
 
 /**
- * Sends withdrawals and revocations, which need no confirmation and no stored submission: the ledger refuses a repeat,
- * and the code's state then says what is left to do.
+ * Sends what makes or ends a code. That pays nobody, so it needs no confirmation and no stored submission: the code's
+ * state says what is left to do.
  */
-export async function takeBack({ identity }: Session, instructions: Instruction[]): Promise<void> {
+export async function sendForCode({ identity }: Session, instructions: Instruction[]): Promise<void> {
   if (instructions.length === 0) return;
   const outcome = await ledger.send(instructions, [identity.signer], { validFor: MINUTE, patience: 20_000 });
   if (outcome.state === 'refused') throw new RefusalError(outcome.refusal);
@@ -166,7 +207,7 @@ export async function takeBack({ identity }: Session, instructions: Instruction[
  */
 export async function endForCharge(session: Session, until: string, seen: CodeState): Promise<Instruction[]> {
   const state = await loadCodeState(session, until);
-  if (state.payment ?? state.covered) throw new UserError(t.used);
+  if (isPaid(state)) throw new UserError(t.used);
   if (withStatus(state, 'redeemed').length > withStatus(seen, 'redeemed').length) throw new UserError(t.redeemed);
   return endings(state);
 }

@@ -1,72 +1,66 @@
-// Points: who issues them, where they can be spent, and converting them into another bank's points.
+// One kind of points: its shop, how it is earned, what it buys, and what is still on its way.
 import type { Api } from '@syndic/sdk';
 import type { JSX } from 'preact';
-import { useEffect } from 'preact/hooks';
-import { decimalText, money, parseAmount } from '../shared/format.ts';
-import { useLoad } from '../shared/hooks.ts';
+import { dateTime, money, pointsText, quantity, type Unit } from '../shared/format.ts';
+import { useLatest, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { unitOf } from '../shared/ledger.ts';
 import { bankName } from '../shared/ledgers.ts';
-import { Button, Empty, Facts, Form, Loaded, Notice, Row, Text } from '../shared/ui/index.ts';
+import { pointsIssuer } from '../shared/points-issuer.ts';
+import { shopColour } from '../shared/shop-look.ts';
+import { Button, ErrorNotice, type Fact, Facts, Loaded, Notice, Row, Text } from '../shared/ui/index.ts';
 import { nameOfShop } from '../shared/voucher-shops.ts';
-import { type Asset, availableOf, loadAsset, sumsText } from './assets.ts';
+import { type Asset, loadAsset } from './assets.ts';
 import { type Session, useWallet } from './context.ts';
-import { AmountField, readAmount, useInput } from './fields.tsx';
-import type { Fact } from './flow.tsx';
+import { Conversions } from './convert.tsx';
+import { loadShopTerms, outstandingOf, type PointsValue, valueAmong, worthOf } from './customer-points.ts';
+import { Rewards } from './rewards.tsx';
 import { hrefOf, Screen } from './screen.tsx';
-import { words } from './words.ts';
 
 const t = defineMessages(
   {
     title: 'Points',
-    issuer: 'Issued by',
-    bank: 'Bank',
-    code: 'Code',
-    reserved: 'Reserved',
-    frozen: 'These points are frozen.',
-    spend: 'Spend',
+    worth: (amount: string) => `Worth ${amount}`,
     atTill: 'Pay at the till',
-    atShop: (shop: string) => `Where ${shop} sets a price in points`,
-    atAnyShop: 'Where a shop sets a price in these points',
-    offers: 'Swaps for these points',
-    auctions: 'Auctions for these points',
-    convert: 'Convert',
-    into: (name: string) => `Convert to ${name}`,
-    rateOf: (takes: string, gives: string) => `${takes} for ${gives}`,
-    none: 'No bank converts these points at present.',
-    gone: 'These points cannot be converted at present',
-    rate: 'Rate',
-    amount: 'Points to convert',
-    blocks: (block: string) => `Points convert in whole blocks of ${block}. The rest stays in your wallet.`,
-    tooFew: (block: string) => `You need at least ${block} to convert.`,
-    confirmTitle: 'Confirm the conversion',
-    confirm: 'Convert now',
-    final: 'You get at least this, or nothing is converted. A conversion cannot be undone.',
+    forward: 'Forward',
+    earn: 'You earn',
+    rule: (points: string, per: string) => `${points} for every ${per}`,
+    onlyAtTill: (rule: string) => `${rule} paid at the till`,
+    value: 'Value',
+    bank: 'Bank',
+    reserved: 'Reserved',
+    noValue: 'These points are not a discount on a bill. At the till, they pay only where a price is set in points.',
+    frozen: 'These points are frozen.',
+    pending: 'Pending points',
+    purchase: (time: string) => `Purchase of ${time}`,
+    from: (time: string) => `Yours from ${time}`,
+    due: 'The shop sends them soon',
+    pendingRule: 'If a purchase is refunded before then, its points are cancelled.',
+    setOff: (points: string) => `${points} of your latest purchases made up for points that you kept after a refund.`,
+    market: 'Find them in the market',
+    marketHint: 'Offers and auctions for these points',
   },
   {
     title: '积分',
-    issuer: '发行方',
-    bank: '银行',
-    code: '代码',
-    reserved: '占用中',
-    frozen: '该积分已被冻结。',
-    spend: '使用积分',
+    worth: (amount) => `可抵 ${amount}`,
     atTill: '到店支付',
-    atShop: (shop) => `适用于${shop}以积分标价的消费`,
-    atAnyShop: '适用于商家以该积分标价的消费',
-    offers: '可用该积分的交换',
-    auctions: '可用该积分的拍卖',
-    convert: '兑换',
-    into: (name) => `兑换为${name}`,
-    rateOf: (takes, gives) => `${takes} 兑 ${gives}`,
-    none: '目前没有银行支持兑换该积分。',
-    gone: '该积分目前无法兑换',
-    rate: '兑换比例',
-    amount: '兑换数量',
-    blocks: (block) => `按 ${block} 的整数倍兑换，余下的积分保留在卡包中。`,
-    tooFew: (block) => `至少需要 ${block} 才能兑换。`,
-    confirmTitle: '确认兑换',
-    confirm: '立即兑换',
-    final: '到账数量不会少于此数，否则不予兑换。兑换后无法撤销。',
+    forward: '转赠好友',
+    earn: '积分规则',
+    rule: (points, per) => `每消费 ${per} 得 ${points}`,
+    onlyAtTill: (rule) => `到店${rule}`,
+    value: '抵扣比例',
+    bank: '银行',
+    reserved: '占用中',
+    noValue: '该积分不能抵扣金额，到店仅可用于以积分标价的消费。',
+    frozen: '该积分已被冻结。',
+    pending: '待到账积分',
+    purchase: (time) => `${time} 的消费`,
+    from: (time) => `${time} 到账`,
+    due: '商家即将发放',
+    pendingRule: '到账前退款的消费不再获得积分。',
+    setOff: (points) => `最近消费所得的 ${points}已用于抵扣此前退款未收回的积分。`,
+    market: '去集市看看',
+    marketHint: '可用该积分购买或竞拍的内容',
   },
 );
 
@@ -74,47 +68,34 @@ const REFRESH_EVERY = 15_000;
 
 interface Points {
   of: Asset;
-  /** Absent if the ledger names none, as for a bank's own points. */
   shop: Api['Shop'] | undefined;
   bank: string | undefined;
 }
 
-interface Conversion {
-  to: Points;
-  takes: bigint;
-  gives: bigint;
+async function loadPoints(asset: string): Promise<Points> {
+  const [of, issuer] = await Promise.all([loadAsset(asset), pointsIssuer(asset)]);
+  return { of, shop: issuer?.shop, bank: issuer && (await bankName(issuer.institution)) };
 }
 
-async function loadPoints({ client }: Session, asset: string): Promise<Points> {
-  const query = { section: 'points', includes: asset, ended: true } as const;
-  const [of, { items }] = await Promise.all([loadAsset(asset), client.get('/v1/catalogue', { query })]);
-  const listed = items[0]?.assets[0];
-  return { of, shop: listed?.shop, bank: listed && (await bankName(listed.issuer)) };
+interface Terms {
+  rule: (Api['EarningRule'] & { unit: Unit }) | undefined;
+  value: (PointsValue & { unit: Unit }) | undefined;
+  awards: Api['PointsAward'][];
 }
 
-async function loadConversions(session: Session, asset: string): Promise<Conversion[]> {
-  const { conversions } = await session.client.get('/v1/point-conversions', { query: { account: session.account } });
-  return Promise.all(
-    conversions
-      .filter((each) => each.from_asset === asset)
-      .map(async ({ to_asset: to, takes, gives }) => ({
-        to: await loadPoints(session, to),
-        takes: BigInt(takes),
-        gives: BigInt(gives),
-      })),
-  );
+/** A shop's terms can be about other points than these. */
+async function loadTerms(session: Session, { of: { asset }, shop }: Points): Promise<Terms> {
+  const shops = shop ? await loadShopTerms(session, shop.account) : [];
+  const [rule, value] = [shops.find((each) => each.rule?.asset === asset)?.rule, valueAmong(shops, asset)];
+  return {
+    rule: rule && { ...rule, unit: await unitOf(rule.currency) },
+    value: value && { ...value, unit: await unitOf(value.currency) },
+    awards: shops.flatMap(({ awards }) => awards).filter((award) => award.asset === asset),
+  };
 }
-
-const issuerOf = ({ shop, bank }: Points): string | undefined => (shop ? nameOfShop(shop) : bank);
-
-const rateText = (from: Asset, { to, takes, gives }: Conversion): string =>
-  t.rateOf(money(takes, from), money(gives, to.of));
-
-const textFact = (label: string, text: string | undefined): Fact => !!text && [label, <Text key={label}>{text}</Text>];
 
 export function PointsScreen({ asset }: { asset: string }): JSX.Element {
-  const wallet = useWallet();
-  const points = useLoad(() => loadPoints(wallet, asset), [asset]);
+  const points = useLoad(() => loadPoints(asset), [asset]);
   return (
     <Screen title={t.title}>
       <Loaded of={points}>{(data) => <Overview points={data} />}</Loaded>
@@ -122,130 +103,86 @@ export function PointsScreen({ asset }: { asset: string }): JSX.Element {
   );
 }
 
+function termFacts({ rule, value }: Terms, { decimals }: Asset): Fact[] {
+  const earns = rule && t.rule(pointsText(rule.points, decimals), money(rule.per, rule.unit));
+  return [
+    earns && [t.earn, rule.wait === undefined ? t.onlyAtTill(earns) : earns],
+    value && [t.value, `${pointsText(value.points, decimals)} = ${money(value.amount, value.unit)}`],
+  ];
+}
+
 function Overview({ points }: { points: Points }): JSX.Element {
   const wallet = useWallet();
   const { of, shop, bank } = points;
   const { available = 0n, held = 0n, isFrozen } = wallet.holdings.find(({ asset }) => asset === of.asset) ?? {};
-  const conversions = useLoad(() => loadConversions(wallet, of.asset), [of.asset], { every: REFRESH_EVERY });
-  const rowOf = (conversion: Conversion) => {
-    const { to } = conversion;
-    const detail = [rateText(of, conversion), issuerOf(to)].filter(Boolean).join(' · ');
-    return (
-      <Row
-        key={to.of.asset}
-        icon="refresh"
-        title={<Text>{t.into(to.of.name)}</Text>}
-        detail={<Text>{detail}</Text>}
-        href={hrefOf(`convert/${of.asset}:${to.of.asset}`)}
-      />
-    );
-  };
+  const loaded = useLoad(() => loadTerms(wallet, points), [of.asset, available + held], { every: REFRESH_EVERY });
+  const terms = useLatest(loaded.data);
+  const issuer = shop ? nameOfShop(shop) : (bank ?? of.name);
+  const isSpendable = available > 0n && !isFrozen;
   return (
     <>
-      <section class="card stack">
-        <p class="amount center">
-          <Text>{money(available, of)}</Text>
+      <section class="wallet-points" style={{ '--shop': shopColour(issuer) }}>
+        <h2>
+          <Text>{issuer}</Text>
+        </h2>
+        <p class="amount">{quantity(available, of.decimals)}</p>
+        <p class="spread">
+          <Text>{of.name}</Text>{' '}
+          {terms?.value && <strong>{t.worth(money(worthOf(available, terms.value), terms.value.unit))}</strong>}
         </p>
-        <Facts
-          items={[
-            textFact(t.issuer, issuerOf(points)),
-            shop && textFact(t.bank, bank),
-            [t.code, of.asset],
-            held > 0n && textFact(t.reserved, money(held, of)),
-          ]}
-        />
       </section>
       {isFrozen && <Notice tone="warning">{t.frozen}</Notice>}
-      <h2>{t.spend}</h2>
-      <ul class="list">
-        {available > 0n && (
-          <Row
-            icon="qr"
-            title={t.atTill}
-            detail={shop ? <Text>{t.atShop(nameOfShop(shop))}</Text> : t.atAnyShop}
-            href={hrefOf(`payment-code-with/${of.asset}`)}
+      <div class="wallet-pair">
+        <Button icon="qr" disabled={!isSpendable} onClick={() => wallet.go(`payment-code-with/${of.asset}`)}>
+          {t.atTill}
+        </Button>
+        <Button kind="secondary" icon="gift" disabled={!isSpendable} onClick={() => wallet.go(`give/${of.asset}`)}>
+          {t.forward}
+        </Button>
+      </div>
+      <ErrorNotice error={loaded.error} onRetry={loaded.reload} />
+      {terms && (
+        <section class="card">
+          <Facts
+            items={[
+              ...termFacts(terms, of),
+              held > 0n && [t.reserved, pointsText(held, of.decimals)],
+              shop && bank && [t.bank, <Text key="bank">{bank}</Text>],
+            ]}
           />
-        )}
-        <Row icon="swap" title={t.offers} href={hrefOf(`market/offers:${of.asset}`)} />
-        <Row icon="tag" title={t.auctions} href={hrefOf(`market/auctions:${of.asset}`)} />
+          {!terms.value && <p class="muted small">{t.noValue}</p>}
+        </section>
+      )}
+      {terms && <Awards awards={terms.awards} of={of} />}
+      {shop && <Rewards shop={shop.account} points={of.asset} />}
+      <ul class="list">
+        <Row icon="swap" title={t.market} detail={t.marketHint} href={hrefOf(`market/all:${of.asset}`)} />
       </ul>
-      <h2>{t.convert}</h2>
-      <Loaded of={conversions}>
-        {(all) => (all.length > 0 ? <ul class="list">{all.map(rowOf)}</ul> : <p class="muted">{t.none}</p>)}
-      </Loaded>
+      <Conversions of={of} />
     </>
   );
 }
 
-/** `pair` is `FROM:TO`. */
-export function ConvertScreen({ pair }: { pair: string }): JSX.Element {
-  const wallet = useWallet();
-  const [from = '', to] = pair.split(':');
-  const load = async () => {
-    const [of, all] = await Promise.all([loadAsset(from), loadConversions(wallet, from)]);
-    return { of, conversion: all.find((each) => each.to.of.asset === to) };
-  };
-  const loaded = useLoad(load, [pair], { every: REFRESH_EVERY });
-  // After a refusal, the form shows the rate that is in force by then.
-  useEffect(() => (wallet.isFlowShown ? loaded.reload : undefined), [wallet.isFlowShown]);
+function Awards({ awards, of: { decimals } }: { awards: Api['PointsAward'][]; of: Asset }): JSX.Element {
+  const waiting = awards.filter((award) => outstandingOf(award) > 0n);
+  const setOff = awards.reduce((all, award) => all + BigInt(award.set_off), 0n);
+  const isPending = ({ pending = '0' }: Api['PointsAward']): boolean => pending !== '0';
   return (
-    <Screen title={t.convert} parent={`points/${from}`}>
-      <Loaded of={loaded}>
-        {({ of, conversion }) =>
-          conversion ? <ConvertForm of={of} conversion={conversion} /> : <Empty icon="refresh" title={t.gone} />
-        }
-      </Loaded>
-    </Screen>
-  );
-}
-
-function ConvertForm({ of, conversion }: { of: Asset; conversion: Conversion }): JSX.Element {
-  const { account, holdings, review } = useWallet();
-  const { to, takes, gives } = conversion;
-  const available = availableOf(holdings, of.asset);
-  const typed = useInput(available < takes ? '' : decimalText(available - (available % takes), of.decimals));
-  const blocks = (parseAmount(typed.text, of.decimals) ?? 0n) / takes;
-  const given = { amount: blocks * takes, of };
-  const received = { amount: blocks * gives, of: to.of };
-  const terms = [textFact(t.rate, rateText(of, conversion)), textFact(t.issuer, issuerOf(to))];
-  const sums = [textFact(words.youPay, sumsText([given])), textFact(words.youGet, sumsText([received]))];
-  const block = money(takes, of);
-  const submit = () => {
-    if (!readAmount(typed, of, available)) return;
-    if (blocks === 0n) return typed.fail(t.tooFew(block));
-    const order = { fromAsset: of.asset, toAsset: to.of.asset, amount: given.amount, receive: received.amount };
-    review({
-      id: `convert:${of.asset}:${to.of.asset}:${given.amount}`,
-      title: t.confirmTitle,
-      confirm: t.confirm,
-      facts: [...sums, textFact(t.issuer, issuerOf(to))],
-      details: <p class="muted small">{t.final}</p>,
-      spends: [given],
-      receipt: { result: 'converted', amount: money(received.amount, to.of), next: `points/${to.of.asset}` },
-      instructions: [{ type: 'Settlement', value: { type: 'Convert', account, ...order } }],
-    });
-  };
-  return (
-    <Form onSubmit={submit}>
-      <h2>
-        <Text>{t.into(to.of.name)}</Text>
-      </h2>
-      <div class="card">
-        <Facts items={terms} />
-      </div>
-      {available < takes && (
-        <Notice tone="warning">
-          <Text>{t.tooFew(block)}</Text>
-        </Notice>
-      )}
-      <AmountField input={typed} of={of} label={t.amount} available={available} />
-      <p class="muted small">
-        <Text>{t.blocks(block)}</Text>
-      </p>
-      <div aria-live="polite">{blocks > 0n && <Facts items={sums} />}</div>
-      <Button type="submit" kind="primary" block disabled={available < takes}>
-        {words.review}
-      </Button>
-    </Form>
+    <>
+      {setOff > 0n && <Notice>{t.setOff(pointsText(setOff, decimals))}</Notice>}
+      {waiting.length > 0 && <h2>{t.pending}</h2>}
+      <ul class="list">
+        {waiting.map((award) => (
+          <Row
+            key={award.order}
+            icon="clock"
+            title={isPending(award) && award.due_at ? t.from(dateTime(award.due_at)) : t.due}
+            detail={t.purchase(dateTime(award.time))}
+            value={<span class="wallet-credit">+{quantity(outstandingOf(award), decimals)}</span>}
+          />
+        ))}
+      </ul>
+      {waiting.some(isPending) && <p class="muted small">{t.pendingRule}</p>}
+    </>
   );
 }

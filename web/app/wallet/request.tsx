@@ -32,7 +32,7 @@ const t = defineMessages(
     paid: 'This request has already been paid.',
     forAnother: 'This request is addressed to another account.',
     onlyPayments:
-      'This shop is on another bank’s ledger, where your wallet cannot reserve an amount or ' +
+      'This shop is at another bank, where your wallet cannot reserve an amount or ' +
       'subscribe through a checkout. Ask the shop for a payment link or a direct debit link.',
     waiting: 'Waiting for the payment. Send the link, or let the payer scan it.',
     received: (payer: string, time: string) => `Paid by ${payer} on ${time}.`,
@@ -46,7 +46,7 @@ const t = defineMessages(
     paidBefore: (time) => `你已于 ${time} 支付过这笔款项。`,
     paid: '这笔款项已付清，无需再付。',
     forAnother: '该收款单指定由其他账户支付。',
-    onlyPayments: '该商家在其他银行的账本上，无法通过此页面预授权或订阅。请向商家索取付款链接或自动扣款授权链接。',
+    onlyPayments: '该商家在其他银行开户，无法通过此页面预授权或订阅。请向商家索取付款链接或自动扣款授权链接。',
     waiting: '等待对方付款。可发送链接，或请对方扫码。',
     received: (payer, time) => `${payer} 已于 ${time} 付款。`,
     cancel: '取消收款',

@@ -20,7 +20,7 @@ const t = defineMessages(
     paste: 'Or paste a link, code or account number',
     open: 'Open',
     unknown: 'This is not a payment code, gift link or account number of this network.',
-    otherLedger: 'This is on another bank’s ledger. Swaps, auctions and agreements work only within one ledger.',
+    otherLedger: 'This is at another bank. You cannot take part in its offers, auctions or agreements from here.',
     damaged: 'Damaged link',
     length: (length: number) =>
       `The id in this link has ${length} characters instead of 64. Copy the whole link, or ask for it again.`,
@@ -30,7 +30,7 @@ const t = defineMessages(
     paste: '也可粘贴链接、收款码或账号',
     open: '打开',
     unknown: '无法识别：这不是本网络的收款码、礼物链接或账号。',
-    otherLedger: '该内容在其他银行的账本上。交换、拍卖和协议只能在同一账本内进行。',
+    otherLedger: '该内容属于其他银行，无法在此参与其买卖、拍卖或协议。',
     damaged: '链接不完整',
     length: (length) => `链接中的编号应有 64 位，现在是 ${length} 位。请复制完整链接，或请对方重新发送。`,
   },

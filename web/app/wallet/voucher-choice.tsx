@@ -1,4 +1,4 @@
-// A choice of the wallet's vouchers and gift cards. An asset is in the choice once for each voucher.
+// A choice of the wallet's vouchers, gift cards and points. An asset is in the choice once for each voucher.
 import type { JSX } from 'preact';
 import { Checkbox, Text } from '../shared/ui/index.ts';
 import { type Holding, isCounted } from './assets.ts';
@@ -20,10 +20,11 @@ interface Props {
   options: VoucherOption[];
   chosen: string[];
   limit: number;
+  isDisabled?: boolean;
   onChoose: (chosen: string[]) => void;
 }
 
-export function VoucherChoice({ legend, options, chosen, limit, onChoose }: Props): JSX.Element {
+export function VoucherChoice({ legend, options, chosen, limit, isDisabled, onChoose }: Props): JSX.Element {
   const isFull = chosen.length >= limit;
   // Ticking a voucher brings up the box for the next of its kind.
   const boxesOf = ({ asset, name, detail, most }: VoucherOption) => {
@@ -49,7 +50,7 @@ export function VoucherChoice({ legend, options, chosen, limit, onChoose }: Prop
     ));
   };
   return (
-    <fieldset class="wallet-choice">
+    <fieldset class="wallet-choice" disabled={isDisabled}>
       <legend>{legend}</legend>
       {options.flatMap(boxesOf)}
     </fieldset>

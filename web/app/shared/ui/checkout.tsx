@@ -104,7 +104,7 @@ export function CheckoutCard({ checkout, isChange = false, children }: CardProps
       <Facts
         items={[
           ...partFacts(parts, checkout.unit),
-          [t.to, checkout.to],
+          !shop && [t.to, checkout.to],
           !!bank && [t.bank, <Text key="bank">{bank}</Text>],
           !!label && !shop && [t.unverifiedName, <Text key="name">{label}</Text>],
           !!reference && [t.reference, <Text key="reference">{reference}</Text>],

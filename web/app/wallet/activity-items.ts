@@ -1,0 +1,131 @@
+// Joins the bookings that are one event for a customer: a sale with its points, a refund, or a trade.
+import type { Unit } from '../shared/format.ts';
+import { cached } from '../shared/ledger.ts';
+import type { Part } from '../shared/payment-parts.ts';
+import type { Bill } from '../shared/ui/payment-parts.tsx';
+import { type Entry, transactionOf } from './activity-entries.ts';
+import { isCounted } from './assets.ts';
+import { billOf, pointsPart, sumOfParts } from './bill.ts';
+import { HOUR, type Session } from './context.ts';
+import { worthWhenPaid } from './customer-points.ts';
+
+export interface Item {
+  kind: string;
+  /** In the order in which they were booked. */
+  entries: Entry[];
+  /** The entry that stands for the others: the money, if there is any. */
+  main: Entry;
+  shop: string | undefined;
+  sale: string | undefined;
+  /** The points that the shop has sent for the sale. */
+  award?: Entry;
+  /** Absent for a single transfer, and if the node cannot say what every part paid. */
+  bill?: Bill;
+  /** What the wallet paid of the bill. */
+  paid?: bigint;
+}
+
+const REFUNDS = ['return', 'refund', 'voucher-reverse', 'card-refund'];
+const TRADES = /^(offer|auction|settlement-convert)/;
+
+const isDebit = ({ booking }: Entry): boolean => booking.direction === 'debit';
+const isPayment = (entry: Entry): boolean =>
+  isDebit(entry) && !entry.leaves && ['transfer', 'request-pay', 'voucher-accept'].includes(entry.kind);
+
+/** A payment code marks its transfer with 32 hexadecimal digits, and a till puts the sale number into the note. */
+export const isOfCode = (entry: Entry): boolean =>
+  isPayment(entry) && entry.shop !== undefined && /^[0-9a-f]{32}$/.test(entry.booking.end_to_end_id ?? '');
+
+const numbersOf = ({ accept, booking }: Entry): string[] =>
+  (accept ? [accept.sale] : [booking.remittance, booking.end_to_end_id]).flatMap((number) => number || []);
+
+const isTender = ({ accept, sum }: Entry): boolean => accept !== undefined || sum.of.kind === 'points';
+
+/** Two transfers of money stay two rows, whatever their notes say. */
+function isSameSale(one: Entry, other: Entry): boolean {
+  if (!isPayment(one) || !isPayment(other) || one.party !== other.party) return false;
+  if (transactionOf(one) === transactionOf(other)) return isTender(one) || isTender(other);
+  // A till can redeem a voucher first, and take the rest with another code.
+  const isClose = Math.abs(Number(one.booking.time) - Number(other.booking.time)) < HOUR;
+  const isRedeemed = (one.accept ?? other.accept) !== undefined;
+  return isClose && isRedeemed && numbersOf(one).some((number) => numbersOf(other).includes(number));
+}
+
+function isSameEvent(one: Entry, other: Entry): boolean {
+  if (isSameSale(one, other)) return true;
+  if (one.booking.payment === other.booking.payment && TRADES.test(one.kind)) return true;
+  const isBack = (entry: Entry): boolean => REFUNDS.includes(entry.kind);
+  const areCredits = !isDebit(one) && !isDebit(other) && transactionOf(one) === transactionOf(other);
+  return areCredits && (isBack(one) || isBack(other)) && [one, other].some(({ sum }) => sum.of.kind !== 'currency');
+}
+
+const rankOf = ({ sum }: Entry): number => ['points', 'currency'].indexOf(sum.of.kind);
+
+function kindOf(entries: Entry[], main: Entry): string {
+  if (entries.length === 1) return main.kind;
+  if (isPayment(main)) return 'transfer';
+  if (!TRADES.test(main.kind)) return 'refund';
+  const isPriced = main.kind.startsWith('offer') && entries.some((entry) => rankOf(entry) < rankOf(main));
+  return isPriced ? (isDebit(main) ? 'bought' : 'sold') : main.kind;
+}
+
+function itemOf(entries: Entry[]): Item {
+  const main = entries.reduce((best, entry) => (rankOf(entry) > rankOf(best) ? entry : best));
+  const redeemedIn = entries.find(({ accept }) => accept?.sale)?.accept?.sale;
+  const sale = (isOfCode(main) ? main.booking.remittance : undefined) ?? redeemedIn;
+  return { kind: kindOf(entries, main), entries, main, shop: entries.find(({ shop }) => shop)?.shop, sale };
+}
+
+/** `entries` and the result are newest first. */
+function groupsOf(entries: Entry[]): Entry[][] {
+  let groups: Entry[][] = [];
+  for (const entry of [...entries].reverse()) {
+    const joined = groups.filter((group) => group.some((other) => isSameEvent(entry, other)));
+    groups = [[...[...joined].reverse().flat(), entry], ...groups.filter((group) => !joined.includes(group))];
+  }
+  return groups;
+}
+
+/** An award names its sale by number. It keeps a row of its own unless exactly one loaded sale has that number. */
+function withAwards(items: Item[]): Item[] {
+  return items.filter(({ kind, main: award }) => {
+    const { remittance: number } = award.booking;
+    if (kind !== 'award' || isDebit(award) || number === undefined) return true;
+    const isIts = (entry: Entry) => isPayment(entry) && entry.party === award.party && numbersOf(entry).includes(number);
+    const [sale, other] = items.filter(({ entries }) => entries.some(isIts));
+    if (!sale || other || sale.award) return true;
+    sale.award = award;
+    return false;
+  });
+}
+
+const redeemed = new Map<string, Promise<string | undefined>>();
+
+async function partOf(session: Session, entry: Entry): Promise<[Part, string] | undefined> {
+  const { sum, booking, accept: { code = '' } = {} } = entry;
+  const { name, kind, asset, voucher } = sum.of;
+  if (kind === 'points') {
+    const worth = await worthWhenPaid(session, booking);
+    return worth && [pointsPart(sum, worth), worth.of.asset];
+  }
+  if (!voucher) return [{ amount: booking.amount }, asset];
+  const load = async () => (await session.client.find('/v1/shown/{code}', { path: { code } }))?.paid;
+  // A refund lowers what the ledger says that a gift card has paid. The booking stays.
+  const amount = isCounted(sum.of) ? code && (await cached(redeemed, code, load)) : booking.amount;
+  return amount ? [{ name, amount }, voucher.currency.asset] : undefined;
+}
+
+async function withBill(session: Session, item: Item): Promise<Item> {
+  const { entries, main } = item;
+  if (!isPayment(main) || (entries.length === 1 && !main.accept)) return item;
+  // Without a part's amount, the receipt lists what was booked.
+  const found = await Promise.all(entries.map((entry) => partOf(session, entry).catch(() => undefined)));
+  const unit = entries.map(({ sum: { of } }): Unit => of.voucher?.currency ?? of).find(({ kind }) => kind !== 'points');
+  const parts = found.flatMap((each) => (each && each[1] === unit?.asset ? [each[0]] : []));
+  if (!unit || parts.length < entries.length) return item;
+  const spends = entries.map(({ accept }) => accept?.amount);
+  return { ...item, bill: billOf(parts, unit, spends), paid: sumOfParts(parts) };
+}
+
+export const loadItems = (session: Session, entries: Entry[]): Promise<Item[]> =>
+  Promise.all(withAwards(groupsOf(entries).map(itemOf)).map((item) => withBill(session, item)));
