@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { type AuctionKind, randomBytes, sealBid, toHex } from '@syndic/sdk';
 import { api, balanceOf, browserTest, eventually, type Holder, network, newAccount, send } from './harness/index.ts';
-import { chooseFile } from './harness/index.ts';
+import { chooseFile, newMerchant, newVoucher, operator, transfer } from './harness/index.ts';
 import { button, check, confirm, customerWithVouchers, fill, follow, inMilliseconds, press } from './wallet-steps.ts';
 import { see, visit } from './wallet-steps.ts';
 
@@ -245,4 +245,56 @@ browserTest('a shared link shows its offer, auction or request to a friend witho
   await press(page, 'Buy');
   await confirm(page, 'Buy now', 'Bought');
   assert.deepEqual([await balanceOf(friend.account, asset), await balanceOf(friend.account)], [1n, 0n]);
+});
+
+browserTest('a desk’s offer for its points is a reward, and a voucher is swapped for another', async ({ open }) => {
+  const [shop, customer] = await Promise.all([newMerchant({ label: 'Lotus Café' }), newAccount()]);
+  const [points, until] = [`${shop.prefix}P`, inMilliseconds(3_600_000)];
+  const kind = { issuer: network.institution, kind: 'Points', decimals: 0, powers: { freeze: 'Never' } } as const;
+  const grant = { account: shop.account, assetPrefix: shop.prefix, name: shop.label, until };
+  await send(
+    [
+      { type: 'Rights', value: { type: 'Grant', ...grant } },
+      { type: 'AssetCreate', asset: points, name: 'Stars', ...kind },
+      { type: 'AssetMint', asset: points, to: shop.account, amount: 1000n },
+    ],
+    [await operator()],
+  );
+  const [coffee, cake] = [await newVoucher(shop, { name: 'Free coffee' }), await newVoucher(shop, { name: 'Cake' })];
+  const sides = { give: [{ asset: cake, amount: 1n }], want: [{ asset: coffee, amount: 1n }] };
+  const [{ page: desk }] = await Promise.all([
+    open(`merchant#/campaign/${coffee}`, { identity: shop }),
+    transfer(shop, customer.account, points, 50n),
+    send([{ type: 'OfferCreate', from: shop.account, ...sides, isDivisible: false, until, note: '' }], [shop.signer]),
+  ]);
+  await press(desk, 'Sell on the market');
+  await desk.getByLabel('Price in').selectOption(points);
+  await fill(desk, 'How many', '5');
+  await fill(desk, 'Price for each', '30');
+  await check(desk, 'reward-desk');
+  await press(desk, 'Put on sale');
+  await see(desk, '0 of 5 sold');
+  await desk.close();
+
+  const { page } = await open(`wallet#/points/${points}`, { identity: customer });
+  const buy = page.getByRole('region', { name: 'Rewards' }).getByRole('button', { name: 'Buy' });
+  await buy.waitFor();
+  await check(page, 'rewards');
+  await buy.click();
+  assert.match(await page.getByRole('dialog').innerText(), /You pay\s+30 “Stars”\s+You get\s+Free coffee/);
+  await check(page, 'reward-confirm');
+  await confirm(page, 'Buy now', 'Bought');
+  assert.deepEqual([await balanceOf(customer.account, coffee), await balanceOf(customer.account, points)], [1n, 20n]);
+  await visit(page, `/points/${points}`);
+  await see(page, 'You need another 10 “Stars”');
+  assert.equal(await buy.count(), 0);
+
+  await visit(page, `/market/all:${coffee}`);
+  await see(page, 'In exchange for');
+  assert.ok(!(await page.getByRole('main').innerText()).includes(shop.prefix));
+  await check(page, 'market-swap');
+  await follow(page, /Cake.+Swap$/);
+  await press(page, 'Swap');
+  await confirm(page, 'Swap now', 'Swapped');
+  assert.deepEqual([await balanceOf(customer.account, coffee), await balanceOf(customer.account, cake)], [0n, 1n]);
 });
