@@ -18,7 +18,6 @@ from demokit.steps import StepError, concurrently, require
 from network import PATIENCE_SECONDS, Json
 from plain_http import PlainHttp, ProblemError, minor_units
 from rows import Call
-from screening import blocked_payees
 
 import syndic
 
@@ -176,11 +175,8 @@ CASES = (
 )
 
 
-def run(http: PlainHttp) -> list[str]:
-    """Runs all cases at once, each with its own accounts, and returns what differs.
-
-    The gateway sends nothing afterwards, because its screening hook has ended.
-    """
+def run(http: PlainHttp, blocked: set[str]) -> list[str]:
+    """Runs all cases at once, each with its own accounts, and returns what differs."""
 
     def check(case: Callable[[Sale], None]) -> list[str]:
         failures: list[str] = []
@@ -192,5 +188,4 @@ def run(http: PlainHttp) -> list[str]:
             failures.append(traceback.format_exc())
         return [f"{case.__name__}: {failure}" for failure in failures]
 
-    with blocked_payees("AB") as blocked:
-        return [failure for failures in concurrently(check, CASES) for failure in failures]
+    return [failure for failures in concurrently(check, CASES) for failure in failures]

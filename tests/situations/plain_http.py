@@ -101,14 +101,14 @@ class PlainHttp:
     def _ask(self, call: Call, path: str, body: Json | None = None) -> Json:
         return self.request(f"{call.node}/v1/{path}", body, call.token, call.ca)
 
-    def _send(self, call: Call, instructions: list[Json], overrides: Sequence[str] = ()) -> Json:
+    def send(self, call: Call, instructions: list[Json], overrides: Sequence[str] = ()) -> Json:
         request = {"instructions": instructions, "signers": signers(call)}
         prepared = self._ask(call, "transactions/prepare", request)
         # `prepare` takes no overrides.
         review = self._ask(call, "reviews", request | {"overrides": overrides}) if overrides else prepared
-        return self._submit(call, prepared, review["findings"])
+        return self.submit(call, prepared, review["findings"])
 
-    def _submit(self, call: Call, prepared: Json, findings: list[Json]) -> Json:
+    def submit(self, call: Call, prepared: Json, findings: list[Json]) -> Json:
         result = verdict(findings)
         if result["outcome"] == "refused":
             return result
@@ -124,30 +124,30 @@ class PlainHttp:
         return result if status["state"] == "applied" else result | refused(status["refusal"])
 
     def close(self, call: Call, args: Json) -> Json:
-        return self._send(call, [{"kind": "account-close", "account": args["account"]}], args.get("overrides", []))
+        return self.send(call, [{"kind": "account-close", "account": args["account"]}], args.get("overrides", []))
 
     def pay(self, call: Call, args: Json) -> Json:
         parties = {"from": args["payer"], "to": args["payee"]}
         transfer = {"kind": "transfer", **parties, "asset": args["asset"], "amount": minor_units(args["amount"])}
-        return self._send(call, [claim(args["payer"], args), transfer], ["to_bank"] if args.get("to_bank") else [])
+        return self.send(call, [claim(args["payer"], args), transfer], ["to_bank"] if args.get("to_bank") else [])
 
     def split(self, call: Call, args: Json) -> Json:
         parts = [{"to": part["payee"], "amount": minor_units(part["amount"])} for part in args["parts"]]
         total = str(sum(int(part["amount"]) for part in parts))
         split = {"kind": "split", "from": args["payer"], "asset": args["asset"], "amount": total, "parts": parts}
-        return self._send(call, [claim(args["payer"], args), split])
+        return self.send(call, [claim(args["payer"], args), split])
 
     def hold(self, call: Call, args: Json) -> Json:
         hold = {name: args[name] for name in ("payer", "payee", "reference", "asset")}
         expires = int(self._ask(call, "status")["node_time"]) + WEEK
         reserve = {"kind": "hold-reserve", **hold, "amount": minor_units(args["amount"]), "expires": str(expires)}
-        return self._send(call, [claim(args["payer"], args), reserve])
+        return self.send(call, [claim(args["payer"], args), reserve])
 
     def return_payment(self, call: Call, args: Json) -> Json:
         request = {name: args[name] for name in ("payment", "idempotency_key")}
         request |= {"amount": minor_units(args["amount"]), "signers": signers(call)}
         prepared = self._ask(call, "returns/prepare", request)
-        return self._submit(call, prepared, prepared["findings"])
+        return self.submit(call, prepared, prepared["findings"])
 
     def review(self, call: Call, args: Json) -> Json:
         return verdict(self._ask(call, "reviews", {"payments": args["payments"]})["findings"])

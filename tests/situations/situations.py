@@ -9,13 +9,17 @@ import sys
 import tempfile
 import time
 import traceback
+from collections.abc import Callable
+from contextlib import ExitStack
 from dataclasses import dataclass
 from decimal import Decimal
+from functools import partial
 from itertools import groupby
 from pathlib import Path
 
 import banks
 import failed_returns
+import refunds
 import routes
 import rows
 import table as reach
@@ -25,6 +29,7 @@ from demokit.steps import StepError, concurrently
 from network import Api, Json, TlsNetwork, dev_network
 from plain_http import PlainHttp
 from rows import CLIENTS, SDKS, Client, Row, filled
+from screening import blocked_payees
 from sdks import Sdk
 
 #: How long a payment may take to reach its payee after its client has reported it.
@@ -124,6 +129,23 @@ def reach_passes() -> bool:
     return report(f"who can pay whom, in {time.monotonic() - started:.0f} s", failures)
 
 
+def timed_report(heading: str, find_failures: Callable[[], list[str]]) -> bool:
+    started = time.monotonic()
+    failures = find_failures()
+    return report(f"{heading} in {time.monotonic() - started:.0f} s", failures)
+
+
+def audit(bank: str) -> list[str]:
+    command = f"syndic --node {banks.url(100)} interbank audit {bank} --sealing-key testnet/keys/{bank}-sealing.key"
+    if bank not in banks.CORES:
+        command += f" --private-node {banks.Account(banks.PRIVATE, bank, 1).node}"
+    try:
+        banks.run(command)
+    except StepError as error:
+        return [str(error)]
+    return []
+
+
 def run(names: list[str], binaries: Path, with_reach: bool) -> bool:
     table = rows.load()
     own_rows = {name: [row for row in table if name in row.clients] for name in names}
@@ -133,8 +155,7 @@ def run(names: list[str], binaries: Path, with_reach: bool) -> bool:
         sdk.build()
 
     consortium = banks.running() if with_reach else banks.running(private=["AB"], cores=["EF"])
-    with consortium, dev_network(binaries) as dev:
-        # First, because the failed returns leave the gateway of AB unable to send.
+    with consortium, dev_network(binaries) as dev, ExitStack() as stack:
         results = [reach_passes()] if with_reach else []
         shared = TlsNetwork(binaries, Path.cwd() / "testnet", banks.BASE_PORT)
         private = Api(binaries, banks.BASE_PORT + 120)
@@ -151,9 +172,13 @@ def run(names: list[str], binaries: Path, with_reach: bool) -> bool:
         ]
         results += concurrently(passes, trials)
         if "python" in names:
-            started = time.monotonic()
-            failures = failed_returns.run(http)
-            results.append(report(f"failed returns in {time.monotonic() - started:.0f} s", failures))
+            # Last, because the gateway of AB sends nothing once its screening hook has ended.
+            blocked = stack.enter_context(blocked_payees("AB"))
+            results.append(timed_report("failed returns", partial(failed_returns.run, http, blocked)))
+            results.append(timed_report("the table of refunds", partial(refunds.run, http, blocked)))
+        audited = ["AB", "CD", "EF", "GH"] if with_reach else ["AB", "EF"]
+        findings = [finding for own in concurrently(audit, audited) for finding in own]
+        results.append(report(f"the audits of {', '.join(audited)}", findings))
     if "http" in performers or "python" in names:
         results.append(report("the OpenAPI description", [str(each) for each in sorted(http.violations)]))
     return all(results)
