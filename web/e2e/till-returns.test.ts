@@ -67,7 +67,13 @@ browserTest('one other till refunds a lost till’s cash sale, from its own draw
   await shows(page, 'Front counter Cash (1) €12.00');
   const { page: desk } = await open('merchant#/sales', { identity: shop });
   await showParts(desk);
-  await shows(desk, 'Gross sales €32.00 Refunds €12.00', `Front counter · ${number}`, 'New tablet −€5.00', 'New tablet −€7.00');
+  await shows(
+    desk,
+    'Gross sales €32.00 Refunds €12.00',
+    `Front counter · ${number}`,
+    'New tablet −€5.00',
+    'New tablet −€7.00',
+  );
 });
 
 browserTest('a void counts no cash of an open sale, and never keeps a gift card’s payment', async ({ open }) => {

@@ -2,7 +2,7 @@
 import { generateSigner, type Instruction, toHex } from '@syndic/sdk';
 import type { Page } from 'playwright-core';
 import { tillGrants } from '../app/cashier/till-keys.ts';
-import { derivePaymentCode, grantPaymentCode, voucherSeedsOf } from '../app/shared/payment-code.ts';
+import { derivePaymentCode, grantPaymentCode, grantPointsCode, voucherSeedsOf } from '../app/shared/payment-code.ts';
 import { publicKeyOf } from '../app/shared/secrets.ts';
 import { api, type Holder, network, newAccount, newMerchant, newVoucher, send } from './harness/index.ts';
 import { enterTotal, fill, press, shows } from './shop-steps.ts';
@@ -18,15 +18,16 @@ export async function setUp() {
 
 export async function addTill(shop: Holder, card: string | undefined, label: string, points?: string) {
   const key = await generateSigner();
+  const pointLimits = points ? [{ asset: points, amount: 1000n }] : [];
   const grants = tillGrants({
     owner: shop.account,
     seed: key.seed,
     label,
     until: BigInt(Date.now() + 30 * 86_400_000),
     canReturn: true,
-    refundLimits: [{ asset: network.currency, amount: REFUND_LIMIT }],
+    refundLimits: [{ asset: network.currency, amount: REFUND_LIMIT }, ...pointLimits],
     cardLimits: card ? [{ asset: card, amount: 10_000n }] : [],
-    pointLimits: points ? [{ asset: points, amount: 1000n }] : [],
+    pointLimits,
   });
   await send(grants, [shop.signer]);
   return { key, link: `cashier#pair=${shop.account}.${toHex(key.seed)}` };
@@ -45,22 +46,22 @@ export async function paymentCodes({ seed, account, signer }: Holder) {
   return codes;
 }
 
-/** A payment code with vouchers, each given with its units. */
-export async function codeWith({ seed, account, signer }: Holder, vouchers: [string, bigint][]) {
+/** A payment code with vouchers, each given with its units, and perhaps with points in its last place. */
+export async function codeWith(holder: Holder, vouchers: [string, bigint][], points?: [string, bigint]) {
+  const { seed, account, signer } = holder;
   const until = Date.now() + 600_000;
   const code = derivePaymentCode(seed, account, until, network.chain);
   const keys = voucherSeedsOf(code).map((each) => publicKeyOf(each));
-  const shows = vouchers.map(
-    ([asset, amount], index): Instruction => ({
-      type: 'VoucherShow',
-      from: account,
-      asset,
-      amount,
-      code: keys[index] ?? '',
-      until: BigInt(until),
-    }),
-  );
-  await send([grantPaymentCode(code, { asset: network.currency, limit: 3000n, until }), ...shows], [signer]);
+  const shows = vouchers.map(([asset, amount], index): Instruction => ({
+    type: 'VoucherShow',
+    from: account,
+    asset,
+    amount,
+    code: keys[index] ?? '',
+    until: BigInt(until),
+  }));
+  const offers = points ? [grantPointsCode(code, 1, { asset: points[0], limit: points[1], until })] : [];
+  await send([grantPaymentCode(code, { asset: network.currency, limit: 3000n, until }), ...shows, ...offers], [signer]);
   return code;
 }
 

@@ -19,7 +19,19 @@ import {
   send,
   transfer,
 } from './harness/index.ts';
-import { button, enterCode, enterTotal, fill, newTillKey, openTill, press, review, shows, storedKeys, SUBMISSIONS } from './shop-steps.ts';
+import {
+  button,
+  enterCode,
+  enterTotal,
+  fill,
+  newTillKey,
+  openTill,
+  press,
+  review,
+  shows,
+  storedKeys,
+  SUBMISSIONS,
+} from './shop-steps.ts';
 
 // EMVCo writes the CRC with four digits. `emvqr` compares it with two if it is below 0x0100, as one in 256 is.
 const { computeCRC } = crc;

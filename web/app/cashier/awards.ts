@@ -41,9 +41,9 @@ export async function catchUp(till: Till): Promise<void> {
   // A refused award must neither hold up smaller ones nor be followed by many more refusals.
   const refused = new Map<string, bigint>();
   const tried = new Set<string>();
-  for (let hasMore = till.awardAssets.length > 0; hasMore; ) {
+  for (let hasMore = till.awardAssets.length > 0; hasMore;) {
     const { awards, has_more } = await loadPoints(till, { from: ledgerNow() - CATCH_UP_PERIOD });
-    const fresh = awards.filter(({ order }) => !tried.has(order));
+    const fresh = awards.filter(({ order, due }) => due !== '0' && !tried.has(order));
     for (const each of fresh) {
       tried.add(each.order);
       const least = refused.get(each.asset);
@@ -60,37 +60,57 @@ export interface Earned {
   awarded: bigint;
   setOff: bigint;
   due: bigint;
+  /** Earned, and still waiting. A void or refund cancels them. */
+  pending: bigint;
+  dueAt?: number;
   hindrance?: Hindrance;
 }
 
-/** The accounts that paid by wallet, and the one that was named for cash or the card terminal. */
+/** The accounts that paid money by wallet, and the one that was named for cash or the card terminal. */
 export const customersOf = ({ payments, customer }: Sale): string[] => [
-  ...new Set(payments.flatMap(({ tender, payer }) => (tender === 'wallet' ? payer : customer) ?? [])),
+  ...new Set(
+    payments.flatMap(({ tender, payer, points }) => (points ? [] : ((tender === 'wallet' ? payer : customer) ?? []))),
+  ),
 ];
 
-/** Awards what is due for a paid sale, and returns what it has earned. It is null if the node lists no such purchase. */
+async function loadAwards(till: Till, sale: Sale): Promise<Api['PointsAward'][]> {
+  const from = Math.min(...sale.payments.map(({ at }) => at)) - CLOCK_MARGIN;
+  const answers = await Promise.all(customersOf(sale).map((customer) => loadPoints(till, { customer, from })));
+  return answers.flatMap(({ awards }) =>
+    awards.filter((each) => each.sale === sale.number && Number(each.time) >= from),
+  );
+}
+
+async function earnedBy(awards: Api['PointsAward'][]): Promise<Earned | null> {
+  const [first] = awards;
+  if (!first) return null;
+  const own = awards.filter(({ asset }) => asset === first.asset);
+  const total = (part: 'awarded' | 'set_off' | 'due' | 'pending'): bigint => sum(own.map((each) => each[part] ?? '0'));
+  const times = own.flatMap(({ pending = '0', due_at }) => (pending === '0' ? [] : Number(due_at)));
+  return {
+    unit: await unitOf(first.asset),
+    awarded: total('awarded'),
+    setOff: total('set_off'),
+    due: total('due'),
+    pending: total('pending'),
+    dueAt: times.length > 0 ? Math.max(...times) : undefined,
+  };
+}
+
+/** What a sale has earned. It is null if the node lists no such purchase. */
+export const loadEarned = async (till: Till, sale: Sale): Promise<Earned | null> =>
+  earnedBy(await loadAwards(till, sale));
+
+/** Awards what is due for a paid sale, and returns what it has earned. */
 export async function awardSale(till: Till, sale: Sale): Promise<Earned | null> {
   if (sale.customer && sale.payments.some(({ tender }) => tender !== 'wallet')) {
     await recordIfPaid(till.account, sale);
     await sendRecord(till, sale);
   }
-  const from = Math.min(...sale.payments.map(({ at }) => at)) - CLOCK_MARGIN;
-  const purchases: Api['PointsAward'][] = [];
+  const awards = await loadAwards(till, sale);
+  const due = awards.filter((each) => each.due !== '0');
   let hindrance: Hindrance | undefined;
-  for (const customer of customersOf(sale)) {
-    const load = async () =>
-      (await loadPoints(till, { customer, from })).awards.filter(
-        (each) => each.sale === sale.number && Number(each.time) >= from,
-      );
-    const own = await load();
-    const due = own.filter((each) => each.due !== '0');
-    for (const each of due) hindrance = (await award(till, each)) ?? hindrance;
-    purchases.push(...(due.length > 0 ? await load() : own));
-  }
-  const [first] = purchases;
-  if (!first) return null;
-  const total = (part: 'awarded' | 'set_off' | 'due'): bigint =>
-    sum(purchases.filter(({ asset }) => asset === first.asset).map((each) => each[part]));
-  const unit = await unitOf(first.asset);
-  return { unit, awarded: total('awarded'), setOff: total('set_off'), due: total('due'), hindrance };
+  for (const each of due) hindrance = (await award(till, each)) ?? hindrance;
+  const earned = await (due.length > 0 ? loadEarned(till, sale) : earnedBy(awards));
+  return earned && { ...earned, hindrance };
 }

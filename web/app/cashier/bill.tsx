@@ -17,7 +17,17 @@ import { CustomerSheet, Earning } from './earning.tsx';
 import { splitScan, useKeyboardScanner } from './keyboard-scanner.ts';
 import { Keypad } from './keypad.tsx';
 import { Lines, type Removal, RemoveSheet, SaleNumber } from './lines.tsx';
-import { chargeOf, dueOf, isStarted, isTotalFixed, newSale, type Sale, type SoldCard, type Step, withOwnNumber } from './sale.ts';
+import {
+  chargeOf,
+  dueOf,
+  isStarted,
+  isTotalFixed,
+  newSale,
+  type Sale,
+  type SoldCard,
+  type Step,
+  withOwnNumber,
+} from './sale.ts';
 import { SellCardSheet } from './sell-card.tsx';
 import type { SaleUnit } from './session.ts';
 import { currentSale } from './standing.ts';
@@ -43,7 +53,8 @@ const t = defineMessages(
       `${name} was reduced by a line that has left the bill. Remove it and scan it again for its full value.`,
     change: 'Edit',
     number: 'Your own number',
-    numberHint: 'Optional. The number on your own receipt begins the sale number, and also finds the sale under Returns.',
+    numberHint:
+      'Optional. The number on your own receipt begins the sale number, and also finds the sale under Returns.',
     unit: 'Currency or points',
   },
   {
@@ -157,13 +168,13 @@ export function Bill(props: BillProps) {
       setCode('');
       edit({ ...sale, tendered: undefined, isEntered: false });
     });
-  const action = (icon: 'gift' | 'card' | 'trash' | 'minus', label: string, act: () => void) => (
+  const action = (label: string, act: () => void, icon?: 'gift' | 'card' | 'trash') => (
     <Button kind="quiet" small icon={icon} onClick={once(act)}>
       {label}
     </Button>
   );
   const canSell = till.canSellCards && sale.payments.length === 0 && sale.cards.length < CARDS_MAX;
-  const sell = canSell && action('gift', t.sell, () => setSheet('card'));
+  const sell = canSell && action(t.sell, () => setSheet('card'), 'gift');
 
   return (
     <div class={isKeypad ? 'till-entry till-narrow stack' : 'till-bill'} ref={root}>
@@ -181,7 +192,7 @@ export function Bill(props: BillProps) {
           </section>
           <div class="till-pair">
             {sell}
-            {action('card', t.balance, () => setSheet('balance'))}
+            {action(t.balance, () => setSheet('balance'), 'card')}
           </div>
         </>
       ) : (
@@ -212,9 +223,9 @@ export function Bill(props: BillProps) {
             <ErrorNotice error={steps.error} />
             <Tenders till={till} sale={sale} busy={steps.busy} onChoose={steps.settle} />
             <div class="till-pair">
-              {canSplit && !isSplit && action('minus', words.split, split)}
+              {canSplit && !isSplit && action(words.split, split)}
               {sell}
-              {isStarted(sale) && action('trash', words.voidSale, () => setSheet('void'))}
+              {isStarted(sale) && action(words.voidSale, () => setSheet('void'), 'trash')}
             </div>
           </div>
         </>

@@ -35,6 +35,7 @@ const t = defineMessages(
     unredeemed: (names: string) =>
       `Not redeemed, and not deducted from this amount: ${names}. ` +
       'To redeem, stop waiting and scan each by its own code.',
+    noPoints: 'The customer’s points do not pay a part of it. To use them, ask for a code with a higher limit.',
     pulling: 'Waiting for the customer’s bank…',
     pullingHint: 'If you stop waiting, a payment that arrives later goes back to the customer.',
     scanInstead: 'The amount is above the limit of the payment code. Ask the customer to scan this code instead.',
@@ -54,6 +55,7 @@ const t = defineMessages(
     aboveLimit: (until) => `金额超过付款码的免确认限额，请顾客在 ${until} 前确认。`,
     withVouchers: '顾客可用卡券或礼品卡支付其中一部分。',
     unredeemed: (names) => `${names} 未核销，也未从该金额中扣除。如需使用，请取消收款后单独扫描券码。`,
+    noPoints: '本次付款不使用顾客的积分。如需使用，请顾客调高限额后重新出示付款码。',
     pulling: '等待顾客的银行处理…',
     pullingHint: '取消收款后，迟到的款项将自动退还顾客。',
     scanInstead: '金额超过付款码的免确认限额，请顾客改扫此收款码。',
@@ -157,6 +159,7 @@ export function Waiting(props: ChargeProps & { request: string }) {
       <h2>{pull ? t.pulling : heading}</h2>
       <p class="amount">{money(chargeOf(sale), sale.unit)}</p>
       {holder?.acceptsVouchers && <p>{t.withVouchers}</p>}
+      {holder?.hasPoints && <Notice tone="warning">{t.noPoints}</Notice>}
       {holder?.unredeemed?.[0] !== undefined && (
         <Notice tone="warning">
           <Text>{t.unredeemed(holder.unredeemed.join(', '))}</Text>

@@ -120,7 +120,9 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
         setNaming(false);
       };
       if (isNaming) return <CustomerSheet till={till} onCustomer={name} onClose={() => setNaming(false)} />;
-      const earning = <Earning sale={sale} rule={rule} onAdd={() => setNaming(true)} onRemove={() => name(undefined)} />;
+      const earning = (
+        <Earning sale={sale} rule={rule} onAdd={() => setNaming(true)} onRemove={() => name(undefined)} />
+      );
       return <Accepted {...shared} voucher={step.voucher} earning={earning} />;
     }
     case 'refused':

@@ -31,7 +31,14 @@ export function CodeSheet({ title, label, hint, confirm, onCode, onClose }: Code
         </Button>
       )}
       <Form onSubmit={() => read.run(text)}>
-        <Field label={label} hint={hint} autocapitalize="characters" spellcheck={false} value={text} onValue={setText} />
+        <Field
+          label={label}
+          hint={hint}
+          autocapitalize="characters"
+          spellcheck={false}
+          value={text}
+          onValue={setText}
+        />
         <ErrorNotice error={read.error} />
         <Button type="submit" block busy={read.busy}>
           {confirm}

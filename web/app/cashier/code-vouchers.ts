@@ -3,8 +3,9 @@ import type { Api, Instruction, Signer } from '@syndic/sdk';
 import { UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledger } from '../shared/ledger.ts';
-import { type PaymentCode, payWithCode, voucherSeedsOf } from '../shared/payment-code.ts';
+import { type PayingKey, type PaymentCode, payWithCode, voucherSeedsOf } from '../shared/payment-code.ts';
 import { publicKeyOf, signerOf } from '../shared/secrets.ts';
+import { keyNamed } from './code-points.ts';
 import { appliedOf, discountOn, reductionOf, refusalOf } from './redeem.ts';
 import { loadLines } from './report.ts';
 import {
@@ -71,24 +72,23 @@ export function planPayment(till: Till, sale: Sale, presented: Shown[], refused:
   return { ...plan, money: String(smaller(most, dueOf(bill))) };
 }
 
-/** One transaction, whose first instructions are the plan's vouchers in their order. */
-export async function draftOf(till: Till, sale: Sale, code: PaymentCode, { vouchers, money }: CodePlan) {
-  const instructions = vouchers.map(
-    ({ voucher, spend }): Instruction => ({
-      type: 'VoucherAccept',
-      code: voucher.code,
-      by: till.account,
-      spend: BigInt(spend),
-      sale: sale.number,
-    }),
-  );
+/** One transaction: the plan's vouchers in their order, then its points, then its money. */
+export async function draftOf(till: Till, sale: Sale, code: PaymentCode, { vouchers, points, money }: CodePlan) {
+  const instructions = vouchers.map(({ voucher, spend }): Instruction => ({
+    type: 'VoucherAccept',
+    code: voucher.code,
+    by: till.account,
+    spend: BigInt(spend),
+    sale: sale.number,
+  }));
   const keys = vouchers.map(({ voucher }) => voucher.code);
   const seeds = voucherSeedsOf(code).filter((seed) => keys.includes(publicKeyOf(seed)));
-  if (money !== '0') {
-    const payment = { to: till.account, asset: sale.unit.asset, amount: BigInt(money), remittance: sale.number };
-    instructions.push(payWithCode(code, payment));
-    seeds.push(code.seed);
-  }
+  const pay = (key: PayingKey, asset: string, amount: string): void => {
+    instructions.push(payWithCode(key, { to: till.account, asset, amount: BigInt(amount), remittance: sale.number }));
+    seeds.push(key.seed);
+  };
+  if (points) pay(keyNamed(code, points.key), points.unit.asset, points.amount);
+  if (money !== '0') pay(code, sale.unit.asset, money);
   const signers: Signer[] = await Promise.all(seeds.map((seed) => signerOf(seed)));
   return { instructions, signers: vouchers.length > 0 ? [till.signer, ...signers] : signers };
 }
@@ -105,9 +105,12 @@ export async function partsOf(
   if (payment === undefined) throw new UserError(t.missing);
   const isWhole = (parts: Part[]): boolean => sum(parts.map(({ amount }) => amount)) === BigInt(total);
   const plan = await till.client.get('/v1/refund-plan', { query: { account: till.account, payment } });
-  let parts = plan.parts.map(
-    ({ tender, code, name, left }): Part => ({ code, name, is_gift_card: tender === 'gift-card', amount: left }),
-  );
+  let parts = plan.parts.map(({ tender, code, name, left }): Part => ({
+    code,
+    name,
+    is_gift_card: tender === 'gift-card',
+    amount: left,
+  }));
   if (!isWhole(parts)) {
     // A refund was faster than this till. The shop's books still have the original amounts.
     const { lines } = await loadLines(till, Number(at), Number(at) + 1);

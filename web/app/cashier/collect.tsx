@@ -1,14 +1,15 @@
 // Takes what is due with the customer's payment code. The ledger lets a code pay once, and only up to its limit.
-// The vouchers that the wallet presented with the code are redeemed in the same transaction.
+// The vouchers and points that the wallet presented with the code pay in the same transaction.
 import type { Api } from '@syndic/sdk';
 import { errorCode, RefusalError } from '../shared/errors.ts';
 import { dateTime, money } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { chainId, ledger } from '../shared/ledger.ts';
+import { chainId, ledger, unitOf } from '../shared/ledger.ts';
 import { acknowledge, type Outcome, submitOnce } from '../shared/once.ts';
-import { type PaymentCode, readPaymentCode } from '../shared/payment-code.ts';
+import { type PayingKey, type PaymentCode, readPaymentCode } from '../shared/payment-code.ts';
 import { Button, ErrorNotice, Facts, ResultScreen, Text } from '../shared/ui/index.ts';
+import { findKey, keyNamed, keysOf, offeredWith, withPoints } from './code-points.ts';
 import { draftOf, planPayment, presentedWith } from './code-vouchers.ts';
 import { Lines } from './lines.tsx';
 import { refusalFrom } from './redeem.ts';
@@ -23,7 +24,9 @@ import {
   dueOf,
   isStarted,
   loadSale,
+  type Refusal,
   type Sale,
+  type SalePayment,
   totalOf,
 } from './sale.ts';
 import type { Till } from './session.ts';
@@ -44,8 +47,9 @@ const t = defineMessages(
     limit: 'The amount is above the limit of the payment code, and this till may not ask the customer to confirm.',
     'not-sent': 'The payment did not reach the ledger. Scan the code again.',
     'no-answer': 'The customer’s bank did not answer. Ask for another way to pay.',
+    'only-points': 'This code holds only points, which cannot pay this bill. Ask for a code that pays with money.',
     ledger: 'The payment was refused. Ask for another way to pay.',
-    leftOut: 'A voucher cannot be used',
+    leftOut: 'Part of the code cannot be used',
     ask: 'Nothing has been charged or redeemed yet. Ask the customer whether to pay without it.',
     without: (amount: string) => `Take ${amount} without it`,
     earlier: 'It paid this shop',
@@ -61,29 +65,28 @@ const t = defineMessages(
     limit: '金额超过付款码的免确认限额，而本收银台无权发起收款确认。',
     'not-sent': '请求未能送达，没有扣款，请重新扫码。',
     'no-answer': '顾客的银行没有响应，请改用其他支付方式。',
+    'only-points': '该付款码只能用积分支付，无法用于本单。请顾客出示余额付款码。',
     ledger: '付款被拒绝，请改用其他支付方式。',
-    leftOut: '有卡券无法使用',
-    ask: '尚未扣款或核销。请询问顾客是否不用该券直接付款。',
-    without: (amount) => `不用该券，收款 ${amount}`,
+    leftOut: '有卡券或积分无法使用',
+    ask: '尚未扣款或核销。请询问顾客是否不用该项直接付款。',
+    without: (amount) => `不用该项，收款 ${amount}`,
     earlier: '已向本店支付',
     when: '付款时间',
   },
 );
 
-async function findPayment(till: Till, { account, reference }: PaymentCode) {
+async function findPayment(till: Till, { account, reference }: PayingKey) {
   return (await loadBookings(till, { counterparty: account, end_to_end_id: reference })).find(isReceived);
 }
 
 async function earlierPayment(till: Till, code: PaymentCode) {
-  const paid = await findPayment(till, code);
+  const paid = (await Promise.all(keysOf(code).map((key) => findPayment(till, key)))).find(Boolean);
   return paid && { amount: paid.amount, unit: paid.unit, at: paid.time, sale: saleNumberOf(paid) };
 }
 
 async function declineOf(till: Till, code: PaymentCode, error: unknown): Promise<Decline> {
   if (!(error instanceof RefusalError)) return { reason: 'not-sent' };
   switch (error.refusal.code) {
-    case 'payment_code_limit':
-      return { reason: 'limit' };
     case 'short':
       return { reason: 'short' };
     // A code that has paid is eventually deleted, and a confirmation above the limit cancels it.
@@ -102,30 +105,49 @@ async function declineOf(till: Till, code: PaymentCode, error: unknown): Promise
 }
 
 async function withPlan(till: Till, sale: Sale, code: PaymentCode, step: CollectingStep): Promise<Sale> {
-  const presented = await presentedWith(code);
-  // If its vouchers have paid a whole bill, the code's key is unused, and the ledger would let it pay another.
-  if (presented.some(({ status }) => status !== 'open')) {
+  const [presented, offer] = await Promise.all([presentedWith(code), offeredWith(till, sale, code)]);
+  // If vouchers or points have paid a whole bill, the ledger would let the code's unused key pay another.
+  if (offer === 'used' || presented.some(({ status }) => status !== 'open')) {
     return atStep(sale, { name: 'declined', decline: { reason: 'used', earlier: await earlierPayment(till, code) } });
   }
-  return atStep(sale, { ...step, plan: planPayment(till, sale, presented, step.refused ?? {}) });
+  const refused = step.refused ?? {};
+  const first = planPayment(till, sale, presented, refused);
+  const plan = offer ? withPoints(first, sale, offer, refused[offer.key]) : first;
+  const isEmpty = plan.vouchers.length === 0 && !plan.points && plan.money === '0';
+  return atStep(sale, offer && isEmpty ? { name: 'declined', decline: { reason: 'only-points' } } : { ...step, plan });
 }
 
 /** When a transaction that the node has forgotten was applied, if it was. */
-async function timeOfPayment(till: Till, sale: Sale, code: PaymentCode, { money }: CodePlan) {
-  if (money === '0') {
+async function timeOfPayment(till: Till, sale: Sale, code: PaymentCode, { points, money }: CodePlan) {
+  if (money === '0' && !points) {
     const isOwn = (shown: Api['ShownVoucher']) => shown.redeemed_by === till.account && shown.sale === sale.number;
     return (await presentedWith(code)).find(isOwn)?.redeemed_at;
   }
-  const paid = await findPayment(till, code);
-  return paid?.amount === money && saleNumberOf(paid) === sale.number ? paid.time : undefined;
+  const paid = await findPayment(till, points ? keyNamed(code, points.key) : code);
+  return paid?.amount === (points?.amount ?? money) && saleNumberOf(paid) === sale.number ? paid.time : undefined;
+}
+
+/**
+ * Which of a code's limits a refusal is about, if any. The ledger gives the same refusal for an amount above the limit
+ * and for another asset. If two keys sign, it can give the reason of either, so only the code's own terms tell.
+ */
+async function limitBehind(error: unknown, sale: Sale, code: PaymentCode, { points, money }: CodePlan) {
+  const reasons = points ? ['payment_code_limit', 'payment_code_used'] : ['payment_code_limit'];
+  if (!reasons.includes(errorCode(error) ?? '')) return undefined;
+  const own = await findKey(code);
+  if (points && (!own || own.is_used || money === '0')) return 'points';
+  if (!own) return 'money';
+  if (own.asset !== sale.unit.asset) return (await unitOf(own.asset)).kind === 'points' ? 'only-points' : 'money';
+  return points && BigInt(money) <= BigInt(own.limit) ? 'points' : 'money';
 }
 
 /** The ledger applies a request's vouchers to its whole amount, so that must be the whole bill, without sold cards. */
 async function holderOf(sale: Sale, { account, reference }: PaymentCode, plan: CodePlan): Promise<CodeHolder> {
   const isWholeBill = !isStarted(sale) && chargeOf(sale) === dueOf(sale);
   const acceptsVouchers = isWholeBill && (await ledger.status()).protocol.in_force >= 6;
-  if (acceptsVouchers) return { account, reference, acceptsVouchers };
-  return { account, reference, unredeemed: plan.vouchers.map(({ voucher }) => voucher.name) };
+  const holder = { account, reference, hasPoints: plan.points !== undefined };
+  if (acceptsVouchers) return { ...holder, acceptsVouchers };
+  return { ...holder, unredeemed: plan.vouchers.map(({ voucher }) => voucher.name) };
 }
 
 async function afterOutcome(props: CollectingProps, code: PaymentCode, plan: CodePlan, outcome: Outcome) {
@@ -137,18 +159,37 @@ async function afterOutcome(props: CollectingProps, code: PaymentCode, plan: Cod
     if (status?.height) ledger.requireHeight(status.height);
     const paid = { amount: plan.money, at: Number(at), payer: code.account, reference: code.reference };
     const vouchers = plan.vouchers.map(({ voucher }) => voucher);
-    return withWalletPayment(till, sale, paid, vouchers);
+    const points = (plan.points ? [plan.points] : []).map(({ key, unit, amount, worth }): SalePayment => {
+      return {
+        ...paid,
+        tender: 'wallet',
+        amount: worth,
+        reference: keyNamed(code, key).reference,
+        points: { unit, amount },
+      };
+    });
+    return withWalletPayment(till, sale, paid, vouchers, points);
   }
-  if (errorCode(error) === 'payment_code_limit' && till.canCharge) {
+  const limit = await limitBehind(error, sale, code, plan);
+  if (limit === 'only-points') return atStep(sale, { name: 'declined', decline: { reason: limit } });
+  if (limit === 'money') {
+    if (!till.canCharge) return atStep(sale, { name: 'declined', decline: { reason: 'limit' } });
     return atStep(sale, { name: 'requesting', attempt: Date.now(), holder: await holderOf(sale, code, plan) });
   }
   const refusal = error instanceof RefusalError ? (error.refusal as Partial<Api['Refusal']>) : undefined;
   const unusable = plan.vouchers[refusal?.instruction ?? -1]?.voucher;
-  if (unusable) {
-    const refused = { ...step.refused, [unusable.code]: refusalFrom(error) };
+  const without = (key: string, reason: Refusal): Sale => {
+    const refused = { ...step.refused, [key]: reason };
     return atStep(sale, { name: 'collecting', code: step.code, attempt: Date.now(), refused });
+  };
+  if (unusable) return without(unusable.code, refusalFrom(error));
+  if (limit === 'points' && plan.points) return without(plan.points.key, { reason: 'points-refused' });
+  const decline = await declineOf(till, code, error);
+  const pointsKey = refusal?.instruction === plan.vouchers.length ? plan.points?.key : undefined;
+  if (pointsKey && pointsKey !== code.key && (decline.reason === 'short' || decline.reason === 'ledger')) {
+    return without(pointsKey, { reason: decline.reason === 'short' ? 'points-short' : 'points-refused' });
   }
-  return atStep(sale, { name: 'declined', decline: await declineOf(till, code, error) });
+  return atStep(sale, { name: 'declined', decline });
 }
 
 type CollectingProps = SaleProps & { step: CollectingStep };
@@ -173,7 +214,7 @@ function Taking(props: CollectingProps) {
     await acknowledge('cashier', id);
   }, [attempt, plan === undefined]);
   return (
-    <ResultScreen tone="pending" title={t.collecting} amount={money(plan?.money ?? chargeOf(sale), sale.unit)}>
+    <ResultScreen tone="pending" title={t.collecting} amount={money(chargeOf(sale), sale.unit)}>
       <p>{t.wait}</p>
       <ErrorNotice error={work.error} onRetry={work.reload} />
     </ResultScreen>
@@ -203,6 +244,10 @@ function LeftOut({ till, sale, advance, step, plan }: CollectingProps & { plan: 
             <Text key={code}>{name}</Text>,
             `−${money(paid, sale.unit)}`,
           ]),
+          plan.points && [
+            <Text key="points">{money(plan.points.amount, plan.points.unit)}</Text>,
+            `−${money(plan.points.worth, sale.unit)}`,
+          ],
         ]}
       />
       <ErrorNotice error={agree.error} />

@@ -24,6 +24,8 @@ export const kindNames = defineMessages<Record<Kind | Item, string>>(
     partnerRefund: 'Refunds to partners',
     refundReturned: 'Refunds that came back',
     discountReturned: 'Vouchers returned',
+    pointsSpent: 'Paid with points',
+    pointsRefund: 'Refunds in points',
   },
   {
     cash: '现金',
@@ -43,6 +45,8 @@ export const kindNames = defineMessages<Record<Kind | Item, string>>(
     partnerRefund: '退还合作商家',
     refundReturned: '被退回的退款',
     discountReturned: '退券',
+    pointsSpent: '积分抵扣',
+    pointsRefund: '退回积分',
   },
 );
 
@@ -127,7 +131,11 @@ export function tillSections(figures: Figures): Section[] {
     .filter(({ rows }) => rows.length > 0);
 }
 
-export const periodSection = ({ from, until, isIncomplete }: Pick<Close, 'from' | 'until' | 'isIncomplete'>): Section => ({
+export const periodSection = ({
+  from,
+  until,
+  isIncomplete,
+}: Pick<Close, 'from' | 'until' | 'isIncomplete'>): Section => ({
   rows: [
     [t.from, dateTime(from.journal)],
     [t.until, dateTime(until.journal)],

@@ -31,7 +31,7 @@ export const KINDS = [
 export type Kind = (typeof KINDS)[number];
 
 /** Divides a kind. Earlier releases would leave a new kind out of a stored close's sums. */
-export type Item = 'partner' | 'partnerRefund' | 'refundReturned' | 'discountReturned';
+export type Item = 'partner' | 'partnerRefund' | 'refundReturned' | 'discountReturned' | 'pointsSpent' | 'pointsRefund';
 
 export interface Entry {
   /** The till's tag; empty for money that names no till. */
@@ -142,12 +142,15 @@ export function eventsOf(entries: Entry[]): string | undefined {
 type Line = Api['ShopLine'];
 
 /** Nothing for the lines that are no takings, or that a till's journal has. */
-function kindOf({ kind, tender, code }: Line): Pick<Entry, 'kind' | 'item'> | undefined {
+function kindOf({ kind, tender, code, worth }: Line): Pick<Entry, 'kind' | 'item'> | undefined {
   switch (kind) {
+    // Like the shop's own gift cards, its points pay a bill and bring in no money.
     case 'sale':
+      if (worth) return { kind: 'cardSpent', item: 'pointsSpent' };
       if (tender === 'partner') return { kind: 'wallet', item: 'partner' };
       return tender === 'wallet' ? { kind: 'wallet' } : undefined;
     case 'refund':
+      if (worth) return { kind: 'cardRefund', item: 'pointsRefund' };
       if (tender === 'partner') return { kind: 'walletRefund', item: 'partnerRefund' };
       // Only the cash that the desk gives for a cancelled card names a card.
       return tender === 'wallet' ? { kind: 'walletRefund' } : code ? { kind: 'deskRefund' } : undefined;
@@ -172,11 +175,12 @@ async function entriesOf(till: Till, records: SaleRecord[], lines: Line[]): Prom
   for (const line of lines) {
     const kind = kindOf(line);
     if (!kind) continue;
-    const { till: named = '', sale: number, returns, amount } = line;
+    const { till: named = '', sale: number, returns, worth } = line;
+    const { currency, amount } = worth ?? { currency: line.asset, amount: line.amount };
     // Only the journal knows which sales this device made before it was paired again.
     const isInJournal = line.channel === 'till' && numbers.has(number ?? '');
     const isOwn = isInJournal && !others.includes(named) && !isReturn(kind.kind);
-    const [unit, id] = [await unitOf(line.asset), line.code ?? (returns ?? line.id).split('.')[0]];
+    const [unit, id] = [await unitOf(currency), line.code ?? (returns ?? line.id).split('.')[0]];
     const name = kind.kind === 'deskRefund' ? undefined : line.name;
     const [at, transaction] = [Number(line.time), (returns ?? line.id).split(':')[0]];
     entries.push({ ...kind, tag: isOwn ? till.tag : named, unit, amount, at, number, name, id, transaction });

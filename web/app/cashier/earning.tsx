@@ -1,23 +1,23 @@
 // What a sale earns in points: on the bill, where the cashier can name the customer, and after the payment.
 import { normalizeAccount } from '@syndic/sdk';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { readPaymentCode as readAccountCode } from '../shared/emv.ts';
 import { isTransient, UserError } from '../shared/errors.ts';
-import { decimalText, shortAccount, type Unit } from '../shared/format.ts';
+import { dateTime, pointsText, shortAccount, type Unit } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { ledgerNow } from '../shared/ledger.ts';
 import { ownNetwork } from '../shared/network.ts';
 import { isPaymentCode, readPaymentCode } from '../shared/payment-code.ts';
 import { Button, IconButton } from '../shared/ui/index.ts';
 import { amountFault } from './amounts.ts';
-import { awardSale, catchUp, customersOf, loadRule, type Rule } from './awards.ts';
+import { awardSale, catchUp, customersOf, loadEarned, loadRule, type Rule } from './awards.ts';
 import { CodeSheet } from './code-sheet.tsx';
-import { dueOf, paidOf, type Sale } from './sale.ts';
+import { dueOf, paidOf, pointsPaidOf, type Sale } from './sale.ts';
 import type { Till } from './session.ts';
 
 const t = defineMessages(
   {
-    points: (count: string) => (count === '1' ? '1 point' : `${count} points`),
     earns: (points: string) => `Earns ${points}`,
     earnsSome: 'Earns points',
     add: 'Add customer',
@@ -31,6 +31,11 @@ const t = defineMessages(
     earned: (points: string) => `${points} earned`,
     setOff: (points: string) => `${points} set off against an earlier refund`,
     pending: (points: string) => `${points} pending`,
+    waiting: (points: string, when: string) => `+${points}, available from ${when}`,
+    cancelled: (points: string) => `The void cancels the ${points} that this sale earned.`,
+    kept: (points: string) =>
+      `The customer already has the ${points} that this sale earned, and gets that many fewer from later purchases.`,
+    cancelledAny: 'The void cancels any points of this sale that are still waiting.',
     unknown: 'Points pending',
     none: 'No points for this sale',
     right: 'This till may not award points. A till that may will award them.',
@@ -39,7 +44,6 @@ const t = defineMessages(
     other: 'They are awarded later. You can start the next sale.',
   },
   {
-    points: (count) => `${count} 积分`,
     earns: (points) => `本单可得 ${points}`,
     earnsSome: '本单可得积分',
     add: '添加顾客',
@@ -53,6 +57,10 @@ const t = defineMessages(
     earned: (points) => `已获得 ${points}`,
     setOff: (points) => `${points}已抵扣此前退款的积分`,
     pending: (points) => `${points}待发放`,
+    waiting: (points, when) => `+${points}，${when} 起可用`,
+    cancelled: (points) => `本单获得的 ${points}随作废一并取消。`,
+    kept: (points) => `本单的 ${points}已发放给顾客，将从今后消费所得的积分中扣回。`,
+    cancelledAny: '本单尚未发放的积分随作废一并取消。',
     unknown: '积分待发放',
     none: '本单没有积分',
     right: '本收银台无权发放积分，将由有权限的收银台补发。',
@@ -64,17 +72,26 @@ const t = defineMessages(
 
 const CATCH_UP_EVERY = 5 * 60_000;
 const RETRY_AFTER = 15_000;
+const TICK = 2000;
 
-const pointsText = (amount: bigint, { decimals }: Unit): string => t.points(decimalText(amount, decimals));
+const pointsOf = (amount: bigint, { decimals }: Unit): string => pointsText(amount, decimals);
 
-/** Makes the awards that are left undone, at the start and then at intervals, also in a hidden tab. */
+/** Makes the awards that are due, at the start and then at intervals, also in a hidden tab. */
 export function useCatchUp(till: Till): void {
+  const wait = Number(useRule(till)?.wait ?? 0);
+  const every = wait > 0 ? Math.min(Math.max(wait, RETRY_AFTER), CATCH_UP_EVERY) : CATCH_UP_EVERY;
+  const interval = useRef(every);
+  interval.current = every;
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    let isStopped = false;
+    let [isStopped, shouldRetry, last] = [false, false, -Infinity];
+    // The interval is in the ledger's time, which jumps after a device's sleep, and on a test network.
     const run = async (): Promise<void> => {
-      const shouldRetry = await catchUp(till).then(() => false, isTransient);
-      if (!isStopped) timer = setTimeout(() => void run(), shouldRetry ? RETRY_AFTER : CATCH_UP_EVERY);
+      if (Math.abs(ledgerNow() - last) >= (shouldRetry ? RETRY_AFTER : interval.current)) {
+        last = ledgerNow();
+        shouldRetry = await catchUp(till).then(() => false, isTransient);
+      }
+      if (!isStopped) timer = setTimeout(() => void run(), TICK);
     };
     void run();
     return () => {
@@ -91,14 +108,33 @@ export const useRule = (till: Till): Rule | undefined =>
 export function useEarned(till: Till, sale: Sale): { lines: string[]; advice?: string } {
   const rule = useRule(till);
   const hasCustomer = sale.step.name === 'paid' && customersOf(sale).length > 0;
-  const { data } = useLoad(async () => (hasCustomer ? awardSale(till, sale) : null), [sale.id]);
+  const { data, reload } = useLoad(async () => (hasCustomer ? awardSale(till, sale) : null), [sale.id]);
+  // Only a new block makes an award due, so this asks until the node agrees.
+  useEffect(() => {
+    const timer = setInterval(() => (data?.dueAt ?? Infinity) <= ledgerNow() && reload(), TICK);
+    return () => clearInterval(timer);
+  }, [data]);
   const isExpected = hasCustomer && rule?.currency === sale.unit.asset;
   if (!data) return { lines: isExpected ? [data === null ? t.none : t.unknown] : [] };
-  const { unit, awarded, setOff, due, hindrance = 'other' } = data;
+  const { unit, awarded, setOff, due, pending, dueAt = 0, hindrance = 'other' } = data;
   const line = (amount: bigint, text: (points: string) => string) =>
-    amount > 0n ? [text(pointsText(amount, unit))] : [];
-  const lines = [...line(awarded, t.earned), ...line(setOff, t.setOff), ...line(due, t.pending)];
+    amount > 0n ? [text(pointsOf(amount, unit))] : [];
+  const waiting = line(pending, (points) => t.waiting(points, dateTime(dueAt)));
+  const lines = [...line(awarded, t.earned), ...waiting, ...line(setOff, t.setOff), ...line(due, t.pending)];
   return { lines: lines.length > 0 ? lines : [t.none], advice: due > 0n ? t[hindrance] : undefined };
+}
+
+/** What a void does to the points that the sale earned. It is read once, so that it stays after the void. */
+export function useAwardNote(till: Till, sale: Sale): string | undefined {
+  const rule = useRule(till);
+  const { data } = useLoad(() => loadEarned(till, sale), [sale.id]);
+  if (!data) return rule?.wait !== undefined && customersOf(sale).length > 0 ? t.cancelledAny : undefined;
+  const { unit, awarded, due, pending } = data;
+  const notes = [
+    pending + due > 0n && t.cancelled(pointsOf(pending + due, unit)),
+    awarded > 0n && t.kept(pointsOf(awarded, unit)),
+  ];
+  return notes.filter(Boolean).join(' ');
 }
 
 interface EarningProps {
@@ -111,11 +147,11 @@ interface EarningProps {
 /** A preview, which also works without a connection. The node calculates the award, for each payment of the sale. */
 export function Earning({ sale, rule, onAdd, onRemove }: EarningProps) {
   if (rule?.currency !== sale.unit.asset) return null;
-  const amount = amountFault(sale) ? 0n : dueOf(sale) + paidOf(sale);
+  const amount = amountFault(sale) ? 0n : dueOf(sale) + paidOf(sale) - pointsPaidOf(sale);
   const points = (amount / BigInt(rule.per)) * BigInt(rule.points);
   return (
     <div class="spread till-earning">
-      <span>{amount > 0n ? t.earns(pointsText(points, rule.unit)) : t.earnsSome}</span>
+      <span>{amount > 0n ? t.earns(pointsOf(points, rule.unit)) : t.earnsSome}</span>
       {sale.customer ? (
         <span class="till-customer">
           <span class="mono">{shortAccount(sale.customer)}</span>

@@ -124,7 +124,7 @@ export function Lines({ sale, onEdit, onRemove }: LinesProps) {
       {payments.map((payment, index) => (
         <Line
           key={index}
-          name={tenderNames[payment.tender]}
+          name={payment.points ? money(payment.points.amount, payment.points.unit) : tenderNames[payment.tender]}
           value={`−${money(keptOf(payment), unit)}`}
           onAction={
             onRemove && payment.tender !== 'wallet'

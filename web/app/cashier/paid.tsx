@@ -6,7 +6,16 @@ import { defineMessages } from '../shared/i18n.ts';
 import { Button, ErrorNotice, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
 import { PaymentReceipt } from '../shared/ui/payment-parts.tsx';
 import { useEarned } from './earning.tsx';
-import { CardCodes, cardLinks, cardRows, laterRows, loadFinished, paidBill, ReceiptSheet, transactionOf } from './receipt.tsx';
+import {
+  CardCodes,
+  cardLinks,
+  cardRows,
+  laterRows,
+  loadFinished,
+  paidBill,
+  ReceiptSheet,
+  transactionOf,
+} from './receipt.tsx';
 import { billOf, newSale } from './sale.ts';
 import type { SaleProps } from './tenders.tsx';
 import { VoidSale } from './void.tsx';

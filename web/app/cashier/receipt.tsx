@@ -14,7 +14,7 @@ import { loadRecord, newRecord, type SaleRecord } from './journal.ts';
 import { PrintablePaper, type Slip } from './paper.tsx';
 import { billOf, type Sale } from './sale.ts';
 import type { Till } from './session.ts';
-import { loadStanding, type Standing } from './standing.ts';
+import { loadStanding, refundedOf, type Standing } from './standing.ts';
 import { tenderNames, words } from './words.ts';
 
 const t = defineMessages(
@@ -69,7 +69,11 @@ export const paidBill = (sale: Sale): Bill => ({
   unit: sale.unit,
   parts: [
     ...sale.vouchers.map(({ name, paid }) => ({ name, amount: paid })),
-    ...sale.payments.map(({ tender, amount }) => ({ tender: tenderNames[tender], amount })),
+    ...sale.payments.map(({ tender, amount, points }) =>
+      points
+        ? { name: points.unit.name, amount, points: { amount: points.amount, decimals: points.unit.decimals } }
+        : { tender: tenderNames[tender], amount },
+    ),
   ],
 });
 
@@ -87,9 +91,10 @@ export const transactionOf = ({ standing }: FinishedSale): string | undefined =>
 export function laterRows({ record, standing }: FinishedSale): Rows {
   const { unit } = record.sale;
   const refunds = [
-    ...standing.payments.flatMap((each) =>
-      each ? [{ tender: 'wallet' as const, amount: BigInt(each.payment.amount) - each.left }] : [],
-    ),
+    ...record.sale.payments.map((paid, index) => ({
+      tender: paid.points ? ('points' as const) : paid.tender,
+      amount: refundedOf(paid, standing.payments[index]),
+    })),
     ...standing.vouchers.flatMap(({ status, paid, left }) =>
       status === 'returned' ? [] : [{ tender: 'card' as const, amount: BigInt(paid) - BigInt(left) }],
     ),

@@ -57,6 +57,8 @@ const t = defineMessages(
   },
 );
 
+export { t as refundText };
+
 export type RefundTarget =
   | ({ tender: 'wallet' } & Refundable)
   | { tender: 'card'; redemption: Redemption }

@@ -21,6 +21,8 @@ import { type CardStanding, hasPrintedCards, loadCard } from './card-standing.ts
 import { cardAssetsOf } from './catalogue.ts';
 import { findOwnNumber, type FoundSale, findSale, isSaleNumber } from './find-sale.ts';
 import { COUNTER_TENDERS, counterPaid, counterRest, type SaleRecord } from './journal.ts';
+import { loadPointsPurchases, type PointsPurchase } from './planned-refund.ts';
+import { PointsRefundSheet } from './points-refund.tsx';
 import { ReceiptSheet } from './receipt.tsx';
 import { RefundSheet, type RefundTarget } from './refund.tsx';
 import { type Sale, tagIn } from './sale.ts';
@@ -48,7 +50,7 @@ const t = defineMessages(
     refund: 'Refund',
     refunded: (amount: string) => `${amount} refunded`,
     refundHint: 'This till may not refund wallet payments. Refund them in the merchant desk, under “Sales”.',
-    pointsHint: 'A till cannot refund points. Refund them in the merchant desk, under “Sales”.',
+    pointsHint: 'This till may not refund points. Refund them in the merchant desk, under “Sales”.',
     soldCards: 'This sale includes a gift card. To take it back unused, choose Refund and tick the card.',
     used: 'Used or in a wallet',
     cancelled: 'Cancelled',
@@ -77,7 +79,7 @@ const t = defineMessages(
     refund: '退款',
     refunded: (amount) => `已退款 ${amount}`,
     refundHint: '本收银台没有退款权限，请在商家后台的“交易明细”中退款。',
-    pointsHint: '收银台不能退还积分，请在商家后台的“交易明细”中退还。',
+    pointsHint: '本收银台无权退还积分，请在商家后台的“交易明细”中退还。',
     soldCards: '本单含礼品卡。如需退回未使用的礼品卡，请点“退款”并勾选该卡。',
     used: '已使用或已存入卡包',
     cancelled: '已作废',
@@ -130,6 +132,7 @@ export function Returns({ till, number, onFind }: ReturnsProps) {
 type Task =
   | { kind: 'return'; redemptions: Redemption[] }
   | { kind: 'refund'; target: RefundTarget }
+  | { kind: 'points'; purchase: PointsPurchase }
   | { kind: 'receipt' | 'void'; sale: Sale };
 
 interface PartProps {
@@ -138,7 +141,11 @@ interface PartProps {
 }
 
 /** `cardAssets` are the vouchers that take partial refunds. */
-type SaleInParts = FoundSale & { cardAssets: string[]; cards: (CardStanding & { unit: Unit })[] };
+interface SaleInParts extends FoundSale {
+  cardAssets: string[];
+  cards: (CardStanding & { unit: Unit })[];
+  purchases: PointsPurchase[];
+}
 
 const isEmpty = ({ redemptions, payments, records }: FoundSale): boolean =>
   redemptions.length + payments.length + records.length === 0;
@@ -163,6 +170,7 @@ async function loadParts(till: Till, sale: FoundSale): Promise<SaleInParts> {
     ...sale,
     redemptions: await Promise.all(sale.redemptions.map(withEnd)),
     cards: await Promise.all(cards),
+    purchases: await loadPointsPurchases(till, sale.payments),
     cardAssets: sale.redemptions.length > 0 && (await hasPrintedCards()) ? await cardAssetsOf(sale.redemptions) : [],
   };
 }
@@ -197,6 +205,7 @@ function SaleToReturn({ till, number, onFind }: ReturnsProps) {
       </Loaded>
       {task?.kind === 'return' && <ReturnVouchers till={till} redemptions={task.redemptions} onClose={close} />}
       {task?.kind === 'refund' && <RefundSheet till={till} target={task.target} onClose={close} />}
+      {task?.kind === 'points' && <PointsRefundSheet till={till} purchase={task.purchase} onClose={close} />}
       {task?.kind === 'receipt' && <ReceiptSheet till={till} sale={task.sale} onClose={() => setTask(undefined)} />}
       {task?.kind === 'void' && <VoidSale till={till} sale={task.sale} onClose={close} onVoided={close} />}
     </>
@@ -204,7 +213,7 @@ function SaleToReturn({ till, number, onFind }: ReturnsProps) {
 }
 
 function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
-  const { number, redemptions, payments, records, cardAssets, cards } = sale;
+  const { number, redemptions, payments, records, cardAssets, cards, purchases } = sale;
   if (isEmpty(sale)) {
     return (
       <Empty icon="search" title={t.none}>
@@ -232,7 +241,13 @@ function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
           ),
         )}
         {payments.map((each) => (
-          <WalletRow key={each.payment.payment} till={till} refundable={each} onTask={onTask} />
+          <WalletRow
+            key={each.payment.payment}
+            till={till}
+            refundable={each}
+            isPlanned={purchases.some(({ transfers }) => transfers.includes(each))}
+            onTask={onTask}
+          />
         ))}
         {records.map((record) => (
           <CounterRows key={record.sale.id} till={till} record={record} onTask={onTask} />
@@ -243,6 +258,14 @@ function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
           </Row>
         ))}
       </ul>
+      {purchases.map(
+        (purchase) =>
+          purchase.transfers.some(({ left, payment }) => left > 0n && till.refundAssets.includes(payment.asset)) && (
+            <Button key={purchase.payment} block onClick={() => onTask({ kind: 'points', purchase })}>
+              {t.refund}
+            </Button>
+          ),
+      )}
       {cards.some(({ status }) => status === 'unused') && <Notice tone="warning">{t.soldCards}</Notice>}
       {forDesk && <Notice>{forDesk.payment.unit.kind === 'points' ? t.pointsHint : t.refundHint}</Notice>}
       {!till.canReverse && returnable.length > 0 && <Notice tone="warning">{t.notAllowed}</Notice>}
@@ -315,17 +338,23 @@ function CardRow({ till, redemption, records, onTask }: PartProps & { redemption
   );
 }
 
-function WalletRow({ till, refundable, onTask }: PartProps & { refundable: Refundable }) {
+/** The parts of a payment with points are refunded together. */
+function WalletRow({
+  till,
+  refundable,
+  isPlanned,
+  onTask,
+}: PartProps & { refundable: Refundable; isPlanned: boolean }) {
   const { time, counterparty, amount, asset, unit } = refundable.payment;
   const refund = (): void => onTask({ kind: 'refund', target: { tender: 'wallet', ...refundable } });
   return (
     <PaymentRow
-      title={tenderNames.wallet}
+      title={unit.kind === 'points' ? tenderNames.points : tenderNames.wallet}
       detail={`${dateTime(time)} · ${shortAccount(counterparty ?? '')}`}
       amount={BigInt(amount)}
       left={refundable.left}
       unit={unit}
-      onRefund={till.refundAssets.includes(asset) ? refund : undefined}
+      onRefund={!isPlanned && till.refundAssets.includes(asset) ? refund : undefined}
     />
   );
 }

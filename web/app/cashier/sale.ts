@@ -45,6 +45,8 @@ export interface SalePayment {
   payer?: string;
   /** The end-to-end id of a wallet payment, unless that is the sale number. */
   reference?: string;
+  /** The points that were transferred, of which `amount` is the worth. */
+  points?: { unit: Unit; amount: string };
   /** How much of a wallet payment was refunded while the sale was open. */
   refunded?: string;
   /** The cash that was given above `amount`, and handed back. */
@@ -56,7 +58,7 @@ export type CardFault = `card-${'unknown' | 'empty' | 'moved' | 'cancelled' | 'r
 /** Why a voucher was refused. It holds values, not text, so that it can be shown in either language. */
 export type Refusal =
   | { reason: 'unknown-code' | 'code-expired' | 'in-this-sale' | 'not-sent' | 'partly-paid' | 'only-cards-due' }
-  | { reason: CardFault }
+  | { reason: CardFault | 'points-short' | 'points-refused' | 'points-with-cards' }
   | { reason: 'reused'; shop: string; at: string; sale?: string }
   | { reason: 'other-shop'; shops: string[] }
   | { reason: 'reduced'; gives: string; full: string; secret: string }
@@ -82,11 +84,23 @@ export interface CodeHolder {
   acceptsVouchers?: boolean;
   /** The names of the code's vouchers, if they may not. */
   unredeemed?: string[];
+  /** The code offered points, which cannot pay a request. */
+  hasPoints?: boolean;
 }
 
-/** How a payment code pays: with the vouchers that were presented with it, and then with money. */
+export interface PlannedPoints {
+  /** The public key that pays them. */
+  key: string;
+  unit: Unit;
+  amount: string;
+  /** What they pay of the bill. */
+  worth: string;
+}
+
+/** How a payment code pays: with the vouchers that were presented with it, then with points, and then with money. */
 export interface CodePlan {
   vouchers: { voucher: AppliedVoucher; spend: string }[];
+  points?: PlannedPoints;
   money: string;
   leftOut: { name: string; refusal: Refusal }[];
 }
@@ -99,14 +113,14 @@ export interface CollectingStep {
   plan?: CodePlan;
   /** Whether the cashier has agreed to leave vouchers out. */
   isConfirmed?: boolean;
-  /** The vouchers that the ledger refused in earlier attempts, by their codes. */
+  /** The vouchers and points that the ledger refused in earlier attempts, by their keys. */
   refused?: Record<string, Refusal>;
 }
 
 /** Why a payment code did not pay. `earlier` is its payment to this shop, if it made one. */
 export type Decline =
   | { reason: 'used'; earlier?: { amount: string; unit: Unit; at: string; sale?: string } }
-  | { reason: 'expired' | 'short' | 'limit' | 'not-sent' | 'no-answer' }
+  | { reason: 'expired' | 'short' | 'limit' | 'not-sent' | 'no-answer' | 'only-points' }
   | { reason: 'ledger'; code: string };
 
 /** `pull` is the payment code of a customer on another ledger, which is to pay the request. */
@@ -244,6 +258,10 @@ export const billOf = (sale: Sale): bigint => totalOf(sale) + sum(sale.cards.map
 export const discountOf = (sale: Sale): bigint => sum(sale.vouchers.map(({ paid }) => paid));
 export const keptOf = ({ amount, refunded = '0' }: SalePayment): bigint => BigInt(amount) - BigInt(refunded);
 export const paidOf = (sale: Sale): bigint => sum(sale.payments.map(keptOf));
+export const pointsPaidOf = (sale: Sale): bigint => sum(sale.payments.filter(({ points }) => points).map(keptOf));
+/** What so many of a payment's own units are in the bill's. Points keep the value that they had when they paid. */
+export const worthIn = ({ amount, points }: SalePayment, units: bigint): bigint =>
+  points ? (units * BigInt(amount)) / BigInt(points.amount) : units;
 export const dueOf = (sale: Sale): bigint => billOf(sale) - discountOf(sale) - paidOf(sale);
 
 export const tenderedOf = ({ tendered = '', unit }: Sale): bigint | undefined => parseAmount(tendered, unit.decimals);

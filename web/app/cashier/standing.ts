@@ -4,7 +4,7 @@ import { defineMessages } from '../shared/i18n.ts';
 import { ledger, ledgerNow } from '../shared/ledger.ts';
 import { unfinished } from '../shared/once.ts';
 import { type CardStanding, isEnded, loadCard } from './card-standing.ts';
-import { type AppliedVoucher, atBill, type Sale, type SalePayment, withPayment } from './sale.ts';
+import { type AppliedVoucher, atBill, type Sale, type SalePayment, withPayment, worthIn } from './sale.ts';
 import { isRefund, loadBookings, type Payment, type Reader, returnsEnd, sum } from './takings.ts';
 
 const t = defineMessages(
@@ -43,11 +43,12 @@ export function refundableOf(payment: Payment, bookings: Payment[]): Refundable 
 
 async function loadPayment(till: Reader, sale: Sale, paid: SalePayment): Promise<Refundable | undefined> {
   if (paid.tender !== 'wallet') return undefined;
-  const bookings = await loadBookings(till, { counterparty: paid.payer, asset: sale.unit.asset, from: paid.at });
+  const { unit, amount: units } = paid.points ?? { unit: sale.unit, amount: paid.amount };
+  const bookings = await loadBookings(till, { counterparty: paid.payer, asset: unit.asset, from: paid.at });
   const reference = paid.reference ?? sale.number;
   const payment = bookings.find(
     ({ direction, time, amount, end_to_end_id }) =>
-      direction === 'credit' && Number(time) === paid.at && amount === paid.amount && end_to_end_id === reference,
+      direction === 'credit' && Number(time) === paid.at && amount === units && end_to_end_id === reference,
   );
   if (!payment) throw new UserError(t.missing);
   return refundableOf(payment, bookings);
@@ -70,6 +71,10 @@ export async function loadStanding(till: Reader, sale: Sale): Promise<Standing> 
   return { vouchers, cards, payments };
 }
 
+/** In the unit of the bill. */
+export const refundedOf = (paid: SalePayment, found: Refundable | undefined): bigint =>
+  found ? worthIn(paid, BigInt(found.payment.amount) - found.left) : 0n;
+
 /** Returns the open sale itself if the ledger still agrees with it, and otherwise the corrected bill. */
 export async function currentSale(till: Reader, sale: Sale): Promise<Sale> {
   if (sale.vouchers.length + sale.cards.length === 0 && sale.payments.every(({ tender }) => tender !== 'wallet')) {
@@ -85,7 +90,7 @@ export async function currentSale(till: Reader, sale: Sale): Promise<Sale> {
   });
   const cards = sale.cards.filter(({ gift }) => !standing.cards.some((card) => card.gift === gift && isEnded(card)));
   const payments = sale.payments.map((paid, index) => {
-    const refunded = String(BigInt(paid.amount) - (standing.payments[index]?.left ?? BigInt(paid.amount)));
+    const refunded = String(refundedOf(paid, standing.payments[index]));
     return refunded === (paid.refunded ?? '0') ? paid : { ...paid, refunded };
   });
   const isSame =
@@ -96,16 +101,17 @@ export async function currentSale(till: Reader, sale: Sale): Promise<Sale> {
 }
 
 /**
- * Adds a payment that the ledger has made, and the vouchers of its transaction. A line may have been returned while the
- * customer was paying.
+ * Adds a payment that the ledger has made, and the vouchers and points of its transaction. A line may have been
+ * returned while the customer was paying.
  */
 export async function withWalletPayment(
   till: Reader,
   sale: Sale,
   paid: Omit<SalePayment, 'tender'>,
   vouchers: AppliedVoucher[] = [],
+  points: SalePayment[] = [],
 ): Promise<Sale> {
-  const redeemed = { ...sale, vouchers: [...sale.vouchers, ...vouchers] };
+  const redeemed = { ...sale, vouchers: [...sale.vouchers, ...vouchers], payments: [...sale.payments, ...points] };
   return withPayment(await currentSale(till, redeemed), { ...paid, tender: 'wallet' });
 }
 

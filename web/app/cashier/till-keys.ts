@@ -16,7 +16,7 @@ export interface TillTerms {
   until: bigint;
   /** Whether the till may give vouchers back and void a finished sale. */
   canReturn: boolean;
-  /** In currencies. Without any, the till cannot refund a wallet payment. */
+  /** In currencies and in the shop's points. Without any, the till cannot refund a wallet payment. */
   refundLimits: readonly DailyLimit[];
   /** In the assets of the shop's gift cards. Without any, the till cannot sell them. */
   cardLimits: readonly DailyLimit[];

@@ -56,6 +56,7 @@ const REFUNDS: (Kind | Item)[] = [
   'terminalRefund',
   'cardRefund',
   'deskRefund',
+  'pointsRefund',
 ];
 
 function Totals({ sales, unit }: { sales: DaySale[]; unit: Unit | undefined }) {
@@ -81,6 +82,7 @@ function Totals({ sales, unit }: { sales: DaySale[]; unit: Unit | undefined }) {
       {stat(kindNames.cash, ['cash'], t.payments)}
       {stat(kindNames.terminal, ['terminal'], t.payments)}
       {stat(kindNames.cardSpent, ['cardSpent'], t.payments)}
+      {stat(kindNames.pointsSpent, ['pointsSpent'], t.payments)}
       {stat(kindNames.partner, ['partner'], t.payments)}
       {stat(kindNames.voucher, ['voucher'], t.vouchers)}
       {stat(t.refunded, REFUNDS, t.payments)}
@@ -89,8 +91,10 @@ function Totals({ sales, unit }: { sales: DaySale[]; unit: Unit | undefined }) {
   );
 }
 
-const partName = ({ kind, item, name }: Entry): string =>
-  name ?? (item === undefined && kind in tenderNames ? tenderNames[kind as Tender] : labelOf({ kind, item }));
+function partName({ kind, item, name }: Entry): string {
+  if (item === 'pointsSpent') return tenderNames.points;
+  return name ?? (item === undefined && kind in tenderNames ? tenderNames[kind as Tender] : labelOf({ kind, item }));
+}
 
 function statusOf({ isVoided, total, returned, unit }: DaySale): string | undefined {
   if (isVoided) return words.voided;

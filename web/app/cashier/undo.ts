@@ -9,6 +9,13 @@ import { type Amendment, keepAmendment } from './amendments.ts';
 import { amend } from './bank-copy.ts';
 import { canCancel, cancellation, type CardStanding } from './card-standing.ts';
 import { COUNTER_TENDERS, counterRest, type CounterTender, noteCancelledCards, type SaleRecord } from './journal.ts';
+import {
+  loadPointsPurchases,
+  plannedInstructions,
+  type PointsPurchase,
+  returnedCodes,
+  sharesOf,
+} from './planned-refund.ts';
 import { refundInstruction } from './refund-instruction.ts';
 import type { AppliedVoucher } from './sale.ts';
 import type { Till } from './session.ts';
@@ -18,14 +25,14 @@ import type { Redemption } from './takings.ts';
 
 const t = defineMessages(
   {
-    short: 'Nothing was changed: the shop’s account has too little money for this.',
+    short: 'Nothing was changed: the shop’s account has too little money or too few points for this.',
     refunded: 'Nothing was changed: this payment was just refunded elsewhere. Close this and open the sale again.',
     card: 'Nothing was changed: a gift card of this sale was just used or refunded. Open the sale again.',
     ended: 'Nothing was changed: the gift card was cancelled or has expired. Ask the shop’s owner how to refund it.',
     limit: 'Nothing was changed: this is more than the till may refund today. Refund it in the merchant desk.',
   },
   {
-    short: '本店账户余额不足，本次操作未执行。',
+    short: '本店账户余额或积分不足，本次操作未执行。',
     refunded: '这笔款项刚刚已在别处退款，本次操作未执行。请关闭后重新打开订单。',
     card: '本单的礼品卡刚刚已被使用或退款，本次操作未执行。请重新打开订单。',
     ended: '礼品卡已作废或已过期，本次操作未执行。请向店主确认退款方式。',
@@ -74,6 +81,8 @@ export interface Undo {
   vouchers: AppliedVoucher[];
   cards: CardStanding[];
   refunds: (Refundable & { amount: bigint })[];
+  /** The payments with points, whose parts go back as the node has planned. */
+  planned?: PointsPurchase[];
   /** The idempotency keys that it claims. */
   keys?: string[];
   /** What the journal must record once this has applied. */
@@ -85,17 +94,21 @@ export interface Undo {
  * `accepted` is the similar payment despite which the cashier chose to refund.
  */
 export async function undo(till: Till, work: Undo, accepted?: string): Promise<void> {
-  const { vouchers, cards, refunds, keys = [], amendment } = work;
+  const { vouchers, cards, refunds, planned = [], keys = [], amendment } = work;
+  const shares = [...refunds, ...planned.flatMap(sharesOf)];
   const parts = [
     ...vouchers.map(({ code }) => code),
     ...cards.map(({ gift }) => gift),
-    ...refunds.map(({ payment, sequence, amount }) => `${payment.payment}:${sequence}:${amount}`),
+    ...shares.map(({ payment, sequence, amount }) => `${payment.payment}:${sequence}:${amount}`),
+    ...planned.flatMap(({ plan }) =>
+      plan.parts.flatMap(({ code, left, amount }) => (code ? `${code}:${left}:${amount}` : [])),
+    ),
     // Another tab's claim for a counter refund is not this one's.
     ...keys.map((key) => `${key}:${amendment?.nonce ?? ''}`),
   ];
   if (parts.length === 0) return;
   const build = async () => {
-    const pays = refunds.map(({ payment, amount, counted }) => {
+    const pays = shares.map(({ payment, amount, counted }) => {
       const { counterparty: to = '', asset, end_to_end_id: endToEndId } = payment;
       return { from: till.account, to, asset, amount, endToEndId, counted };
     });
@@ -104,10 +117,11 @@ export async function undo(till: Till, work: Undo, accepted?: string): Promise<v
       ...vouchers.map(({ code }): Instruction => ({ type: 'VoucherReverse', code })),
       ...cards.map(cancellation),
       ...refunds.map((refund) => refundInstruction(till.account, refund)),
+      ...planned.flatMap(({ plan }) => plannedInstructions(plan)),
       ...claimsOf(till.account, keys),
     ];
     // The card key can claim for a till that may not refund wallet payments.
-    const needsOwnKey = vouchers.length + refunds.length > 0;
+    const needsOwnKey = vouchers.length + refunds.length + planned.length > 0;
     const signers = [
       ...(needsOwnKey || !till.cardSigner ? [till.signer] : []),
       ...((cards.length > 0 || !needsOwnKey) && till.cardSigner ? [till.cardSigner] : []),
@@ -141,7 +155,9 @@ export async function conclude(till: Till, { id, state, note }: Outcome<UndoNote
 
 export type Obstacle = 'voided' | 'no-returns' | 'no-refunds' | 'no-cards' | 'card-used' | 'too-late';
 
+/** `vouchers` and `refunds` are all that goes back, also the parts of `planned`. */
 export interface VoidPlan extends Undo {
+  planned: PointsPurchase[];
   record: SaleRecord;
   /** Vouchers that stay redeemed, because this till may not give them back or their time for returns has ended. */
   keptVouchers: AppliedVoucher[];
@@ -162,19 +178,30 @@ export async function planVoid(till: Till, record: SaleRecord): Promise<VoidPlan
     return amount > 0n ? [{ tender, amount }] : [];
   });
   const keptVouchers = redeemed.filter((voucher) => !vouchers.includes(voucher));
+  const purchases = await loadPointsPurchases(
+    till,
+    standing.payments.flatMap((each) => each ?? []),
+  );
+  const planned = purchases.filter(({ plan }) => plan.status === 'ready');
   const obstacles: [Obstacle, boolean][] = [
     ['voided', record.voidedAt !== undefined],
-    ['no-returns', record.sale.step.name === 'paid' && !till.canReverse],
+    ['no-returns', (record.sale.step.name === 'paid' || planned.flatMap(returnedCodes).length > 0) && !till.canReverse],
     ['too-late', record.sale.step.name === 'paid' && keptVouchers.some(({ isStoredValue }) => isStoredValue)],
     ['card-used', kept > 0n],
     ['no-refunds', refunds.some(({ payment }) => !till.refundAssets.includes(payment.asset))],
     ['no-cards', !cards.every((card) => canCancel(till, card))],
   ];
-  return { record, vouchers, keptVouchers, cards, refunds, counter, obstacle: obstacles.find(([, is]) => is)?.[0] };
+  const obstacle = obstacles.find(([, is]) => is)?.[0];
+  return { record, vouchers, keptVouchers, cards, refunds, planned, counter, obstacle };
 }
 
 export function voidSale(till: Till, plan: VoidPlan, nonce: string, accepted?: string): Promise<void> {
   const refunds = plan.counter.map(({ tender, amount }) => ({ tender, amount: String(amount) }));
   const amendment = { nonce, seen: plan.record, refunds, isVoid: true };
-  return amend(till, amendment, () => undo(till, { ...plan, amendment }, accepted));
+  const [codes, transfers] = [plan.planned.flatMap(returnedCodes), plan.planned.flatMap((each) => each.transfers)];
+  const rest = {
+    vouchers: plan.vouchers.filter(({ code }) => !codes.includes(code)),
+    refunds: plan.refunds.filter(({ payment }) => !transfers.some((each) => each.payment === payment)),
+  };
+  return amend(till, amendment, () => undo(till, { ...plan, ...rest, amendment }, accepted));
 }

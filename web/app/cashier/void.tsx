@@ -7,6 +7,7 @@ import { proxiesAmong } from '../shared/other-banks.ts';
 import { SimilarPaymentError } from '../shared/similar.ts';
 import { Button, ErrorNotice, Facts, Loaded, Notice, ResultScreen, Sheet, Text } from '../shared/ui/index.ts';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
+import { useAwardNote } from './earning.tsx';
 import { useAmendment } from './interrupted.tsx';
 import { loadRecord, newRecord } from './journal.ts';
 import { newNonce, type Sale, saveSale } from './sale.ts';
@@ -32,7 +33,7 @@ const t = defineMessages(
     voided: 'This sale is already voided. Hand nothing back again.',
     'no-returns': 'This till may not void a finished sale. It needs the role “Till with returns”.',
     'no-refunds':
-      'This till may not refund wallet payments. Refund the payment in the merchant desk, then void the sale.',
+      'This till may not refund this sale’s wallet payment or points. Refund that in the desk, then void the sale.',
     'no-cards': 'This till may not cancel this sale’s gift card. Refund the card in the merchant desk.',
     'too-late': 'A gift card paid for this sale, and its time for returns has ended, so the sale cannot be voided.',
     'card-used': 'A gift card of this sale was used, moved to a wallet or paid out, so the sale cannot be voided.',
@@ -51,7 +52,7 @@ const t = defineMessages(
     kept: (names) => `${names} 不会退回。退货期内，可凭本单单号在有退货权限的收银台退券。`,
     voided: '该订单已作废，请勿重复退款。',
     'no-returns': '本收银台没有退货权限，不能作废已完成的订单。',
-    'no-refunds': '本收银台没有退款权限。请先在商家后台退款，再作废订单。',
+    'no-refunds': '本收银台无权退还本单的款项或积分。请先在商家后台退款，再作废订单。',
     'no-cards': '本收银台无权作废本单的礼品卡，请在商家后台办理退卡。',
     'too-late': '本单使用了礼品卡支付，且已过退货期，订单无法作废。',
     'card-used': '本单的礼品卡已使用、已存入卡包或已退款，订单无法作废。',
@@ -64,7 +65,10 @@ function Effects({ plan }: { plan: VoidPlan }) {
     [words.sale, <Text key="sale">{number}</Text>],
     ...plan.vouchers.map(({ code, name }) => [t.voucher, <Text key={code}>{name}</Text>]),
     ...plan.cards.map(({ gift, amount }) => [t.card, <Text key={gift}>{money(amount, unit)}</Text>]),
-    ...plan.refunds.map(({ payment, amount }) => [t.refund(payment.counterparty ?? ''), money(amount, unit)]),
+    ...plan.refunds.map(({ payment: { payment, counterparty = '', unit: own }, amount }) => [
+      own.kind === 'points' ? t.voucher : t.refund(counterparty),
+      <Text key={payment}>{money(amount, own)}</Text>,
+    ]),
     ...plan.counter.map(({ tender, amount }) => [t[tender], <strong key={tender}>{money(amount, unit)}</strong>]),
   ];
   return (
@@ -98,6 +102,7 @@ interface VoidProps {
 
 export function VoidSale({ till, sale, onClose, onVoided }: VoidProps) {
   const planned = useLoad(() => loadPlan(till, sale), []);
+  const award = useAwardNote(till, sale);
   const { nonce, finish } = useAmendment(till, onVoided);
   const [isDone, setDone] = useState(false);
   const [accepted, setAccepted] = useState<string>();
@@ -115,6 +120,7 @@ export function VoidSale({ till, sale, onClose, onVoided }: VoidProps) {
     return (
       <ResultScreen tone="success" title={t.done} onDone={finish}>
         <Effects plan={planned.data} />
+        {award && <p>{award}</p>}
         {planned.data.isOutbound && <Notice>{words.otherBank}</Notice>}
       </ResultScreen>
     );
@@ -128,6 +134,7 @@ export function VoidSale({ till, sale, onClose, onVoided }: VoidProps) {
           ) : (
             <>
               <Effects plan={plan} />
+              {award && <Notice>{award}</Notice>}
               {plan.refunds.length > 0 && <p>{t.now}</p>}
               {stop && <SimilarQuestion stop={stop} accepted={accepted} onAccept={setAccepted} />}
               <ErrorNotice error={stop ? undefined : confirm.error} />

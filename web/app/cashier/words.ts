@@ -2,8 +2,8 @@
 import { defineMessages } from '../shared/i18n.ts';
 
 export const tenderNames = defineMessages(
-  { wallet: 'Wallet', cash: 'Cash', terminal: 'Card terminal', card: 'Gift card' },
-  { wallet: '卡包支付', cash: '现金', terminal: '刷卡', card: '礼品卡' },
+  { wallet: 'Wallet', cash: 'Cash', terminal: 'Card terminal', card: 'Gift card', points: 'Points' },
+  { wallet: '卡包支付', cash: '现金', terminal: '刷卡', card: '礼品卡', points: '积分' },
 );
 
 export const words = defineMessages(
