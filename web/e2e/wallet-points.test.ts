@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import * as sdk from '@syndic/sdk';
 import { writePaymentCode } from '../app/shared/emv.ts';
-import { payWithCode } from '../app/shared/payment-code.ts';
-import { balanceOf, browserTest, network, newAccount, newMerchant } from './harness/index.ts';
-import { newVoucher, operator, send } from './harness/index.ts';
+import { payWithCode, pointsCodesOf, voucherSeedsOf } from '../app/shared/payment-code.ts';
+import { api, balanceOf, browserTest, eventually, network, newAccount, newMerchant } from './harness/index.ts';
+import { newVoucher, operator, send, transfer } from './harness/index.ts';
 import { check, closeResult, confirm, fill, follow, inMilliseconds, press, see, shownCode } from './wallet-steps.ts';
 import { visit } from './wallet-steps.ts';
 
@@ -126,6 +126,107 @@ browserTest('points are earned, converted at the shown rate, and spent', async (
   await closeResult(page);
   await press(page, 'Activity');
   await page.getByRole('button', { name: /Points converted.*(\+80 “Miles”.*−200|−200 “Stars”.*\+80)/ }).waitFor();
+});
+
+browserTest('points pay part of a bill in two taps, are earned, and name their shop in a gift', async ({ open }) => {
+  const [shop, customer] = await Promise.all([
+    shopWithPoints(own, 'Lotus Café', 'Stars'),
+    newAccount({ funds: 9000n }),
+  ]);
+  const { currency } = network;
+  const voucher = await newVoucher(shop, { name: 'Coffee voucher' });
+  const records = await api.get('/v1/shop-points', { query: { account: shop.account } });
+  const record = (document: string | undefined, topic: string): sdk.Instruction => ({
+    type: 'RecordPut',
+    by: shop.account,
+    document: { type: 'Blake3', value: sdk.fromHex(document ?? '') },
+    topic,
+  });
+  const rule = record(records.next_record, `earn 1 ${shop.asset} per 100 ${currency} after 3600`);
+  await send([rule, record(records.next_value_record, `worth 3 ${shop.asset} 10 ${currency}`)], [shop.signer]);
+  await Promise.all([transfer(shop, customer.account, shop.asset, 152n), transfer(shop, customer.account, voucher, 1n)]);
+  const holds = () => Promise.all([currency, shop.asset, voucher].map((asset) => balanceOf(customer.account, asset)));
+  const keysLeft = async () => {
+    const { keys } = await api.get('/v1/restricted-keys', { query: { owner: customer.account } });
+    return keys.filter(({ spent_today: spent }) => spent.every(({ amount }) => amount === '0')).length;
+  };
+
+  const { page } = await open('wallet', { identity: customer });
+  await page.getByRole('link', { name: '152 Stars Lotus Café' }).waitFor();
+  assert.deepEqual(await page.locator('.wallet-actions a').allInnerTexts(), ['Scan', 'Pay', 'Send']);
+  const card = await page.getByRole('button', { name: 'Coffee voucher' }).boundingBox();
+  assert.ok(card && card.y + card.height < 700, 'the first voucher is below the fold');
+  await check(page, 'home-full');
+  await page.evaluate(() =>
+    addEventListener('pointerup', () => (document.body.dataset.taps = `${document.body.dataset.taps ?? ''}x`)),
+  );
+  await follow(page, /^Pay$/);
+  await page.getByRole('checkbox', { name: /Stars 150 points = €5\.00 · Lotus Café/ }).check();
+  await see(page, /^With 150 “Stars”/);
+  assert.equal(await page.locator('body').getAttribute('data-taps'), 'xx');
+  await page.getByRole('checkbox', { name: /Coffee voucher/ }).check();
+  await see(page, /^With Coffee voucher ×\s1 \+ 150 “Stars”/);
+  await check(page, 'payment-code-points');
+  assert.equal(await keysLeft(), 2);
+
+  // What a till sends for a bill of 52.00.
+  const code = await shownCode(page);
+  const [place = assert.fail(), points = assert.fail()] = [voucherSeedsOf(code)[0], pointsCodesOf(code)[1]];
+  const signers = await Promise.all([place, points.seed, code.seed].map((seed) => sdk.signerFromSeed(seed)));
+  const sale = { to: shop.account, remittance: 'T-18' };
+  await send(
+    [
+      { type: 'VoucherAccept', code: signers[0]?.publicKey ?? '', by: shop.account, spend: 5200n, sale: 'T-18' },
+      payWithCode(points, { ...sale, asset: shop.asset, amount: 120n }),
+      payWithCode(code, { ...sale, asset: currency, amount: 4300n }),
+    ],
+    [shop.signer, ...signers],
+  );
+  const receipt = /Bill total€52\.00“Coffee voucher”€5\.00120 “Stars”€4\.00Money€43\.00ShopLotus Café.*SaleT-18/;
+  await page.getByRole('dialog', { name: 'Paid' }).filter({ hasText: receipt }).getByText('+43 points').waitFor();
+  await check(page, 'paid-with-points');
+  await closeResult(page);
+  assert.deepEqual(await holds(), [4700n, 32n, 0n]);
+
+  await follow(page, /32 Stars Lotus Café \+43 pending/);
+  for (const text of ['Worth €1.00', '1 point for every €1.00', '3 points = €0.10', /Yours from.*\+43/]) {
+    await see(page, text);
+  }
+  assert.ok(!(await page.getByRole('main').innerText()).includes(shop.asset));
+  await check(page, 'points-pending');
+
+  // Points can pay all of a bill. The key for money must then end.
+  await press(page, 'Pay at the till');
+  await see(page, /^With 30 “Stars”/);
+  const [only = assert.fail()] = pointsCodesOf(await shownCode(page));
+  const all = payWithCode(only, { ...sale, remittance: 'T-19', asset: shop.asset, amount: 12n });
+  await send([all], [await sdk.signerFromSeed(only.seed)]);
+  await page.getByRole('dialog', { name: 'Paid' }).getByText('Bill total€0.4012 “Stars”€0.40Money€0.00').waitFor();
+  await eventually(async () => assert.equal(await keysLeft(), 0));
+  await closeResult(page);
+
+  // A receipt keeps the value that the points had.
+  const next = await api.get('/v1/shop-points', { query: { account: shop.account } });
+  await send([record(next.next_value_record, `worth 1 ${shop.asset} 50 ${currency}`)], [shop.signer]);
+  await press(page, 'Activity');
+  await page.reload();
+  const rows = page.getByRole('button', { name: /T-18/ });
+  await rows.filter({ hasText: '−€52.00' }).waitFor();
+  await check(page, 'activity-points');
+  await rows.click();
+  await page.getByRole('dialog').filter({ hasText: receipt }).waitFor();
+  await press(page, 'Close');
+
+  await visit(page, `#/points/${shop.asset}`);
+  await press(page, 'Forward');
+  await fill(page, 'Amount', '15');
+  await check(page, 'forward-points');
+  for (const name of ['Continue', 'Create the gift link']) await press(page, name);
+  const { page: friend } = await open(await page.getByLabel('Link', { exact: true }).inputValue());
+  await see(friend, /15 pointsLotus CaféStars/);
+  assert.ok(!(await friend.getByRole('main').innerText()).includes(shop.asset));
+  await check(friend, 'gift-points');
+  assert.deepEqual(await holds(), [4700n, 5n, 0n]);
 });
 
 browserTest('a counter code’s name is doubted only if the payee is no shop', async ({ open }) => {
