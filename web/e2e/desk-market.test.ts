@@ -201,7 +201,7 @@ browserTest('shows a new campaign and its offer before the catalogue lists them'
     await press(page, 'Home');
     await follow(page, template);
     await press(page, 'Create campaign');
-    await shows(page, template === 'Points' ? '1 point for each €1.00 Change the rule' : 'ready to share');
+    await shows(page, template === 'Points' ? 'Earning points 1 point for each €1.00' : 'ready to share');
   }
   await page.reload();
   await press(page, 'Go to the campaign');

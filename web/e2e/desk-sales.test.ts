@@ -3,8 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as sdk from '@syndic/sdk';
-import type { Page } from 'playwright-core';
-import { showParts } from './desk-steps.ts';
+import { exported, showParts } from './desk-steps.ts';
 import { startDevNode } from './harness/dev-node.ts';
 import {
   api,
@@ -24,14 +23,6 @@ import { button, enterTotal, fill, press, review, shows } from './shop-steps.ts'
 import { addTill, recordsOf, sell } from './till-steps.ts';
 
 const DAY = 86_400_000;
-
-/** The export's lines by column. No value in these tests needs quotes. */
-async function exported(page: Page, name = 'Export CSV'): Promise<Record<string, string>[]> {
-  const [file] = await Promise.all([page.waitForEvent('download'), press(page, name)]);
-  const rows = (await readFile(await file.path(), 'utf8')).trim().split('\r\n');
-  const [headings = [], ...lines] = rows.map((row) => row.split(','));
-  return lines.map((line) => Object.fromEntries(headings.map((heading, index) => [heading, line[index] ?? ''])));
-}
 
 const codeOf = async (holder: Holder, asset: string, units: bigint) =>
   sdk.signerFromSeed(sdk.fromHex((await present(holder, asset, units)).hex));

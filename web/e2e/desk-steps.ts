@@ -1,13 +1,23 @@
 // Steps of the desk's tests. On the bank's side the operator key decides, so these tests do not depend on the console.
+import { readFile } from 'node:fs/promises';
 import * as sdk from '@syndic/sdk';
 import type { Page } from 'playwright-core';
 import { api, operator, send } from './harness/index.ts';
+import { press } from './shop-steps.ts';
 
 /** Opens every row of Sales that has parts. */
 export async function showParts(page: Page): Promise<void> {
   const closed = page.locator('.sale-item > details:not([open]) > summary').first();
   await closed.waitFor();
   while ((await closed.count()) > 0) await closed.click();
+}
+
+/** The export's lines by column. No value in these tests needs quotes. */
+export async function exported(page: Page, name = 'Export CSV'): Promise<Record<string, string>[]> {
+  const [file] = await Promise.all([page.waitForEvent('download'), press(page, name)]);
+  const rows = (await readFile(await file.path(), 'utf8')).trim().split('\r\n');
+  const [headings = [], ...lines] = rows.map((row) => row.split(','));
+  return lines.map((line) => Object.fromEntries(headings.map((heading, index) => [heading, line[index] ?? ''])));
 }
 
 type Request = sdk.Api['BankRequest'];

@@ -292,7 +292,7 @@ browserTest(
     ];
     for (const [index, [name, value, units]] of made.entries()) {
       await template(page, name);
-      if (name === 'Points') await page.getByLabel('Purchases at my tills earn points').uncheck();
+      if (name === 'Points') await page.getByLabel('Purchases earn points').uncheck();
       await press(page, 'Create campaign');
       await shows(page, 'ready to share', value);
       assert.equal(await claim(await linkOf(page), customer), 'applied');
@@ -338,13 +338,13 @@ browserTest(
     await press(page, 'Add and show the pairing code');
     await shows(page, 'Scan this with');
     await press(page, 'Close');
-    const tillKey = ['read,refund,request,redeem,reverse', '20000 EUR'];
+    const tillKey = ['read,refund,request,redeem,reverse', '4000 BAKERY2,20000 EUR'];
     assert.deepEqual(await restrictedKeys(shop.account), [tillKey]);
     await press(page, 'Change');
     await fill(page, 'Sales per day of Gift card', '300');
     await review(page, 'desk-change-till');
     await press(page, 'Save');
-    await shows(page, 'refunds up to €200.00 a day · gift cards up to €300.00 a day');
+    await shows(page, 'refunds up to 4,000 “Loyalty points” + €200.00 a day · gift cards up to €300.00 a day');
     assert.deepEqual(await restrictedKeys(shop.account), [['gift', '30000 BAKERY3'], tillKey]);
     await press(page, 'Revoke');
     await press(page, 'Revoke');
@@ -353,7 +353,7 @@ browserTest(
     await press(page, 'Home');
     await page.reload();
     await shows(page, 'Sold in the last 30 days €0.00 Still owed €30.00');
-    await shows(page, 'Issued 100,000 Claimed 100 Redeemed 0');
+    await shows(page, 'Given out 100 Spent 0', 'Outstanding with customers €95.00');
     await review(page, 'desk-dashboard-full');
     assert.ok((await storedKeys(page)).includes(shop.signer.publicKey));
     await press(page, 'Sign out');

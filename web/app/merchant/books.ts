@@ -1,6 +1,7 @@
 // The node's report as the screens show it: a sale that was made and voided in the period is neither a sale nor a refund.
 import type { Api } from '@syndic/sdk';
 import { loadReport } from '../cashier/report.ts';
+import { unitOf } from '../shared/ledger.ts';
 import type { Days } from './periods.ts';
 import type { Line, Report } from './report-words.ts';
 import { givenBack, givesBack, returnsOf, rowsOf } from './sale-rows.ts';
@@ -24,7 +25,9 @@ interface Voided {
 function voidsIn(report: Report): Voided[] {
   return rowsOf(report)
     .filter((row) => row.some(({ kind }) => kind === 'void'))
-    .flatMap((row) => row.filter(({ kind }) => kind === 'sale').map((part) => ({ part, returns: returnsOf(row, part) })));
+    .flatMap((row) =>
+      row.filter(({ kind }) => kind === 'sale').map((part) => ({ part, returns: returnsOf(row, part) })),
+    );
 }
 
 /** Takes the same amount out of sales and out of refunds, so net sales stay the node's. */
@@ -42,7 +45,8 @@ function withoutVoids(totals: Api['SalesTotals'], all: Voided[]): Api['SalesTota
     const undone = own.filter(({ part, returns }) => has(part) && returns.some(givesBack));
     return { ...less(figures, has), count: figures.count - undone.length };
   };
-  const isUsed = ({ count, gross, refunds }: Api['SalesShare']): boolean => count > 0 || gross !== '0' || refunds !== '0';
+  const isUsed = ({ count, gross, refunds }: Api['SalesShare']): boolean =>
+    count > 0 || gross !== '0' || refunds !== '0';
   const startOf = (step: number): number => Number(totals.by_time[step]?.from ?? Infinity);
   return {
     ...less(totals, () => true),
@@ -56,8 +60,12 @@ function withoutVoids(totals: Api['SalesTotals'], all: Voided[]): Api['SalesTota
 
 export const readerOf =
   (shop: Shop, days: Days, zone: string) =>
-  (lines: number): Promise<Report> =>
-    loadReport(shop, { ...days, time_zone: zone, lines });
+  async (lines: number): Promise<Report> => {
+    const report = { points: [], vouchers: [], ...(await loadReport(shop, { ...days, time_zone: zone, lines })) };
+    const valued = [...report.points, ...report.vouchers, ...report.lines.flatMap(({ worth }) => worth ?? [])];
+    await Promise.all([...new Set(valued.flatMap(({ currency }) => currency ?? []))].map((asset) => unitOf(asset)));
+    return report;
+  };
 
 /** The voids of the last long report, which change only with its refunds or with a new void. */
 let known: { version: string; voids: Voided[] } | undefined;

@@ -3,7 +3,7 @@ import { pauseCampaign, resumeCampaign } from '@syndic/sdk';
 import { useState } from 'preact/hooks';
 import { startOfDay, sum } from '../cashier/takings.ts';
 import { decimalText, money } from '../shared/format.ts';
-import { useAction, useLoad } from '../shared/hooks.ts';
+import { useAction, useLatest, useLoad } from '../shared/hooks.ts';
 import { defineMessages, locale } from '../shared/i18n.ts';
 import { BarChart } from '../shared/ui/charts.tsx';
 import { Button, ConfirmSheet, ErrorNotice, Loaded, Notice, Row, Stat, toast } from '../shared/ui/index.ts';
@@ -11,12 +11,13 @@ import { loadActivity } from './activity.ts';
 import { ObstacleNotice, PartnerShops } from './availability.tsx';
 import { DueAwards } from './awards.tsx';
 import { type Campaign, canMint, hasEnded, quantityText, quantityUnit, versionOf } from './campaigns.ts';
+import { readerOf } from './books.ts';
 import { CardFigures, useCardTotals } from './card-totals.tsx';
 import { CustomerCard } from './customer-card.tsx';
 import type { Desk } from './desk.ts';
 import { Earning } from './earning.tsx';
 import { exportActivity } from './export.ts';
-import { BudgetMeter, figures, FUNNEL, StatusBadges } from './figures.tsx';
+import { BudgetMeter, figures, FUNNEL, POINT_FLOWS, pointFigures, StatusBadges } from './figures.tsx';
 import { FundingNotice, fundingOf, hasPartners } from './funding.tsx';
 import { HandoutSheet, TopUpSheet } from './handout.tsx';
 import {
@@ -33,8 +34,11 @@ import {
 import type { Listing } from './listings.ts';
 import { OnSale } from './on-sale.tsx';
 import { OtherCards } from './other-cards.tsx';
+import { Conversions, hasConversions, HeldPoints } from './outstanding.tsx';
+import { daysOf, shopZone } from './periods.ts';
 import { SellSheet, sellText } from './sell-sheet.tsx';
 import { apply } from './session.ts';
+import { Spending } from './spending.tsx';
 
 const t = defineMessages(
   {
@@ -66,6 +70,7 @@ const t = defineMessages(
       'Customers keep what they have claimed.',
     takenBack: 'Taken back',
     chart: 'The last 14 days',
+    conversions: 'Conversions in the last 30 days',
   },
   {
     newLink: '生成领取链接',
@@ -94,6 +99,7 @@ const t = defineMessages(
     takeBackText: '相应的链接和纸质券将失效，未领取的部分退回库存。顾客已领到的不受影响。',
     takenBack: '已收回',
     chart: '近 14 天',
+    conversions: '近 30 天积分互兑',
   },
 );
 
@@ -106,6 +112,10 @@ function DailyChart({ shop, campaign }: CampaignProps) {
   const daysAgo = Array.from({ length: CHART_DAYS }, (_, index) => CHART_DAYS - 1 - index);
   const dayFormat = new Intl.DateTimeFormat(locale(), { month: 'numeric', day: 'numeric' });
   const { decimals } = quantityUnit(campaign);
+  const series =
+    campaign.kind === 'points'
+      ? POINT_FLOWS.map((figure) => ({ figure, name: pointFigures[figure] }))
+      : FUNNEL.map((figure) => ({ figure, name: figures[figure] }));
   return (
     <section class="card">
       <Loaded of={activity}>
@@ -119,10 +129,7 @@ function DailyChart({ shop, campaign }: CampaignProps) {
             <BarChart
               title={t.chart}
               labels={daysAgo.map((ago) => dayFormat.format(startOfDay(ago)))}
-              series={FUNNEL.map((figure) => ({
-                name: figures[figure],
-                values: daysAgo.map((ago) => onDay(figure, ago)),
-              }))}
+              series={series.map(({ figure, name }) => ({ name, values: daysAgo.map((ago) => onDay(figure, ago)) }))}
             />
           );
         }}
@@ -209,12 +216,65 @@ function CampaignNotices({ campaign }: { campaign: Campaign }) {
   );
 }
 
-export function CampaignScreen(props: CampaignProps) {
-  const { shop, campaign, portfolio, refresh } = props;
+function PointFigures({ shop, campaign, portfolio: { value } }: CampaignProps) {
+  const zone = shopZone(shop.account);
+  const version = [versionOf(campaign), campaign.held, value?.asset, value?.points, value?.amount].join();
+  const loaded = useLoad(() => readerOf(shop, daysOf('month', zone), zone)(0), [version]);
+  const report = useLatest(loaded.data);
+  const points = report?.points.find(({ asset }) => asset === campaign.asset);
+  const text = (units: bigint): string => quantityText(campaign, units);
+  return (
+    <section class="card stack">
+      <div class="desk-stats">
+        {POINT_FLOWS.map((figure) => (
+          <Stat key={figure} label={pointFigures[figure]} value={text(campaign[figure])} />
+        ))}
+        {report && points ? (
+          <HeldPoints report={report} points={points} />
+        ) : (
+          <Stat label={figures.held} value={text(campaign.held)} />
+        )}
+        {campaign.offered > 0n && <Stat label={figures.offered} value={text(campaign.offered)} />}
+      </div>
+      {points && hasConversions(points) && <h3>{t.conversions}</h3>}
+      {points && <Conversions points={points} />}
+    </section>
+  );
+}
+
+function VoucherFigures({ shop, campaign }: CampaignProps) {
+  const { kind, voucher } = campaign;
+  const cards = useCardTotals(shop, [campaign]);
+  const stats = [
+    // A gift card's stock is only a reserve, so what was issued says nothing.
+    ...(kind === 'card' ? (['redeemed'] as const) : FUNNEL),
+    'stock',
+    'offered',
+    ...(campaign.onSale > 0n ? ['onSale' as const] : []),
+  ] as const;
+  return (
+    <div class="card desk-stats">
+      {kind === 'card' && <CardFigures campaign={campaign} totals={cards} />}
+      {stats.map((figure) => (
+        <Stat
+          key={figure}
+          label={figure === 'offered' && kind === 'card' ? t.onCards : figures[figure]}
+          value={quantityText(campaign, campaign[figure])}
+        />
+      ))}
+      {voucher && kind !== 'card' && (
+        <Stat label={figures.discounts} value={money(campaign.discounts, voucher.currency)} />
+      )}
+    </div>
+  );
+}
+
+/** With `rewardFor`, it opens the sell sheet with a price in those points. */
+export function CampaignScreen(props: CampaignProps & { rewardFor?: string }) {
+  const { shop, campaign, portfolio, rewardFor, refresh, go } = props;
   const { asset, voucher, card, isPaused } = campaign;
   const [sheet, setSheet] = useState<Series | Listing['kind'] | 'top-up'>();
   const issues = useLoad(async () => (shop.isOwner ? loadIssues(shop, asset) : []), [versionOf(campaign)]);
-  const cards = useCardTotals(shop, [campaign]);
   const toggle = useAction(async () => {
     const instruction = (isPaused ? resumeCampaign : pauseCampaign)({ by: shop.account, asset });
     const id = `${isPaused ? 'resume' : 'pause'}:${asset}`;
@@ -227,16 +287,8 @@ export function CampaignScreen(props: CampaignProps) {
   const canChange = shop.isOwner && !hasEnded(campaign);
   // A pause would also stop the cards that were sold as links.
   const canToggle = canChange && (isPaused || campaign.kind !== 'card');
-  const canTopUp = canChange && canMint(shop, campaign);
+  const canTopUp = canChange && campaign.kind !== 'points' && canMint(shop, campaign);
   const canSell = canChange && card !== undefined && card.status !== 'never';
-  const stats = [
-    // A gift card's stock is only a reserve, so what was issued says nothing.
-    ...(campaign.kind === 'card' ? (['redeemed'] as const) : FUNNEL),
-    ...(campaign.kind === 'points' ? ['held' as const] : []),
-    'stock',
-    'offered',
-    ...(campaign.onSale > 0n ? ['onSale' as const] : []),
-  ] as const;
   const usual = issues.data?.[0] && shareOf(issues.data[0].gift);
   const linkKind = campaign.kind === 'coupon' ? 'primary' : 'secondary';
   const error = toggle.error ?? save.error;
@@ -247,16 +299,20 @@ export function CampaignScreen(props: CampaignProps) {
       <CampaignNotices campaign={campaign} />
       {campaign.kind === 'points' && (
         <>
-          <Earning {...props} />
           <DueAwards {...props} />
+          <div class="desk-columns">
+            <Earning {...props} />
+            <Spending {...props} />
+          </div>
         </>
       )}
       <div class="desk-columns">
         <div class="stack">
-          <CustomerCard name={campaign.name} shop={shop.name} voucher={voucher} each={usual} />
+          {voucher && <CustomerCard name={campaign.name} shop={shop.name} voucher={voucher} each={usual} />}
+          {!voucher && <PointFigures {...props} />}
           <div class="desk-actions">
             {campaign.kind === 'card' && (
-              <Button icon="card" onClick={() => props.go('cards')}>
+              <Button icon="card" onClick={() => go('cards')}>
                 {t.cards}
               </Button>
             )}
@@ -302,19 +358,7 @@ export function CampaignScreen(props: CampaignProps) {
           )}
         </div>
         <div class="stack">
-          <div class="card desk-stats">
-            {campaign.kind === 'card' && <CardFigures campaign={campaign} totals={cards} />}
-            {stats.map((figure) => (
-              <Stat
-                key={figure}
-                label={figure === 'offered' && campaign.kind === 'card' ? t.onCards : figures[figure]}
-                value={quantityText(campaign, campaign[figure])}
-              />
-            ))}
-            {voucher && campaign.kind !== 'card' && (
-              <Stat label={figures.discounts} value={money(campaign.discounts, voucher.currency)} />
-            )}
-          </div>
+          {voucher && <VoucherFigures {...props} />}
           <BudgetMeter campaign={campaign} />
           <Button kind="quiet" icon="download" busy={save.busy} onClick={() => save.run()}>
             {t.export}
@@ -335,6 +379,15 @@ export function CampaignScreen(props: CampaignProps) {
       {sheet === 'top-up' && <TopUpSheet {...props} onClose={close} />}
       {(sheet === 'offer' || sheet === 'auction') && voucher && (
         <SellSheet {...props} voucher={voucher} kind={sheet} onClose={close} />
+      )}
+      {rewardFor && canSell && voucher && (
+        <SellSheet
+          {...props}
+          voucher={voucher}
+          kind="offer"
+          priceIn={rewardFor}
+          onClose={() => go(`campaign/${rewardFor}`, { replace: true })}
+        />
       )}
       {(sheet === 'link' || sheet === 'sheet') && (
         <HandoutSheet {...props} series={sheet} usual={usual} onClose={close} />

@@ -44,6 +44,8 @@ export interface Portfolio {
   balances: Api['Balance'][];
   /** What a purchase earns. A shop has at most one rule. */
   rule?: Api['EarningRule'];
+  /** What points are worth on a bill. A shop sets this for at most one kind. */
+  value?: Api['PointsValue'];
 }
 
 export const availableOf = (balances: Api['Balance'][], asset: string): bigint =>
@@ -154,11 +156,13 @@ export async function loadPortfolio(shop: Shop): Promise<Portfolio> {
     };
   };
 
+  const { rule, value } = points.length > 0 ? await loadPoints(shop) : {};
   return {
     campaigns: [...cards.map(ofVoucher), ...(await Promise.all(points.map(ofPoints)))],
     currencies: currencies.map(({ asset, decimals }) => ({ asset, decimals })),
     balances,
-    rule: points.length > 0 ? (await loadPoints(shop)).rule : undefined,
+    rule,
+    value,
   };
 }
 

@@ -23,9 +23,11 @@ interface Props {
   each?: bigint;
   /** What a purchase earns of the points. */
   rule?: string;
+  /** What the points are worth on a bill. */
+  value?: string;
 }
 
-export function CustomerCard({ name, shop, voucher, each, rule }: Props) {
+export function CustomerCard({ name, shop, voucher, each, rule, value }: Props) {
   if (voucher) return <VoucherCard voucher={voucher} balance={voucher.terms.worth === undefined ? each : undefined} />;
   return (
     <div class="card stack points-card">
@@ -34,6 +36,7 @@ export function CustomerCard({ name, shop, voucher, each, rule }: Props) {
         <Text>{name}</Text>
       </strong>
       {rule && <p>{rule}</p>}
+      {value && <p>{value}</p>}
       <p class="muted small">
         <Text>{pointsConditions(shop)}</Text>
       </p>

@@ -3,7 +3,7 @@ import { date } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { BarChart } from '../shared/ui/charts.tsx';
-import { Button, Empty, Icon, Notice, Text } from '../shared/ui/index.ts';
+import { Button, Empty, Icon, Notice, Stat, Text } from '../shared/ui/index.ts';
 import { LostRequests } from '../wallet/cash-list.tsx';
 import { AwardsNotice } from './awards.tsx';
 import { Balance } from './balance.tsx';
@@ -14,9 +14,10 @@ import { CardFigures, type CardTotals, useCardTotals } from './card-totals.tsx';
 import { cashNames } from './cash.tsx';
 import type { Desk } from './desk.ts';
 import { exportCampaigns } from './export.ts';
-import { BudgetMeter, figures, FUNNEL, StatusBadges } from './figures.tsx';
+import { BudgetMeter, figures, FUNNEL, POINT_FLOWS, pointFigures, StatusBadges } from './figures.tsx';
 import { FundingNotice, fundingOf } from './funding.tsx';
 import { KeyFileReminder } from './key-file.tsx';
+import { Outstanding } from './outstanding.tsx';
 import { RenewalNotice } from './partner-vouchers.tsx';
 import { daysOf, shopZone } from './periods.ts';
 import { Takings } from './takings.tsx';
@@ -82,13 +83,19 @@ function CampaignTile({ campaign, portfolio, cards }: { campaign: Campaign; port
         <StatusBadges campaign={campaign} portfolio={portfolio} />
       </div>
       <p class="muted small">{[asset, periodText(campaign)].filter(Boolean).join(' · ')}</p>
-      {campaign.kind === 'card' ? (
+      {campaign.kind === 'card' && (
         <div class="desk-pair">
           <CardFigures campaign={campaign} totals={cards} />
         </div>
-      ) : (
-        <Funnel campaign={campaign} />
       )}
+      {campaign.kind === 'points' && (
+        <div class="desk-pair">
+          {POINT_FLOWS.map((figure) => (
+            <Stat key={figure} label={pointFigures[figure]} value={quantityText(campaign, campaign[figure])} />
+          ))}
+        </div>
+      )}
+      {campaign.kind === 'coupon' && <Funnel campaign={campaign} />}
       <BudgetMeter campaign={campaign} />
     </a>
   );
@@ -135,11 +142,12 @@ export function Dashboard(desk: Desk) {
                 </Button>
               ))}
           </Balance>
+          {books.data && <Outstanding report={books.data} />}
         </div>
       </div>
       <StrayGrants shop={shop} />
       {shop.isOwner && <RenewalNotice shop={shop} />}
-      <AwardsNotice shop={shop} portfolio={portfolio} />
+      <AwardsNotice {...desk} />
       <LostRequests account={shop.account} client={shop.client} />
       {needsGrant(shop) && <GrantNeeded shop={shop} refresh={refresh} />}
       {fundings.map((funding) => (

@@ -7,7 +7,7 @@ import { defineMessages, language } from '../shared/i18n.ts';
 import { ledger, ledgerNow } from '../shared/ledger.ts';
 import type { VoucherInfo } from '../shared/voucher.ts';
 import type { Portfolio } from './campaigns.ts';
-import { POINTS_STOCK, readRule, type Rule } from './earning-rule.ts';
+import { DEFAULT_WAIT, readRule, type Rule } from './earning-rule.ts';
 import {
   checkSize,
   FieldErrors,
@@ -22,6 +22,8 @@ import {
   readWhole,
 } from './inputs.ts';
 import { handoutInstructions, type Serial, SHARES_MAX } from './links.ts';
+import { fullStock } from './points-stock.ts';
+import { readValue, type Value } from './points-value.ts';
 import type { Shop } from './session.ts';
 import { type Template, TEMPLATE_DEFAULTS } from './templates.ts';
 
@@ -41,7 +43,6 @@ const t = defineMessages(
     codeTaken: 'Another asset has this code.',
     noCurrency: 'This ledger has no currency yet.',
     start: 'Choose a day from today to a year from now.',
-    smallStock: 'The stock must cover the first share link.',
     smallBudget: 'The budget must cover at least one voucher.',
   },
   {
@@ -59,7 +60,6 @@ const t = defineMessages(
     codeTaken: '该编号已被占用。',
     noCurrency: '账本上还没有任何币种。',
     start: '请选择从今天起一年内的日期。',
-    smallStock: '库存不能少于首个领取链接的积分总数。',
     smallBudget: '预算不能低于一张券的优惠金额。',
   },
 );
@@ -84,11 +84,15 @@ export interface Draft {
   rateStyle: RateStyle;
   minimum: string;
   count: string;
-  /** For points: how many are issued, and whether a purchase earns `points` for each `per`. */
-  stock: string;
+  /** For points: whether a purchase earns `points` for each `per`, after `wait` milliseconds. */
   isEarned: boolean;
   points: string;
   per: string;
+  wait: string;
+  /** For points: whether `spent` of them pay `worth` of a bill. */
+  hasValue: boolean;
+  spent: string;
+  worth: string;
   /** Empty for the default. */
   firstLink: string;
   /** The first day. Empty to start now. */
@@ -107,7 +111,8 @@ export interface Draft {
   code: string;
 }
 
-export type DraftField = Exclude<keyof Draft, 'template' | 'rateStyle' | 'isOwnShop' | 'isEarned' | 'stacking'>;
+type Choice = 'template' | 'rateStyle' | 'isOwnShop' | 'isEarned' | 'hasValue' | 'stacking';
+export type DraftField = Exclude<keyof Draft, Choice>;
 
 export interface Plan {
   asset: string;
@@ -121,6 +126,7 @@ export interface Plan {
   stock: bigint;
   firstLink: number;
   rule?: Rule;
+  pointsValue?: Value;
 }
 
 export const currentRateStyle = (): RateStyle => (language() === 'zh' ? 'zhe' : 'percent');
@@ -135,7 +141,7 @@ export async function freeCode(prefix: string, { campaigns }: Portfolio): Promis
   }
 }
 
-export function newDraft(template: Template, code: string, { currencies, rule }: Portfolio): Draft {
+export function newDraft(template: Template, code: string, { currencies, rule, value }: Portfolio): Draft {
   return {
     template,
     ...TEMPLATE_DEFAULTS[template],
@@ -143,11 +149,14 @@ export function newDraft(template: Template, code: string, { currencies, rule }:
     rate: rateText(2000, currentRateStyle()),
     rateStyle: currentRateStyle(),
     count: '100',
-    stock: String(POINTS_STOCK),
-    // A new rule would end the one of other points.
+    // A new rule or value would end the one of other points.
     isEarned: rule === undefined,
     points: '1',
     per: '1',
+    wait: String(DEFAULT_WAIT),
+    hasValue: value === undefined,
+    spent: '100',
+    worth: '5',
     firstLink: '',
     start: '',
     name: '',
@@ -269,7 +278,7 @@ export function readDraft(draft: Draft, shop: Shop, portfolio: Portfolio) {
   const errors = new FieldErrors<DraftField>();
   const isPoints = draft.template === 'points';
   const currency = portfolio.currencies.find(({ asset }) => asset === draft.currency) ?? { asset: '', decimals: 0 };
-  if ((!isPoints || draft.isEarned) && !currency.asset) errors.of.currency = t.noCurrency;
+  if ((!isPoints || draft.isEarned || draft.hasValue) && !currency.asset) errors.of.currency = t.noCurrency;
 
   const count = errors.read('count', () => readWhole(draft.count, 1, 1_000_000));
   const value = errors.read('value', () => {
@@ -285,26 +294,24 @@ export function readDraft(draft: Draft, shop: Shop, portfolio: Portfolio) {
     ? errors.read('firstLink', () => readWhole(draft.firstLink, 0, linkMax))
     : defaultLink;
   const each = isCard || isPoints ? value : 1n;
-  const stock = errors.read('stock', () => {
-    if (!isPoints) return (each ?? 0n) * BigInt(count ?? 0);
-    const points = readAmount(draft.stock, 0);
-    if (points < (each ?? 0n) * BigInt(firstLink ?? 0)) throw new UserError(t.smallStock);
-    return points;
-  });
   const terms = isPoints ? undefined : readTerms(draft, shop, currency, value ?? 0n, errors);
   const suggestedName = defaultName(draft, currency, value ? terms : undefined);
-  if (draft.template === 'item' && !draft.name.trim()) errors.read('item', () => readName(draft.item.trim() && suggestedName));
+  if (draft.template === 'item' && !draft.name.trim())
+    errors.read('item', () => readName(draft.item.trim() && suggestedName));
   const name = draft.name.trim() ? errors.read('name', () => readName(draft.name)) : suggestedName;
   const asset = errors.read('code', () => readCode(draft.code, shop.prefix ?? '', portfolio));
   const points = { asset: asset ?? '', decimals: 0 };
   const rule = isPoints && draft.isEarned ? readRule(draft, points, currency, errors) : undefined;
+  const pointsValue = isPoints && draft.hasValue ? readValue(draft, points, currency, errors) : undefined;
+  const given = (each ?? 0n) * BigInt((isPoints ? firstLink : count) ?? 0);
+  const stock = isPoints ? given + fullStock(points, { rule, currencies: portfolio.currencies }) : given;
 
   let plan: Plan | undefined;
   if (errors.isEmpty && asset && name && count && value && each && stock && firstLink !== undefined) {
     const owedBy = { account: shop.account, label: shop.name };
     const [decimals, shops] = [isCard ? currency.decimals : 0, draft.isOwnShop ? [owedBy] : []];
     const voucher = terms && { asset, name, decimals, currency, terms, shops, owedBy };
-    plan = { asset, name, voucher, each, count, stock, firstLink, rule };
+    plan = { asset, name, voucher, each, count, stock, firstLink, rule, pointsValue };
   }
   return { plan, errors: errors.of, suggestedName, defaultLink };
 }

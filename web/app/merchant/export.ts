@@ -7,7 +7,16 @@ import type { Activity } from './activity.ts';
 import { type Campaign, quantityUnit } from './campaigns.ts';
 import { figures, statusText } from './figures.tsx';
 import { timestamp } from './periods.ts';
-import { channelNames, eventText, isMoney, type Line, type Report, tenderNames, tillName, unitIn } from './report-words.ts';
+import {
+  channelNames,
+  eventText,
+  isMoney,
+  type Line,
+  type Report,
+  tenderNames,
+  tillName,
+  unitIn,
+} from './report-words.ts';
 
 const t = defineMessages(
   {

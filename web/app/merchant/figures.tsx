@@ -56,6 +56,14 @@ const t = defineMessages(
 
 export const FUNNEL = ['issued', 'claimed', 'redeemed'] as const;
 
+/** Points have no number that was issued: the desk adds to their stock as needed. */
+export const POINT_FLOWS = ['claimed', 'redeemed'] as const;
+
+export const pointFigures = defineMessages(
+  { claimed: 'Given out', redeemed: 'Spent' },
+  { claimed: '累计发放', redeemed: '累计使用' },
+);
+
 const TONES = {
   active: 'success',
   scheduled: 'info',

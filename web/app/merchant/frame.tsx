@@ -2,10 +2,11 @@
 import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { Pairing } from '../cashier/pairing.ts';
-import { useLoad, useRoute } from '../shared/hooks.ts';
+import { type Load, useLoad, useRoute } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { acknowledge, unfinished } from '../shared/once.ts';
 import { Button, ErrorNotice, Loading, Notice, Page, Row, TabBar, Text, toast } from '../shared/ui/index.ts';
+import { useAwardSender } from './award-sender.ts';
 import { AccountNotice } from './bank-notices.tsx';
 import { CampaignScreen } from './campaign.tsx';
 import { loadPortfolio } from './campaigns.ts';
@@ -89,7 +90,7 @@ function screenOf(route: string, desk: Desk): Screen {
 
   const template = TEMPLATES.find((each) => each === name);
   if (section === 'new' && template && desk.shop.isOwner && desk.shop.prefix) {
-    const content = <NewCampaign key={template} {...desk} template={template} />;
+    const content = <NewCampaign key={route} {...desk} template={template} rewardFor={series} />;
     return { title: templateNames[template], back: '', content };
   }
   const campaign = desk.portfolio.campaigns.find(({ asset }) => asset === name);
@@ -101,7 +102,7 @@ function screenOf(route: string, desk: Desk): Screen {
     content: Handout ? (
       <Handout key={route} {...desk} campaign={campaign} serials={serials} />
     ) : (
-      <CampaignScreen key={route} {...desk} campaign={campaign} />
+      <CampaignScreen key={route} {...desk} campaign={campaign} rewardFor={series === 'reward' ? serials : undefined} />
     ),
   };
 }
@@ -147,8 +148,6 @@ export function Frame(props: Props) {
 }
 
 function LoadedFrame({ credentials, onSignOut, hasFailed }: Props & { hasFailed: boolean }) {
-  const [route, go] = useRoute();
-  const firstRoute = useRef(route);
   const polled = useLoad(() => loadDesk(credentials), [credentials], { every: 15_000 });
   const [refreshed, setRefreshed] = useState<typeof polled.data>();
   const data = refreshed && refreshed.started > (polled.data?.started ?? 0) ? refreshed : polled.data;
@@ -171,8 +170,19 @@ function LoadedFrame({ credentials, onSignOut, hasFailed }: Props & { hasFailed:
   }
   // A failed refresh must not look like a failed change: the poll reports it, and tries again.
   const refresh = (): Promise<void> => loadDesk(credentials).then(setRefreshed, polled.reload);
-  const { shop, portfolio } = data;
-  const { tab, title, back, content } = screenOf(route, { shop, portfolio, refresh, go });
+  return <OpenFrame {...data} polled={polled} refresh={refresh} onSignOut={onSignOut} hasFailed={hasFailed} />;
+}
+
+interface OpenProps extends Pick<Desk, 'shop' | 'portfolio' | 'refresh'>, Pick<Props, 'onSignOut'> {
+  polled: Load<unknown>;
+  hasFailed: boolean;
+}
+
+function OpenFrame({ shop, portfolio, polled, refresh, onSignOut, hasFailed }: OpenProps) {
+  const [route, go] = useRoute();
+  const firstRoute = useRef(route);
+  const unsent = useAwardSender(shop, portfolio, refresh);
+  const { tab, title, back, content } = screenOf(route, { shop, portfolio, unsent, refresh, go });
   const tabs = [
     { id: 'home', label: t.home, icon: 'home' },
     { id: 'sales', label: t.sales, icon: 'list' },

@@ -29,6 +29,7 @@ const t = defineMessages(
     sheetCount: 'How many codes',
     stock: (stock: string) => `In stock: ${stock}`,
     tooFew: (stock: string) => `Only ${stock} in stock. Top up the campaign, or take back unclaimed links.`,
+    tooManyPoints: (most: string) => `You can give away at most ${most} points at once.`,
     card: 'Value of each card',
     points: 'Points for each customer',
     note: 'Greeting (optional)',
@@ -38,7 +39,6 @@ const t = defineMessages(
     topUp: 'Top up',
     addCoupon: 'How many more to issue',
     addCard: 'Total value to add',
-    addPoints: 'Points to add',
     anyway: 'Top up anyway: I will pay money into the account',
     add: 'Add to the stock',
     added: (quantity: string) => `Added ${quantity} to the stock`,
@@ -50,6 +50,7 @@ const t = defineMessages(
     sheetCount: '打印张数',
     stock: (stock) => `当前库存：${stock}`,
     tooFew: (stock) => `库存只剩 ${stock}。请追加库存，或收回未领取的链接。`,
+    tooManyPoints: (most) => `一次最多可送出 ${most} 积分。`,
     card: '每张面值',
     points: '每人可领积分',
     note: '祝福语（选填）',
@@ -59,7 +60,6 @@ const t = defineMessages(
     topUp: '追加库存',
     addCoupon: '追加张数',
     addCard: '追加总面值',
-    addPoints: '追加积分',
     anyway: '仍然追加，我会尽快向账户充值',
     add: '确认追加',
     added: (quantity) => `库存已追加 ${quantity}`,
@@ -86,12 +86,13 @@ export function HandoutSheet({ shop, campaign, refresh, go, series, usual, onClo
   const [note, setNote] = useState('');
   const each = typedEach ?? (usual === undefined ? '' : decimalText(usual, unit.decimals));
 
+  const tooFew = kind === 'points' ? t.tooManyPoints : t.tooFew;
   const errors = new FieldErrors<'count' | 'each' | 'note'>();
   const units = kind === 'coupon' ? 1n : errors.read('each', () => readAmount(each, unit.decimals));
   const greeting = errors.read('note', () => readText(note, NOTE_BYTES_MAX));
   const total = errors.read('count', () => {
     const wanted = readWhole(count, 1, series === 'link' ? SHARES_MAX : CODES_MAX);
-    if (BigInt(wanted) * (units ?? 0n) > stock) throw new UserError(t.tooFew(quantityText(campaign, stock)));
+    if (BigInt(wanted) * (units ?? 0n) > stock) throw new UserError(tooFew(quantityText(campaign, stock)));
     return wanted;
   });
 
@@ -119,7 +120,7 @@ export function HandoutSheet({ shop, campaign, refresh, go, series, usual, onClo
         <Field
           label={series === 'link' ? t.linkCount : t.sheetCount}
           inputMode="numeric"
-          hint={t.stock(quantityText(campaign, stock))}
+          hint={kind === 'points' ? undefined : t.stock(quantityText(campaign, stock))}
           error={errors.of.count}
           value={count}
           onValue={setCount}
@@ -179,7 +180,7 @@ export function TopUpSheet({ shop, campaign, portfolio, refresh, onClose }: Camp
     <Sheet title={t.topUp} onClose={onClose}>
       <Form onSubmit={() => add.run()}>
         <Field
-          label={{ coupon: t.addCoupon, card: t.addCard, points: t.addPoints }[kind]}
+          label={kind === 'card' ? t.addCard : t.addCoupon}
           inputMode="decimal"
           suffix={kind === 'card' ? unit.asset : undefined}
           hint={t.stock(quantityText(campaign, campaign.stock))}

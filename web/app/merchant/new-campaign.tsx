@@ -35,7 +35,9 @@ import { exposureOf, FundingNotice, fundingOf, hasPartners, isShort } from './fu
 import { FULL_PRICE, rateText } from './inputs.ts';
 import { costText, Limits } from './limits.tsx';
 import { serialText, withLatestSerial } from './links.ts';
+import { valueInstructions, valueText } from './points-value.ts';
 import { apply } from './session.ts';
+import { Rebate, ReplacedValue, ValueFields } from './spending.tsx';
 import type { Template } from './templates.ts';
 
 const values = defineMessages(
@@ -61,9 +63,8 @@ const t = defineMessages(
     optionalMinimum: 'Minimum spend',
     noMinimum: 'None',
     count: 'How many to issue',
-    stock: 'Points in stock',
-    stockHint: 'Awards come from the stock, and spent points return to it. You can top it up.',
-    earns: 'Purchases at my tills earn points',
+    earns: 'Purchases earn points',
+    hasValue: 'Customers can pay with points',
     start: 'First day (optional)',
     startHint: 'Empty starts now. Customers can claim before this day, and use the voucher from it.',
     days: 'Valid for',
@@ -94,6 +95,7 @@ const t = defineMessages(
     permanent: 'The terms cannot be changed afterwards.',
     noPartner: 'One of the partner shops has no account on this ledger. Check their account numbers.',
     create: 'Create campaign',
+    createReward: 'Create it, and set its price in points',
   },
   {
     item: '兑换商品',
@@ -105,9 +107,8 @@ const t = defineMessages(
     optionalMinimum: '使用门槛',
     noMinimum: '无门槛',
     count: '发行数量',
-    stock: '积分库存',
-    stockHint: '积分从库存中发放，顾客用掉的积分会回到库存，也可随时追加。',
-    earns: '在本店收银台消费可得积分',
+    earns: '消费可得积分',
+    hasValue: '积分可抵扣账单',
     start: '开始日期（选填）',
     startHint: '不填则立即开始。顾客可提前领取，到这一天才能使用。',
     days: '有效期',
@@ -136,6 +137,7 @@ const t = defineMessages(
     permanent: '创建后，使用规则不能修改。',
     noPartner: '有合作门店的账号不存在，请核对。',
     create: '创建活动',
+    createReward: '创建并设置所需积分',
   },
 );
 
@@ -171,16 +173,23 @@ function ExampleBill({ voucher, each }: { voucher: VoucherInfo; each: bigint }) 
   );
 }
 
-type Props = Desk & { template: Template };
+/** Customers pay for a reward, so no link gives it away, and they can use as many as they buy. */
+const REWARD: Partial<Draft> = { firstLink: '0', perHolder: '', days: '365' };
+
+interface Props extends Desk {
+  template: Template;
+  /** The points for which the voucher is to be a reward. */
+  rewardFor: string | undefined;
+}
 
 export function NewCampaign(props: Props) {
   const code = useLoad(() => freeCode(props.shop.prefix ?? '', props.portfolio), []);
   return <Loaded of={code}>{(free) => <CampaignForm {...props} code={free} />}</Loaded>;
 }
 
-function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: Props & { code: string }) {
+function CampaignForm({ shop, portfolio: latest, refresh, go, template, rewardFor, code }: Props & { code: string }) {
   const [since] = useState(Date.now);
-  const [typed, setDraft] = useState(() => newDraft(template, code, latest));
+  const [typed, setDraft] = useState(() => ({ ...newDraft(template, code, latest), ...(rewardFor && REWARD) }));
   const [confirmed, setConfirmed] = useState({ deep: false, short: false });
   // While the campaign is being created, the portfolio may already contain it.
   const [frozen, setFrozen] = useState<typeof latest>();
@@ -204,10 +213,12 @@ function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: 
     const home = `campaign/${plan.asset}`;
     setFrozen(portfolio);
     const shown = await withLatestSerial('link', voucher?.terms.until, async (link) => {
-      const route = plan.firstLink > 0 ? `${home}/link/${serialText(link)}` : home;
+      const handout = plan.firstLink > 0 ? `${home}/link/${serialText(link)}` : home;
+      const route = rewardFor ? `${home}/reward/${rewardFor}` : handout;
       const instructions = async () => [
         ...planInstructions(shop, plan, link),
         ...(plan.rule ? await ruleInstructions(shop, plan.rule, portfolio.currencies) : []),
+        ...(plan.pointsValue ? await valueInstructions(shop, plan.pointsValue) : []),
       ];
       await apply(shop, { id: `create:${plan.asset}`, since, route, instructions });
       return route;
@@ -250,6 +261,7 @@ function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: 
               voucher={voucher}
               each={isPoints && plan.firstLink === 0 ? undefined : plan.each}
               rule={plan.rule && ruleText(plan.rule, 0, portfolio.currencies)}
+              value={plan.pointsValue && valueText(plan.pointsValue, 0, portfolio.currencies)}
             />
           ) : (
             <div class="card draft-incomplete">
@@ -268,7 +280,14 @@ function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: 
                   <ReplacedRule portfolio={portfolio} />
                 </>
               )}
-              <Field label={t.stock} hint={t.stockHint} inputMode="numeric" {...bind('stock')} />
+              <Checkbox label={t.hasValue} checked={draft.hasValue} onValue={(hasValue) => change({ hasValue })} />
+              {draft.hasValue && (
+                <>
+                  <ValueFields currency={draft.currency} bind={bind} />
+                  <Rebate rule={plan?.rule} value={plan?.pointsValue} />
+                  <ReplacedValue portfolio={portfolio} />
+                </>
+              )}
             </>
           ) : (
             <div class="desk-pair">
@@ -294,7 +313,7 @@ function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: 
           {template === 'item' && <p class="muted small">{t.itemHint}</p>}
           {isDiscount && <Field label={t.start} hint={t.startHint} type="date" {...bind('start')} />}
           <Field label={t.name} placeholder={suggestedName} {...bind('name')} />
-          {(!isPoints || draft.isEarned) && portfolio.currencies.length > 1 && (
+          {(!isPoints || draft.isEarned || draft.hasValue) && portfolio.currencies.length > 1 && (
             <Select
               label={t.currency}
               value={draft.currency}
@@ -348,7 +367,7 @@ function CampaignForm({ shop, portfolio: latest, refresh, go, template, code }: 
           )}
           <ErrorNotice error={create.error} />
           <Button type="submit" kind="primary" block busy={create.busy}>
-            {t.create}
+            {rewardFor ? t.createReward : t.create}
           </Button>
           {!isPoints && <p class="muted small center">{t.permanent}</p>}
         </section>

@@ -1,4 +1,4 @@
-// What the refund of a report's line needs: its payment in money, and the node's plan if vouchers paid a part.
+// What the refund of a report's line needs: its payment in money, and the node's plan if vouchers or points paid a part.
 import { type Api, approvalInstructions, fromHex, type Instruction } from '@syndic/sdk';
 import { type Refundable, refundableOf } from '../cashier/standing.ts';
 import { loadBookings } from '../cashier/takings.ts';
@@ -25,9 +25,9 @@ export interface RefundSubject {
   zone: string;
   /** What can be refunded of all parts. */
   left: bigint;
-  /** Absent if vouchers paid everything. */
+  /** Absent if vouchers and points paid everything. */
   inMoney?: Refundable;
-  /** For a payment with vouchers: the plan that refunds all that is left. */
+  /** For a payment with vouchers or points: the plan that refunds all that is left. */
   whole?: RefundPlan;
   /** The codes of the parts that another shop has paid for, and gets its money back for. */
   partnerCodes: string[];
@@ -41,7 +41,8 @@ export const plannedInstructions = ({ encoded }: RefundPlan): Instruction[] =>
   encoded ? [...approvalInstructions({ instructions: fromHex(encoded) })] : [];
 
 /** A return names the booking of its payment, and counts the earlier returns. */
-async function loadMoney(shop: Shop, { id, asset, amount, combined_payment }: Line): Promise<Refundable | undefined> {
+async function loadMoney(shop: Shop, line: Line, { asset }: Unit): Promise<Refundable | undefined> {
+  const { id, amount, combined_payment } = line;
   const instruction = combined_payment ?? id.replace(/\.\d+$/, '');
   const booked = await loadBookings(shop, { asset, transaction: instruction.slice(0, 64) });
   const payment = booked
@@ -61,7 +62,7 @@ async function loadLargestPlan(shop: Shop, payment: string): Promise<RefundPlan>
 
 export async function loadRefundSubject(shop: Shop, line: Line, unit: Unit, zone: string): Promise<RefundSubject> {
   const [inMoney, whole] = await Promise.all([
-    loadMoney(shop, line),
+    loadMoney(shop, line, unit),
     line.combined_payment === undefined ? undefined : loadLargestPlan(shop, line.combined_payment),
   ]);
   const left = whole ? BigInt(whole.refundable) : inMoney?.left;

@@ -1,4 +1,4 @@
-// The dialog that refunds all or part of a payment that the shop received. The node divides one with vouchers.
+// The dialog that refunds all or part of a payment that the shop received. The node divides one with vouchers or points.
 import type { Instruction } from '@syndic/sdk';
 import { useState } from 'preact/hooks';
 import { cancellation, type CardStanding } from '../cashier/card-standing.ts';
@@ -26,6 +26,7 @@ import { Findings } from '../shared/ui/findings.tsx';
 import { ConfirmSheet, ErrorNotice, Facts, Field, Notice, Text, toast } from '../shared/ui/index.ts';
 import { Party } from '../shared/ui/party.tsx';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
+import { numberText } from './earning-rule.ts';
 import { FieldErrors, readAmount } from './inputs.ts';
 import { timeIn } from './periods.ts';
 import { loadRefundPlan, plannedInstructions, type RefundPlan, type RefundSubject } from './refund-reads.ts';
@@ -53,7 +54,11 @@ const t = defineMessages(
     share: (amount: string, left: string) => `${amount} of ${left}`,
     ended: 'Its time for refunds has ended',
     order: 'Gift cards are refunded first, then money. A voucher goes back last, and only whole.',
+    orderWithPoints:
+      'Gift cards are refunded first, then points, then money. A voucher goes back last, and only whole.',
+    points: (name: string, points: string) => `${name} (${points})`,
     splits: 'A voucher goes back only whole. Refund less, or enough to include it.',
+    splitsPoints: 'This amount would split a point or a voucher. Refund a little less or more.',
     changed: 'This payment was just refunded elsewhere. Close this and open it again.',
   },
   {
@@ -76,22 +81,27 @@ const t = defineMessages(
     share: (amount, left) => `${amount}（可退 ${left}）`,
     ended: '已超过退款期限',
     order: '先退礼品卡，再退账户余额；优惠券最后退回，且只能整张退。',
+    orderWithPoints: '依次退回礼品卡、积分和账户余额；优惠券最后退回，且只能整张退。',
+    points: (name, points) => `${name}（${points}）`,
+    splitsPoints: '积分和优惠券不能拆分退回，请略微调整金额。',
     splits: '优惠券只能整张退回。请减少金额，或增加到包含整张券。',
     changed: '这笔收款刚刚已在别处退款，请关闭后重新打开。',
   },
 );
 
+const hasPoints = ({ parts }: RefundPlan): boolean => parts.some(({ points }) => points);
+
 /** Without a plan for the typed amount, the parts have no shares. */
 function Parts({ whole, plan, unit }: { whole: RefundPlan; plan: RefundPlan | undefined; unit: Unit }) {
-  const items = (plan ?? whole).parts.map(({ name, left, amount, is_refundable }) => [
-    name === undefined ? t.money : <Text key="name">{name}</Text>,
+  const items = (plan ?? whole).parts.map(({ name = t.money, left, amount, points, is_refundable }) => [
+    <Text key="name">{plan && points ? t.points(name, numberText(points.amount, points.decimals)) : name}</Text>,
     is_refundable || left === '0' ? t.share(plan ? money(amount, unit) : '…', money(left, unit)) : t.ended,
   ]);
   return (
     <div>
       <h3>{t.parts}</h3>
       <Facts items={items} />
-      <p class="muted small">{t.order}</p>
+      <p class="muted small">{hasPoints(whole) ? t.orderWithPoints : t.order}</p>
     </div>
   );
 }
@@ -106,14 +116,15 @@ function useDivision(shop: Shop, { line, left, inMoney, whole }: RefundSubject, 
   const obstacleOf = (plan: RefundPlan | undefined): string | undefined => {
     if (!plan) return undefined;
     if (plan.refundable !== whole?.refundable) return t.changed;
-    return plan.status === 'ready' ? undefined : plan.status === 'splits-voucher' ? t.splits : t.changed;
+    if (plan.status === 'splits-voucher') return hasPoints(plan) ? t.splitsPoints : t.splits;
+    return plan.status === 'ready' ? undefined : t.changed;
   };
   const shareOf = (wanted: bigint, plan?: RefundPlan): { money: bigint; instructions: Instruction[] } | undefined => {
     if (!whole && inMoney) {
       return { money: wanted, instructions: [refundInstruction(shop.account, { ...inMoney, amount: wanted })] };
     }
     if (!plan || obstacleOf(plan)) return undefined;
-    const part = plan.parts.find(({ tender }) => tender === 'money');
+    const part = plan.parts.find(({ tender, points }) => tender === 'money' && !points);
     return { money: BigInt(part?.amount ?? 0), instructions: plannedInstructions(plan) };
   };
   const share = amount ? shareOf(amount, loaded.data) : undefined;

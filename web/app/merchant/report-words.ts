@@ -1,9 +1,9 @@
 // The names of what a shop's report contains, for the screen and the export.
 import type { Api } from '@syndic/sdk';
-import type { Unit } from '../shared/format.ts';
+import { loadedUnits, type Unit } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 
-export type Report = Api['ShopReport'];
+export type Report = Required<Api['ShopReport']>;
 export type Line = Api['ShopLine'];
 
 export const tenderNames = defineMessages<Record<Api['SaleTender'], string>>(
@@ -100,8 +100,8 @@ export const unitOfTotals = ({ asset, decimals, name, is_currency }: Api['SalesT
 
 export const isMoney = (report: Report, { asset }: Line): boolean => unitIn(report, asset).kind === 'currency';
 
-/** A report has totals for the asset of each of its lines. */
+/** A report has totals for the asset of each of its lines, and `readerOf` loads the other currencies that it names. */
 export function unitIn({ totals }: Report, asset: string): Unit {
   const own = totals.find((each) => each.asset === asset);
-  return own ? unitOfTotals(own) : { asset, decimals: 0 };
+  return own ? unitOfTotals(own) : (loadedUnits.get(asset) ?? { asset, decimals: 0 });
 }

@@ -10,13 +10,15 @@ import { Badge, Button, ErrorNotice, Icon, Row, Text } from '../shared/ui/index.
 import { timeIn } from './periods.ts';
 import { loadRefundPlan, loadRefundSubject, type RefundSubject } from './refund-reads.ts';
 import { eventText, kindNames, type Line, type Report, tillName, unitIn } from './report-words.ts';
-import { billOf, givenBack, givesBack, refundableIn, type SaleRow } from './sale-rows.ts';
+import { billOf, givenBack, givesBack, inCurrency, refundableIn, type SaleRow } from './sale-rows.ts';
 import type { Shop } from './session.ts';
 
 const t = defineMessages(
   {
     sale: 'Sale',
     refund: 'Refund',
+    inPoints: 'Paid with points',
+    pointsBack: 'Points returned',
     refundOf: (amount: string) => `Refund ${amount}`,
     fee: (fee: string, net: string) => `Fee ${fee} · Net ${net}`,
     feeCredit: (fee: string) => `Fee credit ${fee}`,
@@ -27,6 +29,8 @@ const t = defineMessages(
   {
     sale: '订单',
     refund: '退款',
+    inPoints: '积分抵扣',
+    pointsBack: '退回积分',
     refundOf: (amount) => `退款 ${amount}`,
     fee: (fee, net) => `手续费 ${fee} · 净额 ${net}`,
     feeCredit: (fee) => `退还手续费 ${fee}`,
@@ -81,7 +85,8 @@ function partyText({ names }: ItemProps, line: Line): string | undefined {
   return names?.get(partyOf(line)) ?? (customer && (internalName(customer) ?? shortAccount(customer)));
 }
 
-function amountText(report: Report, { kind, amount, asset }: Line): string | undefined {
+function amountText(report: Report, line: Line): string | undefined {
+  const { kind, amount, asset } = inCurrency(line);
   return kind === 'void' ? undefined : (SIGNS[kind] ?? '') + money(amount, unitIn(report, asset));
 }
 
@@ -93,6 +98,7 @@ function LineRow(props: ItemProps & { line: Line; first?: Line }) {
   const timeOf = ({ time }: Line): string => timeIn(report.time_zone, time);
   const texts = [
     name && eventText(line),
+    line.worth && money(line.amount, unit),
     (!first || partyOf(line) !== partyOf(first)) && partyText(props, line),
     (!first || timeOf(line) !== timeOf(first)) && timeOf(line),
     till && till !== first?.till && tillName(report, till),
@@ -101,7 +107,7 @@ function LineRow(props: ItemProps & { line: Line; first?: Line }) {
   ];
   return (
     <Row
-      title={<Text>{name ?? eventText(line)}</Text>}
+      title={<Text>{line.worth ? (givesBack(line) ? t.pointsBack : t.inPoints) : (name ?? eventText(line))}</Text>}
       detail={
         <>
           <Texts texts={texts} />
@@ -118,7 +124,7 @@ function LineRow(props: ItemProps & { line: Line; first?: Line }) {
 }
 
 function RefundButton({ shop, report, line, label, onRefund }: ItemProps & { line: Line; label: string }) {
-  const unit = unitIn(report, line.asset);
+  const unit = unitIn(report, inCurrency(line).asset);
   const open = useAction(async () => onRefund(await loadRefundSubject(shop, line, unit, report.time_zone)));
   // The lines of a past period do not say whether a voucher has gone back since.
   const payment = line.voucher && Number(report.until) < ledgerNow() ? line.combined_payment : undefined;
@@ -157,9 +163,10 @@ function headingOf(report: Report, row: SaleRow): [title: string, amount?: strin
   if (first.kind === 'points-awarded' && !row.some(givesBack)) {
     return [kindNames[first.kind], text(sum(row.map(({ amount }) => amount)), first)];
   }
-  const refund = row.find(givesBack);
+  const valued = row.map(inCurrency);
+  const refund = valued.find(givesBack);
   if (!refund) return [eventText(first), amountText(report, first)];
-  return [t.refund, text(givenBack(row.filter(({ asset }) => asset === refund.asset)), refund)];
+  return [t.refund, text(givenBack(valued.filter(({ asset }) => asset === refund.asset)), refund)];
 }
 
 export function SaleItem(props: ItemProps) {

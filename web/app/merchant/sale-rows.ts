@@ -24,6 +24,10 @@ const OF_SALES: Line['kind'][] = [
 export const pays = ({ kind }: Line): boolean => PAYING.includes(kind);
 export const givesBack = ({ kind }: Line): boolean => GIVING_BACK.includes(kind);
 
+/** A line's amount, or what its points were worth on the bill. */
+export const inCurrency = (line: Line): Line =>
+  line.worth ? { ...line, asset: line.worth.currency, amount: line.worth.amount } : line;
+
 /** What only the lines of the same sale have in common with this one. */
 function linksOf(line: Line): string[] {
   const { id, kind, returns, combined_payment, sale, channel, customer } = line;
@@ -84,16 +88,18 @@ export interface Bill {
 }
 
 /** Undefined for a row without a sale, such as the refund of a sale from before the period. */
-export function billOf(report: Report, row: SaleRow): Bill | undefined {
+export function billOf(report: Report, lines: SaleRow): Bill | undefined {
+  const row = lines.map(inCurrency);
   const parts = row.filter(pays);
   const last = parts[parts.length - 1];
   if (!last) return undefined;
   const { asset } = parts.find((part) => isMoney(report, part)) ?? last;
   // A part that went back before the last one was paid was taken off the open bill.
   const isRemoval = (line: Line): boolean => line.returns !== undefined && row.indexOf(line) < row.indexOf(last);
-  const valueOf = (lines: Line[]): bigint => {
-    const signed = (line: Line): bigint => (givesBack(line) ? -1n : 1n) * BigInt(line.asset === asset ? line.amount : 0);
-    return sum(lines.map(signed));
+  const valueOf = (counted: Line[]): bigint => {
+    const signed = (line: Line): bigint =>
+      (givesBack(line) ? -1n : 1n) * BigInt(line.asset === asset ? line.amount : 0);
+    return sum(counted.map(signed));
   };
   const returns = row.filter((line) => givesBack(line) || line.kind === 'refund-returned');
   const total = valueOf([...parts, ...returns.filter(isRemoval)]);

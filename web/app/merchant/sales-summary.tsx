@@ -5,6 +5,8 @@ import { count, money, type Unit, unitName } from '../shared/format.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { BarChart } from '../shared/ui/charts.tsx';
 import { Badge, Button, Facts, Notice, Row, Stat, Text } from '../shared/ui/index.ts';
+import { numberText } from './earning-rule.ts';
+import { Conversions, hasConversions, HeldPoints } from './outstanding.tsx';
 import { timeIn } from './periods.ts';
 import { channelNames, kindNames, type Report, tenderNames, tillName, unitOfTotals } from './report-words.ts';
 
@@ -173,29 +175,41 @@ function CurrencyTotals({ report: { step, time_zone }, totals }: TotalsProps) {
   );
 }
 
-/** The heading names the points, so the figures are bare numbers. */
-function PointTotals({ totals }: Pick<TotalsProps, 'totals'>) {
-  const { points_awarded, gross, refunds, fees = '0', decimals } = totals;
-  const text = (amount: string): string => money(amount, { asset: '', decimals }).trim();
+/** The heading names the points, so the figures are bare numbers. A period with only conversions has no `totals`. */
+function PointTotals({ report, asset, decimals }: { report: Report; asset: string; decimals: number }) {
+  const totals = report.totals.find((each) => each.asset === asset);
+  const own = report.points.find((each) => each.asset === asset);
+  const { points_awarded = '0', gross = '0', refunds = '0', fees = '0' } = totals ?? {};
+  const text = (amount: string): string => numberText(amount, decimals);
   return (
-    <div class="desk-stats desk-stats-wide">
-      <Stat label={kindNames['points-awarded']} value={text(points_awarded)} />
-      <Stat label={t.pointsSpent} value={text(gross)} />
-      {refunds !== '0' && <Stat label={t.refunds} value={text(refunds)} />}
-      {fees !== '0' && <Stat label={t.fees} value={text(fees)} />}
-    </div>
+    <>
+      <div class="desk-stats desk-stats-wide">
+        <Stat label={kindNames['points-awarded']} value={text(points_awarded)} />
+        <Stat label={t.pointsSpent} value={text(gross)} />
+        {refunds !== '0' && <Stat label={t.refunds} value={text(refunds)} />}
+        {fees !== '0' && <Stat label={t.fees} value={text(fees)} />}
+        {own && <HeldPoints report={report} points={own} />}
+      </div>
+      {own && <Conversions points={own} />}
+    </>
   );
 }
 
 export function Totals({ report }: { report: Report }) {
+  const hasTotals = (asset: string): boolean => report.totals.some((each) => each.asset === asset);
+  const onlyConverted = report.points.filter((each) => hasConversions(each) && !hasTotals(each.asset));
   return (
     <>
-      {report.totals.map((totals) => (
-        <section key={totals.asset} class="card stack">
+      {[...report.totals, ...onlyConverted].map((each) => (
+        <section key={each.asset} class="card stack">
           <h2>
-            <Text>{unitName(totals)}</Text>
+            <Text>{unitName(each)}</Text>
           </h2>
-          {totals.is_currency ? <CurrencyTotals report={report} totals={totals} /> : <PointTotals totals={totals} />}
+          {'is_currency' in each && each.is_currency ? (
+            <CurrencyTotals report={report} totals={each} />
+          ) : (
+            <PointTotals report={report} asset={each.asset} decimals={each.decimals} />
+          )}
         </section>
       ))}
     </>

@@ -13,14 +13,16 @@ import { Button, Checkbox, ErrorNotice, Field, Form, Select, Sheet, Text } from 
 import { hasEnded, type Portfolio, quantityUnit } from './campaigns.ts';
 import { suggestedLimit } from './earning-rule.ts';
 import { FieldErrors, readAmount, readName } from './inputs.ts';
+import { withPointRefunds } from './points-value.ts';
 import { proposalsAbout } from './proposals.tsx';
 import { applyOrPropose, loadProtocol, type Shop } from './session.ts';
 import {
   canReverse,
   grantInstructions,
   isServer,
-  loadMembers,
   LIMITS_MAX,
+  limitsOf,
+  loadMembers,
   type Member,
   type Role,
   roleNames,
@@ -58,10 +60,11 @@ export const staffText = defineMessages(
     days: (days: number) => (days === 1 ? '1 day' : `${days} days`),
     refunds: (currency: string) => `Refunds per day (${currency})`,
     refundsHint: 'It can send this much back to customers who paid from a wallet.',
+    pointRefunds: 'It can also return points of the same value.',
     cards: (card: string) => `Sales per day of ${card}`,
     cardsHint: 'The till can issue gift cards of this total value from your stock.',
     points: (points: string) => `Awards per day of ${points}`,
-    pointsHint: 'The till can award this many points from your stock. Further awards wait on the campaign’s screen.',
+    pointsHint: 'The till can award this many points. Further awards for cash wait for you on the campaign’s screen.',
     reverse: 'Refund to vouchers and gift cards',
     reverseHint: 'It can then undo any of your shop’s redemptions, without a daily limit.',
     collections: (currency: string) => `Collections per day (${currency})`,
@@ -85,10 +88,11 @@ export const staffText = defineMessages(
     days: (days) => `${days} 天`,
     refunds: (currency) => `每日退款限额（${currency}）`,
     refundsHint: '可在限额内，把卡包支付的款项退还给顾客。',
+    pointRefunds: '另可退回等值的积分。',
     cards: (card) => `${card}每日售卡限额`,
     cardsHint: '收银台可在限额内，从库存中售出礼品卡。',
     points: (points) => `${points}每日发放限额`,
-    pointsHint: '收银台可在限额内从库存发放积分；超出的部分可在活动页面补发。',
+    pointsHint: '收银台可在限额内发放积分；现金消费超出的部分，需您在活动页面确认补发。',
     reverse: '可退回优惠券和礼品卡',
     reverseHint: '开启后可撤销本店的任何核销，且不受每日限额限制。',
     collections: (currency) => `每日扣款限额（${currency}）`,
@@ -166,6 +170,15 @@ function readLimits(fields: LimitField[], textOf: (field: LimitField) => string,
   return { moneyLimits, cardLimits: limits.cards, pointLimits: limits.points };
 }
 
+/** A till that refunds money also returns points. It keeps its limits for points that have no value any more. */
+function tillRefunds({ campaigns, value }: Portfolio, member: Member | undefined, inMoney: DailyLimit[]): DailyLimit[] {
+  if (inMoney.length === 0) return [];
+  const isPoints = ({ asset }: DailyLimit): boolean =>
+    campaigns.some((each) => each.asset === asset && each.kind === 'points');
+  const kept = limitsOf(member?.key).filter(isPoints);
+  return withPointRefunds([...inMoney, ...kept].slice(0, LIMITS_MAX), value);
+}
+
 /** A grant from a stale screen must not bring back a till that another device has revoked, or proposed to. */
 async function checkNotRevoked(shop: Shop, key: string): Promise<void> {
   if ((await proposalsAbout(shop, key)).length > 0) throw new UserError(t.waiting);
@@ -196,6 +209,9 @@ export function MemberSheet({ shop, portfolio, member, number, onSaved, onClose 
   const errors = new FieldErrors<string>();
   const label = member ? (member.key.terms.label ?? '') : errors.read('name', () => readName(name));
   const limits = readLimits(fields, textOf, errors);
+  if (role === 'till') limits.moneyLimits = tillRefunds(portfolio, member, limits.moneyLimits);
+  const returnsPoints = ({ kind, asset }: LimitField): boolean =>
+    role === 'till' && kind === 'refunds' && asset === portfolio.value?.currency;
 
   const save = useAction(async () => {
     if (label === undefined || !errors.isEmpty) return;
@@ -229,7 +245,7 @@ export function MemberSheet({ shop, portfolio, member, number, onSaved, onClose 
           <Field
             key={field.asset}
             label={t[field.kind](field.name)}
-            hint={t[`${field.kind}Hint`]}
+            hint={t[`${field.kind}Hint`] + (returnsPoints(field) ? ` ${t.pointRefunds}` : '')}
             error={errors.of[field.asset]}
             inputMode="decimal"
             placeholder={t.notAllowed}

@@ -4,6 +4,7 @@ import { pairingUrl } from '../cashier/pairing.ts';
 import { collect } from '../cashier/takings.ts';
 import { cardKeyFor, type DailyLimit, isTillKey, tillGrants } from '../cashier/till-keys.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { ledgerNow } from '../shared/ledger.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
 import type { Shop } from './session.ts';
 
@@ -81,6 +82,11 @@ export const permissionsOf = (key: Key): string[] => key.permissions_v5 ?? key.a
 export const canReverse = ({ key }: Pick<Member, 'key'>): boolean => permissionsOf(key).includes('reverse');
 
 export const isTill = ({ role }: Member): boolean => role === 'till' || role === 'cashier';
+
+export const isValid = ({ key }: Member): boolean => Number(key.terms.until) > ledgerNow();
+
+export const limitsOf = (key: Key | undefined): DailyLimit[] =>
+  (key?.terms.daily_limits ?? []).map(({ asset, amount }) => ({ asset, amount: BigInt(amount) }));
 
 export const canAward = ({ cardKey }: Member, points: string): boolean =>
   cardKey !== undefined &&

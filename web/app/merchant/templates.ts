@@ -32,7 +32,7 @@ export const templateExamples = defineMessages(
     minimum: 'Spend 100, get 20 off',
     item: 'One coffee on the house',
     card: 'A balance to use over several visits',
-    points: 'Earned with each purchase, spent at your till',
+    points: 'Earned with each purchase, spent on bills or rewards',
   },
   {
     amount: '无门槛立减，如减 5',
@@ -40,7 +40,7 @@ export const templateExamples = defineMessages(
     minimum: '满额立减，如满 100 减 20',
     item: '免费兑换，如一杯咖啡',
     card: '储值余额，可分次使用',
-    points: '消费得积分，到店兑换',
+    points: '消费得积分，可抵现或换好礼',
   },
 );
 

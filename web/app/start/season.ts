@@ -87,10 +87,11 @@ export function newPoints(shop: string, asset: string, name: string): Instructio
   ];
 }
 
-/** One point for each whole unit of the currency. */
+/** One point for each whole unit of the currency. Awards do not wait, so that the story can spend them at once. */
 function earningRule(shop: Shop, currency: Unit): Promise<Instruction[]> {
   const per = String(parseAmount('1', currency.decimals));
-  return ruleInstructions(shop, { asset: CAFE_POINTS, points: '1', currency: currency.asset, per }, [currency]);
+  const rule = { asset: CAFE_POINTS, points: '1', currency: currency.asset, per, wait: '0' };
+  return ruleInstructions(shop, rule, [currency]);
 }
 
 /** A network that an earlier release has set up has the season's vouchers, but no points. */
