@@ -1,21 +1,15 @@
-// From the start page and on a phone: points earned at one bank's café pay for a voucher of another bank's bookshop.
+// In the start page's roles and on a phone: points earned at one bank's café pay for a voucher of another bank's bookshop.
 // Only the pages change the ledger. The test advances the clock, to end the auction.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { checkScreen } from './harness/index.ts';
 import { enterCode, enterTotal, fill, press, shows } from './shop-steps.ts';
-import { link, newTab, startTest } from './start-steps.ts';
+import { link, newTab, roleAddress, startTest } from './start-steps.ts';
 import { CHINESE, ENGLISH } from './story-words.ts';
 import { closeResult } from './wallet-steps.ts';
 
 const IN_ENGLISH = {
   ...ENGLISH,
-  toCode: 'Show a payment code',
-  toTill: 'Take the payment',
-  toPoints: 'Convert the points',
-  toAuction: 'Auction a voucher',
-  toMarket: 'Open the market',
-  toLink: 'Make a payment link',
   cafePoints: 'Café points',
   bookshop: 'Lantern Books',
   bookPoints: 'Book points',
@@ -54,12 +48,6 @@ const IN_ENGLISH = {
 
 const IN_CHINESE: typeof IN_ENGLISH = {
   ...CHINESE,
-  toCode: '出示付款码',
-  toTill: '去收款',
-  toPoints: '兑换积分',
-  toAuction: '拍卖购书券',
-  toMarket: '打开集市',
-  toLink: '创建收款链接',
   cafePoints: '咖啡积分',
   bookshop: '灯笼书店',
   bookPoints: '书香积分',
@@ -99,23 +87,26 @@ const IN_CHINESE: typeof IN_ENGLISH = {
 const PORT_OFFSET = 50;
 
 for (const words of [IN_ENGLISH, IN_CHINESE]) {
-  const { language, bookshop, bookPoints, voucher, toCode, toTill, toPoints, toAuction, toMarket } = words;
+  const { language, bookshop, bookPoints, voucher } = words;
   const story: Parameters<typeof startTest>[1] = async (open, start) => {
     const node = await start();
-    const { page: home } = await open(node.startPage, { language });
+    const { page: seller, newTab: openTab } = await open(
+      await roleAddress(node, 'bookshop', 'merchant#/campaign/STARTBOKV0'),
+      { language },
+    );
+    const as = async (role: string, target?: string) => openTab(await roleAddress(node, role, target));
     let screens = 0;
     const check = async (page: Page, name: string, ...texts: (string | RegExp)[]): Promise<void> => {
       await shows(page, ...texts);
       await checkScreen(page, `market-${language}-${String(++screens).padStart(2, '0')}-${name}`);
     };
-    await home.locator('[aria-busy=false]').waitFor();
-    await check(home, 'start', toAuction);
+    await shows(seller, voucher);
 
     // The customer pays 48.00 at the café, and earns 48 points.
-    const till = await newTab(link(home, toTill));
+    const till = await as('till');
     await enterTotal(till, '48');
     await check(till, 'till-bill', '48.00');
-    const payer = await newTab(link(home, toCode));
+    const payer = await as('customer', 'wallet#/payment-code');
     const code = await payer.getByTestId('payment-code').innerText();
     await check(payer, 'code');
     await enterCode(till, code);
@@ -125,7 +116,7 @@ for (const words of [IN_ENGLISH, IN_CHINESE]) {
     await Promise.all([till.close(), payer.close()]);
 
     // They become 24 of the bookshop's points.
-    const holder = await newTab(link(home, toPoints));
+    const holder = await as('customer', 'wallet#/points/STARTCAFP');
     await check(holder, 'points', `48 ${words.cafePoints}`, words.convertTo, bookshop);
     await link(holder, words.convertTo).click();
     await check(holder, 'convert', `24 “${bookPoints}”`);
@@ -136,7 +127,6 @@ for (const words of [IN_ENGLISH, IN_CHINESE]) {
     await closeResult(holder, words.done);
     await holder.close();
 
-    const seller = await newTab(link(home, toAuction));
     await check(seller, 'campaign', voucher, words.auction);
     await press(seller, words.auction);
     await seller.getByLabel(words.priceIn).selectOption({ label: bookPoints });
@@ -148,7 +138,7 @@ for (const words of [IN_ENGLISH, IN_CHINESE]) {
     await seller.close();
 
     // The search finds the auction by the shop's name, and not by another's.
-    const bidder = await newTab(link(home, toMarket));
+    const bidder = await as('customer', 'wallet#/market/auctions');
     await fill(bidder, words.search, words.shop);
     await shows(bidder, words.noMatch);
     await fill(bidder, words.search, bookshop);
@@ -166,7 +156,7 @@ for (const words of [IN_ENGLISH, IN_CHINESE]) {
     await bidder.close();
 
     // A book of 25.00 costs the voucher and 15.00.
-    const desk = await newTab(link(home, words.toLink));
+    const desk = await as('bookshop', 'merchant#/links');
     await fill(desk, words.linkAmount, '25');
     await fill(desk, words.linkNote, words.book);
     await check(desk, 'new-link');

@@ -1,7 +1,7 @@
 // Steps that the tests of the till and the merchant desk share.
 import assert from 'node:assert/strict';
 import { generateSigner, grantRestrictedKey, type LocalSigner, type Permission, toHex } from '@syndic/sdk';
-import type { Page } from 'playwright-core';
+import type { Frame, Page } from 'playwright-core';
 import {
   checkScreen,
   type Device,
@@ -14,13 +14,13 @@ import {
 
 export const SUBMISSIONS = /\/v1\/transactions(\?|$)/;
 
-export const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
-export const press = (page: Page, name: string | RegExp): Promise<void> => button(page, name).last().click();
+export const button = (page: Page | Frame, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+export const press = (page: Page | Frame, name: string | RegExp): Promise<void> => button(page, name).last().click();
 export const fill = (page: Page, label: string, text: string): Promise<void> =>
   page.getByLabel(label, { exact: true }).fill(text);
 
 /** Waits until the open dialog, or else the page, shows all the texts. White space does not count. */
-export async function shows(page: Page, ...texts: (string | RegExp)[]): Promise<void> {
+export async function shows(page: Page | Frame, ...texts: (string | RegExp)[]): Promise<void> {
   await eventually(
     async () => {
       const shown = await page.evaluate(() =>

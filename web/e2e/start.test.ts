@@ -4,10 +4,17 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { generateSigner, toHex } from '@syndic/sdk';
 import type { Page } from 'playwright-core';
-import { checkScreen, network } from './harness/index.ts';
-import { button, enterCode, enterTotal, fill, press, shows } from './shop-steps.ts';
-import { link, newTab, startTest } from './start-steps.ts';
+import type { DevNode } from './harness/dev-node.ts';
+import { checkScreen, eventually, network } from './harness/index.ts';
+import { button, enterTotal, fill, press, shows } from './shop-steps.ts';
+import { device, link, newTab, roleAddress, startTest } from './start-steps.ts';
 import { CHINESE, ENGLISH } from './story-words.ts';
+
+/** Waits until the market is filled, and unfolds the other roles. */
+async function unfold(start: Page): Promise<void> {
+  await start.locator('[aria-busy=false]').waitFor();
+  await start.locator('.start-more summary').click();
+}
 
 async function roleShows(start: Page, role: string, ...texts: string[]): Promise<void> {
   const tab = await newTab(link(start, new RegExp(`^${role}`)));
@@ -16,44 +23,172 @@ async function roleShows(start: Page, role: string, ...texts: string[]): Promise
   await tab.close();
 }
 
-for (const words of [
-  { ...ENGLISH, begin: 'Forward a voucher', asFriend: 'Open as the friend', till: 'Open the till' },
-  { ...CHINESE, begin: '转赠代金券', asFriend: '以好友身份打开', till: '打开收银台' },
-]) {
-  startTest(`ten clicks lead from the printed address to a redeemed gift (${words.language})`, async (open, start) => {
+const IN_ENGLISH = {
+  ...ENGLISH,
+  steps: ['Earn points', 'Buy a voucher', 'Pay with all three', 'See the books'],
+  toTill: 'Till',
+  toPhone: 'Phone',
+  scan: 'Scan the code',
+  noCode: 'The phone shows no code yet',
+  toCode: 'Pay',
+  market: 'Market',
+  goods: ['Lunch voucher', 'Gift card', 'Coffee voucher', 'Book voucher', 'Lantern Books', 'Bid'],
+  lunch: 'Lunch voucher',
+  cafePoints: 'Café points',
+  buy: 'Buy',
+  buyNow: 'Buy now',
+  bought: 'Bought',
+  nextSale: 'Next sale',
+  carries: 'With',
+  currency: 'Demonstration money',
+  toDesk: 'Open the books',
+  begin: 'Forward a voucher',
+  asFriend: 'Open as the friend',
+};
+
+const IN_CHINESE: typeof IN_ENGLISH = {
+  ...CHINESE,
+  steps: ['消费得积分', '购买代金券', '组合支付', '查看账目'],
+  toTill: '收银台',
+  toPhone: '手机',
+  scan: '扫码收款',
+  noCode: '手机上还没有出示码',
+  toCode: '付款',
+  market: '集市',
+  goods: ['午餐券', '礼品卡', '咖啡代金券', '购书券', '灯笼书店', '出价'],
+  lunch: '午餐券',
+  cafePoints: '咖啡积分',
+  buy: '购买',
+  buyNow: '立即购买',
+  bought: '购买成功',
+  nextSale: '下一单',
+  carries: '同时使用',
+  currency: '演示货币',
+  toDesk: '打开商家后台',
+  begin: '转赠代金券',
+  asFriend: '以好友身份打开',
+};
+
+type Words = typeof IN_ENGLISH;
+
+/** Follows the guide with taps alone, and counts those that buy the voucher and spend the points. */
+async function playStory(page: Page, node: DevNode, words: Words, taps: () => number): Promise<void> {
+  const [till, phone] = [await device(page, 'till'), await device(page, 'customer')];
+  const atStep = async (index: number): Promise<void> => {
+    await page.locator('[aria-current=step]', { hasText: words.steps[index] }).waitFor();
+    await checkScreen(page, `start-${words.language}-step-${index + 1}`);
+  };
+  const enterBill = async (digits: string): Promise<void> => {
+    for (const key of digits) await press(till, key);
+    await press(till, words.review);
+    await press(page, words.toPhone);
+  };
+  const toCode = () => phone.getByRole('link', { name: words.toCode, exact: true }).click();
+  await shows(phone, '500.00', words.currency);
+  await atStep(0);
+  await press(page, words.toTill);
+  await enterBill('48');
+  await press(page, words.scan);
+  await shows(page, words.noCode);
+  await toCode();
+  await phone.getByTestId('payment-code').waitFor();
+  await press(page, words.scan);
+  await shows(till, words.received, '48.00');
+  await shows(phone, words.paid, '48.00', '+48');
+  await atStep(1);
+
+  await press(page, words.toPhone);
+  await press(phone, words.done);
+  await page.locator('[aria-busy=false]').waitFor();
+  await press(phone, words.market);
+  await shows(phone, ...words.goods);
+  await checkScreen(page, `start-${words.language}-market`);
+  const atMarket = taps();
+  await link(phone, words.lunch).click();
+  await press(phone, new RegExp(`^${words.buy}`));
+  await press(phone, words.buyNow);
+  await shows(phone, words.bought);
+  assert.equal(taps() - atMarket, 3);
+  await atStep(2);
+
+  await press(phone, words.done);
+  await press(page, words.toTill);
+  await press(till, words.nextSale);
+  await enterBill('20');
+  const atHome = taps();
+  await toCode();
+  for (const name of [words.lunch, words.cafePoints]) {
+    await phone.getByRole('checkbox', { name }).check();
+    await phone.getByText(new RegExp(`^${words.carries} .*${name}`)).waitFor();
+  }
+  assert.equal(taps() - atHome, 3);
+  await checkScreen(page, `start-${words.language}-code`);
+  await press(page, words.scan);
+  const receipt = ['20.00', words.lunch, '10.00', words.cafePoints, '2.40', '7.60'];
+  await shows(till, words.received, ...receipt);
+  await shows(phone, words.paid, ...receipt);
+  await atStep(3);
+
+  await press(page, words.toPhone);
+  await press(phone, words.done);
+  await shows(phone, '436.40');
+  const [account = ''] = /AB\d\d-\d+/.exec(await phone.locator('main').innerText()) ?? [];
+  await eventually(async () => {
+    const held = (asset: string) => node.api.balance(account, asset).then(({ available }) => available);
+    const { shops } = await node.api.get('/v1/customer-points', { query: { account } });
+    const due = shops.flatMap(({ awards }) => awards).reduce((sum, award) => sum + BigInt(award.due), 0n);
+    // The 48 points are spent, and the voucher's price and the rest of the bill have earned 8 and 7.
+    assert.deepEqual([await held('DEM'), await held('STARTCAFL0'), (await held('STARTCAFP')) + due], [43_640n, 0n, 15n]);
+  });
+  const desk = await newTab(link(page, words.toDesk));
+  await shows(desk, words.shop, /\b63\.60 DEM/);
+  await checkScreen(desk, `start-${words.language}-books`);
+  await desk.close();
+  await press(page, words.toTill);
+  await press(till, words.nextSale);
+}
+
+async function forwardGift(page: Page, words: Words, taps: () => number): Promise<void> {
+  const before = taps();
+  await unfold(page);
+  const customer = await newTab(link(page, words.begin));
+  await press(customer, words.review);
+  await press(customer, words.makeGift);
+  await shows(customer, words.asFriend);
+  await checkScreen(customer, `start-gift-${words.language}`);
+  const friend = await newTab(link(customer, words.asFriend));
+  await press(friend, words.claim);
+  await link(friend, words.toWallet).click();
+  await press(friend, words.present);
+  const code = await friend.getByTestId('payment-code').innerText();
+  const till = await device(page, 'till');
+  await till.locator('[name=total]').pressSequentially('12.80');
+  await press(till, words.review);
+  await till.locator('[name=code]').fill(code);
+  await till.locator('[name=code]').press('Enter');
+  await shows(till, words.received);
+  // Going back to the first tab is a click that no page sees.
+  assert.equal(taps() - before + 1, 10);
+  await shows(friend, words.shop, '12.80');
+}
+
+for (const words of [IN_ENGLISH, IN_CHINESE]) {
+  const name = 'the story pays a bill with points, a bought voucher and money, and ten clicks redeem a gift';
+  startTest(`${name} (${words.language})`, async (open, start) => {
     const node = await start();
     const { page, context } = await open(node.startPage, {
       language: words.language,
-      desktop: true,
       initScript: () => addEventListener('pointerdown', () => console.info('click'), true),
     });
     let clicks = 0;
     context.on('console', (message) => (clicks += Number(message.text() === 'click')));
-    await shows(page, words.begin);
-    await checkScreen(page, `start-${words.language}`);
-
-    const customer = await newTab(link(page, words.begin));
-    await press(customer, words.review);
-    await press(customer, words.makeGift);
-    await shows(customer, words.asFriend);
-    await checkScreen(customer, `start-gift-${words.language}`);
-    const friend = await newTab(link(customer, words.asFriend));
-    await press(friend, words.claim);
-    await link(friend, words.toWallet).click();
-    await press(friend, words.present);
-    const code = await friend.getByTestId('short-code').innerText();
-    // Going back to the first tab is a click that no page sees.
-    clicks++;
-    const till = await newTab(link(page, words.till));
-    await till.locator('[name=total]:focus').pressSequentially('12.80');
-    await till.getByRole('button', { name: /^(Continue|下一步)$/ }).click();
-    await enterCode(till, code);
-    await shows(till, words.accepted);
-    assert.equal(clicks, 10);
+    await playStory(page, node, words, () => clicks);
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await checkScreen(page, `start-${words.language}-desktop`);
+    await forwardGift(page, words, () => clicks);
     const { vouchers } = await node.api.get('/v1/vouchers');
     const ofCafe = vouchers.filter(({ asset }) => asset.startsWith('STARTCAF'));
-    assert.deepEqual(ofCafe.map(({ paid }) => paid).sort(), ['0', '500']);
-    await shows(friend, words.shop, '12.80');
+    assert.deepEqual(ofCafe.map(({ paid }) => paid).sort(), ['0', '1000', '500']);
   });
 }
 
@@ -64,11 +199,12 @@ startTest('roles are made once, leave own keys alone, and outlast the clock and 
   const identity = { account: 'AB11-1001', seed: (await generateSigner()).seed };
   const [{ page }, other] = await Promise.all([open(node.startPage, { identity }), open(node.startPage)]);
   for (const each of [page, other.page]) {
-    await shows(each, 'Open a role');
-    await each.locator('[aria-busy=false]').waitFor();
+    await unfold(each);
     assert.equal(await each.getByText('could not be set up').count(), 0);
   }
   await other.context.close();
+  const listed = async () => (await node.api.get('/v1/catalogue', { query: { section: 'offers' } })).items.length;
+  await eventually(async () => assert.equal(await listed(), 4));
   await checkScreen(page, 'start-phone');
   await roleShows(page, 'Customer', 'Mia', '500.00', 'Coffee voucher');
   await roleShows(page, 'Shop owner', 'Corner Café', 'Coffee voucher', 'Gift card');
@@ -91,6 +227,8 @@ startTest('roles are made once, leave own keys alone, and outlast the clock and 
   await roleShows(page, 'Bank officer 1', 'Approvals');
   await roleShows(page, 'Bookshop owner', 'Lantern Books', 'Book voucher');
   await page.reload();
+  await unfold(page);
+  await eventually(async () => assert.equal(await listed(), 4));
   const old = await newTab(link(page, 'Forward a voucher'));
   await button(old, 'Continue').waitFor();
   assert.equal(await supply(), 405_400_000n);
@@ -98,8 +236,10 @@ startTest('roles are made once, leave own keys alone, and outlast the clock and 
   const { offers } = await node.api.get('/v1/fee-tariffs', { query: { account: 'AB83-3003' } });
   assert.equal(offers.length, 1);
 
+  await page.close();
   await start('--protocol', '4');
   await old.reload({ waitUntil: 'commit' });
+  await unfold(old);
   await roleShows(old, 'Customer', 'Mia', '500.00', 'Coffee voucher');
   await roleShows(old, 'Bookshop owner', 'Lantern Books', 'Book voucher');
   const earlier = await newTab(link(old, /^Bank officer 1/));
@@ -123,12 +263,14 @@ function hidePartner(): void {
 startTest('a network without a second bank’s key has no bookshop', async (open, start) => {
   const node = await start('--protocol', '5');
   const { page } = await open(`${node.startPage}#alone`, { initScript: hidePartner });
-  await shows(page, 'Open a role', 'Then try');
+  await unfold(page);
+  await shows(page, 'Bank officer 1', 'Then try');
   assert.equal(await page.getByText(/bookshop|could not be set up/i).count(), 0);
 
   // A later visit adds it.
   await page.evaluate(() => (location.hash = ''));
   await page.reload();
+  await unfold(page);
   await roleShows(page, 'Bookshop owner', 'Lantern Books', 'Book voucher');
   const { credit_lines: lines } = await node.api.get('/v1/settlement/points', { query: { institution: 'CD' } });
   assert.deepEqual(
@@ -162,7 +304,7 @@ startTest(
 
 startTest('an open till dates a sale by the advanced clock', async (open, start) => {
   const node = await start();
-  const till = await newTab(link((await open(node.startPage)).page, 'Open the till'));
+  const { page: till } = await open(await roleAddress(node, 'till'));
   await enterTotal(till, '9');
   const midyear = Date.UTC(new Date().getUTCFullYear() + 2, 6);
   await node.control('clock/advance', { by: `${Math.round((midyear - Date.now()) / 86_400_000)}d` });

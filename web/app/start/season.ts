@@ -1,12 +1,14 @@
 // Everything that expires: the officers' and the shop's rights, the campaigns and the till. A test network's clock can
 // jump by years, so each season of 180 days gets its own, which last for two seasons.
 import { grantRestrictedKey, type Instruction, parseAccount, parseAmount, transfer } from '@syndic/sdk';
+import { loadPoints } from '../cashier/points.ts';
 import { DAY } from '../cashier/takings.ts';
 import { tillGrants } from '../cashier/till-keys.ts';
 import { grantToAccount, grantToKey, sponsorship } from '../console/grants.ts';
 import { loadPortfolio, type Portfolio } from '../merchant/campaigns.ts';
 import { type Draft, newDraft, planInstructions, readDraft } from '../merchant/draft.ts';
 import { POINTS_STOCK, ruleInstructions } from '../merchant/earning-rule.ts';
+import { type Value, valueInstructions, withPointRefunds } from '../merchant/points-value.ts';
 import { openShop, type Shop } from '../merchant/session.ts';
 import { seedOf } from '../merchant/staff-keys.ts';
 import type { Template } from '../merchant/templates.ts';
@@ -28,7 +30,11 @@ const TILL_LABEL = 'POS 1';
 
 export interface Season {
   number: number;
+  /** When the first season began. */
+  founded: number;
   voucher: string;
+  /** The voucher that the story's customer buys. */
+  lunch: string;
   card: string;
   until: bigint;
 }
@@ -37,7 +43,8 @@ export async function currentSeason(): Promise<Season> {
   const founded = Number((await ledger.get('/v1/genesis')).created);
   const number = Math.max(0, Math.floor((ledgerNow() - founded) / SEASON));
   const until = BigInt(founded + (number + 2) * SEASON);
-  return { number, voucher: `${PREFIX}V${number}`, card: `${PREFIX}C${number}`, until };
+  const code = (letter: string): string => `${PREFIX}${letter}${number}`;
+  return { number, founded, voucher: code('V'), lunch: code('L'), card: code('C'), until };
 }
 
 export const shopOf = (cast: Cast): Promise<Shop> => openShop(cast.accountOf('shop'), cast.seedOf('shop'));
@@ -94,11 +101,16 @@ function earningRule(shop: Shop, currency: Unit): Promise<Instruction[]> {
   return ruleInstructions(shop, rule, [currency]);
 }
 
-/** A network that an earlier release has set up has the season's vouchers, but no points. */
+function pointsValue({ asset: currency, decimals }: Unit): Value {
+  return { asset: CAFE_POINTS, points: '100', currency, amount: String(parseAmount('5', decimals)) };
+}
+
+/** A network that an earlier release has set up has some of the season's campaigns already. */
 async function campaigns(cast: Cast, shop: Shop, season: Season): Promise<Instruction[]> {
-  const [portfolio, currency, [voucher, points]] = await Promise.all([
+  const [portfolio, currency, { value }, [voucher, points, lunch]] = await Promise.all([
     loadPortfolio(shop),
     currencyOf(cast),
+    loadPoints(shop),
     findCampaigns(season),
   ]);
   const create = (template: Template, changes: Partial<Draft>) =>
@@ -114,20 +126,22 @@ async function campaigns(cast: Cast, shop: Shop, season: Season): Promise<Instru
   return [
     ...(voucher ? [] : vouchers()),
     ...(points ? [] : [...newPoints(shop.account, CAFE_POINTS, names.points), ...(await earningRule(shop, currency))]),
+    ...(lunch ? [] : create('amount', { code: season.lunch, name: names.lunch, value: '10', days: '360', perHolder: '' })),
+    ...(value ? [] : await valueInstructions(shop, pointsValue(currency))),
     ...tillGrants({
       owner: shop.account,
       seed: tillSeed(shop, season),
       label: TILL_LABEL,
       until: season.until,
       canReturn: true,
-      refundLimits: limits,
+      refundLimits: withPointRefunds(limits, value ?? pointsValue(currency)),
       cardLimits: limits.map(({ amount }) => ({ asset: season.card, amount })),
       pointLimits: [{ asset: CAFE_POINTS, amount: POINTS_PER_DAY }],
     }),
   ];
 }
 
-const findCampaigns = ({ voucher }: Season) => Promise.all([findAsset(voucher), findAsset(CAFE_POINTS)]);
+const findCampaigns = ({ voucher, lunch }: Season) => Promise.all([voucher, CAFE_POINTS, lunch].map(findAsset));
 
 export const ensureSeason = (cast: Cast, season: Season): Promise<void> =>
   ensure(

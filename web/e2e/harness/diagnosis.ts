@@ -53,9 +53,10 @@ const orUnreadable = (reading: Promise<string>): Promise<string> =>
 
 /** The visible text of each of a device's pages, and its latest error responses. */
 export function describeDevice(context: BrowserContext): Promise<string[]> {
-  const pages = context.pages().map(async (page) => {
-    const text = await orUnreadable(page.evaluate(visibleText));
-    return `${page.url()} shows: ${text.replace(/\s*\n\s*/g, ' | ').slice(0, TEXT_MAX)}`;
+  const frames = context.pages().flatMap((page) => page.frames());
+  const pages = frames.map(async (frame) => {
+    const text = await orUnreadable(frame.evaluate(visibleText));
+    return `${frame.url()} shows: ${text.replace(/\s*\n\s*/g, ' | ').slice(0, TEXT_MAX)}`;
   });
   if (pages.length === 0) return Promise.resolve([]);
   const responses = [...(logs.get(context)?.responses ?? [])].map(async ([name, response]) => {

@@ -1,6 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import encodeQR from 'qr';
 import { defineMessages } from '../i18n.ts';
+import { profile } from '../profile.ts';
 import { OpenAs } from './open-as.tsx';
 import { ShareButtons, type Shared } from './share.tsx';
 
@@ -14,7 +15,15 @@ export function QrCode({ text, label }: { text: string; label: string }) {
     return [rows.length, modules.join('')] as const;
   }, [text]);
   return (
-    <svg class="qr-code" role="img" aria-label={label} viewBox={`0 0 ${size} ${size}`} shape-rendering="crispEdges">
+    <svg
+      class="qr-code"
+      role="img"
+      aria-label={label}
+      viewBox={`0 0 ${size} ${size}`}
+      shape-rendering="crispEdges"
+      // A test network's start page has no camera between its phone and its till.
+      data-scan={profile && text}
+    >
       <rect width={size} height={size} fill="#fff" />
       <path d={path} fill="#000" />
     </svg>

@@ -70,18 +70,20 @@ export function VoucherCard({ voucher, quantity, balance, compact, stamp, onClic
             <p class="voucher-shop">
               <Text>{shop}</Text>
             </p>
-            {onClick ? (
-              <button type="button" class="voucher-name" onClick={() => onClick()}>
-                {name}
-              </button>
-            ) : (
-              <p class="voucher-name">{name}</p>
-            )}
+            <div class="spread">
+              {onClick ? (
+                <button type="button" class="voucher-name" onClick={() => onClick()}>
+                  {name}
+                </button>
+              ) : (
+                <p class="voucher-name">{name}</p>
+              )}
+              <span class="voucher-tag">
+                {mark ?? voucherKind(voucher)}
+                {isSeveral && ` ×${count(quantity)}`}
+              </span>
+            </div>
           </div>
-          <span class="voucher-tag">
-            {mark ?? voucherKind(voucher)}
-            {isSeveral && ` ×${count(quantity)}`}
-          </span>
         </div>
         <p class="voucher-value">{voucherValue(voucher, balance)}</p>
         <p>{mainCondition}</p>
