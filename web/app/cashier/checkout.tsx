@@ -58,8 +58,10 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
   const [isNaming, setNaming] = useState(false);
   const rule = useRule(till);
   const ownRevision = useRef(first.revision);
+  const isEdited = useRef(false);
   const { step } = sale;
   const edit = (next: Sale): void => {
+    isEdited.current = true;
     setSale(next);
     saveSale(till.account, sale.revision, next).catch((error: unknown) => toast(errorText(error)));
   };
@@ -82,14 +84,17 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
   };
   // Another tab may have moved the sale on.
   useEffect(() => {
-    const catchUp = (): void =>
+    const catchUp = (): void => {
+      isEdited.current = false;
       void loadSale(till.account).then((stored) => {
-        if (!stored) return;
+        // The tap that brought the focus may have entered a digit while the sale was being read.
+        if (!stored || (isEdited.current && stored.revision <= ownRevision.current)) return;
         if (stored.revision > ownRevision.current) setNotice('elsewhere');
         ownRevision.current = Math.max(ownRevision.current, stored.revision);
         setSale(stored);
         if (stored.step.name !== 'accepted') setNaming(false);
       });
+    };
     addEventListener('focus', catchUp);
     return () => removeEventListener('focus', catchUp);
   }, [till.account]);
