@@ -10,6 +10,7 @@ import {
   eventually,
   newAccount,
   newMerchant,
+  newVoucher,
   type OpenOptions,
 } from './harness/index.ts';
 import { button, fill, press, shows, SUBMISSIONS } from './shop-steps.ts';
@@ -64,21 +65,18 @@ for (const [name, options] of Object.entries(BROWSERS)) {
 const NOTHING_SENT = 'Nothing new was sent';
 
 browserTest('the desk shows no success for what a closed tab did, and acts when started again', async ({ open }) => {
-  const shop = await newMerchant({ funds: 5000n });
-  const { page, newTab, loseAnswers } = await open('merchant#/pay-out', { identity: shop });
-  const confirm = (tab: Page) => tab.getByRole('dialog').locator('.button-primary');
-  const begin = async (tab: Page): Promise<void> => {
-    await fill(tab, 'Amount', '10');
-    await fill(tab, 'Where to pay it', 'Savings book 12');
-    await tab.locator('form [type=submit]').click();
-    await confirm(tab).waitFor();
-  };
-  await page.getByLabel('Amount', { exact: true }).waitFor();
-  const closed = await newTab('merchant#/pay-out');
+  const shop = await newMerchant();
+  const asset = await newVoucher(shop, { supply: 100n });
+  const stock = () => balanceOf(shop.account, asset);
+  const { page, newTab, loseAnswers } = await open(`merchant#/campaign/${asset}`, { identity: shop });
+  const confirm = (tab: Page) => tab.getByRole('dialog').locator('[type=submit]');
+  const begin = (tab: Page) => press(tab, 'Top up');
+  await button(page, 'Top up').waitFor();
+  const closed = await newTab(page.url());
   await begin(closed);
   const restore = await loseAnswers(SUBMISSIONS);
   await confirm(closed).click();
-  await eventually(async () => assert.equal(await balanceOf(shop.account), 4000n));
+  await eventually(async () => assert.equal(await stock(), 200n));
   await closed.close();
   await restore();
 
@@ -89,13 +87,13 @@ browserTest('the desk shows no success for what a closed tab did, and acts when 
     await shows(page, NOTHING_SENT);
   }
   await checkScreen(page, 'desk-repeat');
-  assert.equal(await balanceOf(shop.account), 4000n);
+  assert.equal(await stock(), 200n);
 
-  await page.keyboard.press('Escape');
+  await press(page, 'Close');
   await begin(page);
   await confirm(page).click();
   await page.getByRole('dialog').waitFor({ state: 'detached' });
-  assert.equal(await balanceOf(shop.account), 3000n);
+  assert.equal(await stock(), 300n);
 });
 
 browserTest('the console shows no success for what another tab did while it asked', async ({ open }) => {
