@@ -130,14 +130,14 @@ def a_declined_recall_leaves_nothing_to_do() -> None:
     shop.ask(f"exceptions {shop}", 0, "no exceptions")
 
 
-def a_reason_that_cannot_be_sealed_is_not_published_in_silence() -> None:
+def a_reason_that_cannot_be_sealed_is_left_out() -> None:
     """A key that may only refund cannot attach a note. The same return with the account's key is a repeat."""
     shop, alice = Account.unused(SHARED, "IJ").open(), Account.unused(PRIVATE, "AB").open()
     shop.sign(f"restricted-key grant {shop} {public_key('refunds.key')} --allow refund --daily-limit '5 DEM' --for 1d")
     payment = pay(alice, shop)[1]
     options = {"payee": str(shop), "payment": payment, "amount": "1", "reason": "too much", "idempotency_key": "back"}
     command = f"return {payment} 1 --reason 'too much' --idempotency-key {shop}/back"
-    shop.sign(command, 0, "every member can read it", "refunds.key")
+    shop.sign(command, 0, "the reason was left out", "refunds.key")
     with Client(shop.node) as client:
         result = client.return_payment(**options, signers=Key.load(KEY), timeout=timedelta(seconds=PATIENCE_SECONDS))
     require(result.outcome is TaskOutcome.ALREADY_DONE, str(result))
@@ -145,7 +145,8 @@ def a_reason_that_cannot_be_sealed_is_not_published_in_silence() -> None:
     for saying in ("done:", "already done"):
         shop.sign(f"return {payment} 2 --reason {words} --idempotency-key {shop}/more", 0, saying)
     alice.await_gain(-5)
-    require_texts(alice.statement(), "too much", words)
+    require_texts(alice.statement(), words)
+    require("too much" not in alice.statement(), "the words that could not be sealed were sent")
 
 
 def an_open_deposit_is_pending() -> None:
@@ -172,6 +173,6 @@ CASES = [
     a_returned_order_is_not_called_paid,
     another_key_of_a_private_creditor_finds_its_collection,
     a_declined_recall_leaves_nothing_to_do,
-    a_reason_that_cannot_be_sealed_is_not_published_in_silence,
+    a_reason_that_cannot_be_sealed_is_left_out,
     a_pattern_cannot_take_over_an_alias_on_either_ledger,
 ]

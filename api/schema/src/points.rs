@@ -193,7 +193,7 @@ impl PointsAtShop {
 #[derive(Default)]
 #[non_exhaustive]
 pub struct CustomerPoints {
-    /// At most 50.
+    /// At most 50, those that were paid last first. Only the first 5 have `awards`: ask for another by `shop`.
     pub shops: Vec<PointsAtShop>,
 }
 

@@ -7,6 +7,7 @@
 //! - points pay at the value that was in force at the payment's time, and go back at the same value.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::points::{EarningRule, PointsAward, PointsValue};
 use syndic_api_schema::shop_report::{SaleChannel, SaleTender, ShopLine, ShopLineKind};
@@ -113,13 +114,17 @@ pub fn purchases(rules: &Rules, lines: &[ShopLine]) -> Vec<PointsAward> {
     all
 }
 
-/// The time of the earliest purchase whose wait can end at a time or later.
-pub fn earliest_purchase(rules: &Rules, from: u64) -> u64 {
+/// The times of the purchases whose waits can have ended between `from` and now.
+pub fn ripened(rules: &Rules, from: u64, now: u64) -> Range<u64> {
     let ends = rules.iter().skip(1).map(|(since, _)| *since).chain([u64::MAX]);
     let earliest = |((since, rule), end): (&(u64, Option<EarningRule>), u64)| {
         Some(from.saturating_sub(rule.as_ref()?.wait?.0).max(*since)).filter(|time| *time < end)
     };
-    rules.iter().zip(ends).filter_map(earliest).fold(from, u64::min)
+    let still_waiting = rules.last().and_then(|(since, rule)| {
+        let wait = rule.as_ref()?.wait.filter(|wait| wait.0 > 0)?;
+        Some(now.saturating_sub(wait.0).saturating_add(1).max(*since))
+    });
+    rules.iter().zip(ends).filter_map(earliest).fold(from, u64::min)..still_waiting.unwrap_or(u64::MAX)
 }
 
 /// Whether the wait of a purchase's rule has not ended. A till's clock can be ahead, which must not delay a rule of no seconds.
@@ -214,7 +219,8 @@ mod tests {
     fn a_long_wait_widens_the_search_only_while_its_purchases_can_become_due() {
         let rule = |seconds: u32| read_rule(&format!("earn 1 STARS per 100 EUR after {seconds}"));
         let rules = [(5_000, rule(60)), (20_000, rule(1))];
-        assert_eq!([10_000, 70_000, 90_000].map(|from| earliest_purchase(&rules, from)), [5_000, 10_000, 89_000]);
+        let searched = [10_000, 70_000, 90_000].map(|from| ripened(&rules, from, 100_000));
+        assert_eq!(searched, [5_000..99_001, 10_000..99_001, 89_000..99_001]);
     }
 
     #[test]

@@ -167,11 +167,10 @@ impl Deliveries {
         self.exchanged.open_refunds(&self.returns())
     }
 
-    /// The sum of the returns that have arrived or are on their way.
-    pub fn sent(&self) -> u64 {
+    /// The last attempts of the returns that the gateway has not refunded.
+    pub fn sent(&self) -> Vec<&PaymentRecord> {
         let last_attempts = self.returns().into_iter().filter_map(|first| self.exchanged.attempts(first).pop());
-        let sent = last_attempts.filter(|attempt| self.exchanged.refund_of(attempt).is_none());
-        sent.map(|attempt| attempt.amount.0).fold(0, u64::saturating_add)
+        last_attempts.filter(|attempt| self.exchanged.refund_of(attempt).is_none()).collect()
     }
 
     /// The payment to return, if a return of this amount repeats one that failed. Number 0 stands for any.

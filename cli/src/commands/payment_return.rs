@@ -1,10 +1,11 @@
 //! `syndic return` and `syndic recall`: give any payment back, or ask for that.
 
+mod attempts;
+
 use super::payments::records;
 use crate::context::{GlobalArguments, amount_text};
 use crate::submission::acting::{SigningArguments, act_for_id};
 use crate::submission::recalling::note_cancelled;
-use crate::submission::retrying::first_request;
 use crate::submission::words::with_sealed_reason;
 use crate::terminal::output;
 use clap::Args;
@@ -32,9 +33,6 @@ use syndic_types::families::payment_return::{Action, Instruction, Original};
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Amount;
 use syndic_types::payment_record::PaymentRecordId;
-
-/// The protocol from which a return can name a part.
-const PARTS_SINCE: u32 = 4;
 
 /// The help of `recall --code`. A recall has other reason codes than a return.
 pub(crate) const RECALL_CODES: &str =
@@ -118,20 +116,26 @@ impl Candidate {
         all.returns_named(&format!("{id}{part}"), asset, Some(&AccountText(payee)))
     }
 
-    /// The node's plan for a return with this amount and number; none if the node lacks the payment's content.
+    fn query(&self, amount: Option<Amount>) -> RefundQuery {
+        let mut query = RefundQuery::new(AccountText(self.original.payee));
+        query.payment =
+            Some(format!("{}{}", self.original.id, self.part.map(|part| format!(".{part}")).unwrap_or_default()));
+        (query.only_payment, query.amount) = (Some(true), amount.map(|own| Whole(own.get())));
+        query
+    }
+
+    /// The node's plan for a return with this amount and number; none if the node lacks the payment's content, or the route.
     async fn plan(
         &self,
         client: &Client,
         amount: Option<Amount>,
         sequence: u32,
     ) -> Result<Option<RefundPlan>, Failure> {
-        let mut query = RefundQuery::new(AccountText(self.original.payee));
-        query.payment =
-            Some(format!("{}{}", self.original.id, self.part.map(|part| format!(".{part}")).unwrap_or_default()));
-        (query.only_payment, query.amount, query.sequence) =
-            (Some(true), amount.map(|own| Whole(own.get())), Some(sequence));
+        let mut query = self.query(amount);
+        query.sequence = Some(sequence);
         match client.fetch(REFUND, &query).await {
             Err(ClientError::Problem(problem)) if problem.status == LACKS_HISTORY_STATUS => Ok(None),
+            Err(error) if is_unknown_route(&error) => Ok(None),
             plan => Ok(Some(plan?)),
         }
     }
@@ -139,7 +143,14 @@ impl Candidate {
     /// What its returns leave of it, and their number. The ledger checks both.
     async fn rest(&self, client: &Client) -> Result<(Amount, u32), Failure> {
         let planned = |plan: RefundPlan| Some((Amount::new(plan.parts.first()?.left.0), plan.returns?));
-        Ok(self.plan(client, None, 0).await?.and_then(planned).unwrap_or((self.original.amount, 0)))
+        if let Some(known) = self.plan(client, None, 0).await?.and_then(planned) {
+            return Ok(known);
+        }
+        let all = self.exchanged(client).await?;
+        let take = |(rest, count): (Amount, u32), own: &PaymentRecord| {
+            (rest.saturating_sub(own.amount.0), count.saturating_add(1))
+        };
+        Ok(self.returns(&all).into_iter().fold((self.original.amount, 0), take))
     }
 
     /// The same payments as `exchanged` if it came from another bank, and otherwise none.
@@ -351,7 +362,10 @@ impl Reasoned {
         let instruction =
             Instruction { original, action, code: parse("--code", &self.code)?, reason: parse("--reason", &reason)? };
         let signing = SigningArguments { is_idempotent: action != Action::Recall, ..self.signing.clone() };
-        let instructions = with_sealed_reason(global, &client, &signing, instruction).await?;
+        let instructions = match returning {
+            Some(command) if let Some(first) = command.made_with_other_parts(&client, &book, &chosen).await? => first,
+            _ => with_sealed_reason(global, &client, &signing, instruction).await?,
+        };
         let failure = match act_for_id(global, &client, &signing, &book, instructions).await {
             Ok(sent) if returning.is_none() => {
                 let payment = PaymentRecordId { instruction: chosen.original.id, part: chosen.part.unwrap_or(0) };
@@ -435,97 +449,6 @@ fn repeat_hint(whole: u64, so_far: Option<(u64, u32)>, text: impl Fn(u64) -> Str
             text(rest),
             count.saturating_add(1)
         ),
-    }
-}
-
-impl Return {
-    /// The refund of the failed return that this command repeats.
-    async fn repeated(
-        &self,
-        client: &Client,
-        book: &AssetBook,
-        chosen: &Candidate,
-    ) -> Result<Option<Original>, Failure> {
-        let (all, signing) = (chosen.exchanged_with_other_bank(client).await?, &self.reasoned.signing);
-        let made = chosen.returns(&all);
-        if made.is_empty() || (self.sequence == 0 && signing.idempotency_key.is_none()) {
-            return Ok(None);
-        }
-        let asked =
-            self.amount.as_ref().map(|amount| book.amount(amount, chosen.original.asset.as_str())).transpose()?;
-        let first = first_request(client, signing).await?;
-        let Some(syndic_types::instruction::Instruction::PaymentReturn(first)) = first.first() else {
-            let again = chosen.plan(client, asked, self.sequence).await?.filter(|plan| plan.resends.is_some());
-            return Ok(again.and_then(|plan| match plan.instructions.first()?.try_into() {
-                Ok(syndic_types::instruction::Instruction::PaymentReturn(own)) => Some(own.original),
-                _ => None,
-            }));
-        };
-        // An idempotency key stays with the attempt that used it.
-        let attempts = made.into_iter().flat_map(|own| all.attempts(own));
-        let mut refunds = attempts.filter_map(|own| all.refund_of(own)?.original());
-        Ok(refunds.find(|own| own.id == first.original.id && asked.is_none_or(|asked| asked == own.amount)))
-    }
-
-    /// Where nothing is left to return, the amount is the whole payment, so that the ledger says why it refuses.
-    async fn amount_and_sequence(
-        &self,
-        client: &Client,
-        chosen: &Candidate,
-        asked: Option<Amount>,
-    ) -> Result<(Amount, u32), Failure> {
-        let (whole, claim) = (chosen.original.amount, self.reasoned.signing.idempotency_key.as_ref());
-        let is_next = self.sequence == 0 && claim.is_some();
-        if !is_next && (asked.is_some() || self.sequence <= 1) {
-            return Ok((asked.unwrap_or(whole), self.sequence));
-        }
-        let (rest, count) = chosen.rest(client).await?;
-        let first = first_request(client, &self.reasoned.signing).await?.iter().find_map(returned_by);
-        let (amount, sequence) = match first {
-            // Only the return that left nothing was one of all that was left.
-            Some((amount, sequence)) if rest.is_zero() && sequence == count => (amount, sequence),
-            Some((_, sequence)) => (whole, sequence),
-            None => (if rest.is_zero() { whole } else { rest }, count.saturating_add(1)),
-        };
-        Ok((asked.unwrap_or(amount), if is_next { sequence } else { self.sequence }))
-    }
-
-    async fn action(
-        &self,
-        client: &Client,
-        book: &AssetBook,
-        chosen: &Candidate,
-        all: &[Candidate],
-    ) -> Result<Action, Failure> {
-        let original = &chosen.original;
-        let asked = self.amount.as_ref().map(|amount| book.amount(amount, original.asset.as_str())).transpose()?;
-        let (amount, sequence) = self.amount_and_sequence(client, chosen, asked).await?;
-        let Some(part) = chosen.part.filter(|_| chosen.is_repeat) else {
-            return Ok(Action::Return { amount, sequence });
-        };
-        if client.status().await?.protocol.in_force >= PARTS_SINCE {
-            return Ok(Action::ReturnPart { part, amount, sequence });
-        }
-        // Without its part, only its amount tells the payment from the others.
-        let twins =
-            all.iter().filter(|each| each.original.key() == original.key() && each.original.amount == original.amount);
-        if twins.count() == 1 {
-            return Ok(Action::Return { amount, sequence });
-        }
-        Err(Failure::usage(format!(
-            "{} has an identical twin, so its return needs protocol {PARTS_SINCE}",
-            chosen.describe(book)
-        ))
-        .hint("give the amount back with a new payment, or wait until the network is upgraded"))
-    }
-}
-
-/// The amount and the number of a return.
-fn returned_by(instruction: &syndic_types::instruction::Instruction) -> Option<(Amount, u32)> {
-    let syndic_types::instruction::Instruction::PaymentReturn(own) = instruction else { return None };
-    match own.action {
-        Action::Return { amount, sequence } | Action::ReturnPart { amount, sequence, .. } => Some((amount, sequence)),
-        Action::Recall => None,
     }
 }
 

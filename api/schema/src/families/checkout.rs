@@ -193,7 +193,7 @@ impl FamilyJson for InstructionJson {
 pub enum CheckoutStatus {
     /// No block has ended it yet.
     Open,
-    /// It was paid as often as it can be, or its hold or mandate was made.
+    /// It was paid as often as it can be, it had no count and has ended with a payment, or its hold or mandate was made.
     Done,
     /// Its deadline passed first.
     Expired,
@@ -274,6 +274,8 @@ pub struct Checkout {
     pub arrears: Option<u8>,
     /// True if the payer's vouchers and gift cards may pay any part of `amount`.
     pub accepts_vouchers: Option<bool>,
+    /// How often it was paid, unless it can be paid only once.
+    pub times_paid: Option<u32>,
     /// When it was done.
     pub done_at: Option<Whole>,
     /// The account that completed it. Only for a caller who may read that account or the payee's.
@@ -293,7 +295,14 @@ impl Checkout {
         checkout: Option<&State>,
         decimals: u8,
     ) -> Self {
-        let (request, status) = (&state.request, CheckoutStatus::at(block_time, state, checkout));
+        let request = &state.request;
+        let status = match CheckoutStatus::at(block_time, state, checkout) {
+            // A request without a count is never used up, so it is done when it ends with a payment.
+            CheckoutStatus::Expired | CheckoutStatus::Cancelled if request.times.is_none() && state.paid > 0 => {
+                CheckoutStatus::Done
+            }
+            status => status,
+        };
         let (kind, hold_expires, mandate_period) = match checkout.map_or(Kind::Payment, |own| own.kind) {
             Kind::Payment | Kind::WithVouchers => (CheckoutKind::Payment, None, None),
             Kind::Hold { lasts } => (CheckoutKind::Hold, Some(Whole(request.until.saturating_add(lasts).get())), None),
@@ -327,6 +336,7 @@ impl Checkout {
             utc_offset,
             arrears,
             accepts_vouchers: checkout.is_some_and(|own| own.kind == Kind::WithVouchers).then_some(true),
+            times_paid: (request.times != Some(1)).then_some(state.paid),
             done_at: done.map(|(_, at)| Whole(at.get())),
             payer: done.map(|(by, _)| by.to_string()),
             payment: completion.filter(|_| kind == CheckoutKind::Payment).map(|own| own.instruction.to_string()),

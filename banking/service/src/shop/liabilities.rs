@@ -1,9 +1,9 @@
 //! What a shop owes its customers: gift cards, vouchers and points.
 
 use super::ledger_lines::Content;
+use super::papers_of;
 use super::point_records::values_of;
 use super::tills::sale_in_note;
-use super::{papers_of, too_many};
 use crate::Service;
 use crate::failure::Failure;
 use crate::history::bookings::BookingReader;
@@ -136,22 +136,24 @@ pub(super) fn points_of(
             totals.currency = Some(value.currency.0.to_string());
             totals.cost = Some(points::worth(value, count).to_string());
         }
-        // The rest of the report does not wait for the search index.
-        match conversions(service, asset, heights.clone()) {
-            Err(failure) if failure.0.code == ProblemKind::NotReady => {}
-            sums => [totals.converted_in, totals.converted_out] = sums?.map(|sum| Some(sum.to_string())),
+        if let Some(sums) = conversions(service, asset, heights.clone())? {
+            [totals.converted_in, totals.converted_out] = sums.map(|sum| Some(sum.to_string()));
         }
         all.push(totals);
     }
     Ok(all)
 }
 
-/// The points that conversions minted, and those that they burnt.
-fn conversions(service: &Service, asset: AssetCode, heights: Range<Height>) -> Result<[u128; 2], Failure> {
-    let index = service.indexed_with(Some(LaterKind::Conversions), &heights)?;
+/// The points that conversions minted, and those that they burnt. None if the search index is being built, or if there are too many:
+/// the rest of the report does not depend on them.
+fn conversions(service: &Service, asset: AssetCode, heights: Range<Height>) -> Result<Option<[u128; 2]>, Failure> {
+    let index = match service.indexed_with(Some(LaterKind::Conversions), &heights) {
+        Err(failure) if failure.0.code == ProblemKind::NotReady => return Ok(None),
+        index => index?,
+    };
     let places = index.find(conversion_term(asset), heights, false, REPORT_READS_MAX)?;
     if places.len() >= REPORT_READS_MAX {
-        return Err(too_many("conversions of points"));
+        return Ok(None);
     }
     let (mut minted, mut burnt, mut reader) = (0, 0, BookingReader::new(service));
     for place in places {
@@ -163,5 +165,5 @@ fn conversions(service: &Service, asset: AssetCode, heights: Range<Height>) -> R
             burnt += u128::from(leg.amount.get()) * u128::from(leg.to.is_none());
         }
     }
-    Ok([minted, burnt])
+    Ok(Some([minted, burnt]))
 }

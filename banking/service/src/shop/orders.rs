@@ -6,7 +6,7 @@
 use super::invalid;
 use super::ledger_lines::Content;
 use super::refund_parts::{Parts, money_left};
-use super::refund_plan::{deliveries, find};
+use super::refund_plan::{deliveries, find, status_of_return};
 use crate::Service;
 use crate::access::caller::{Caller, Scope};
 use crate::failure::Failure;
@@ -26,6 +26,7 @@ use syndic_api_schema::families::checkout::{Checkout, CheckoutKind, CheckoutStat
 use syndic_api_schema::families::idempotency::IdempotencyKeyText;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_record::PaymentRecordKind;
+use syndic_api_schema::payment_status::PaymentStatus;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::text::PaymentText;
 use syndic_node_core::process::clock;
@@ -224,12 +225,23 @@ pub async fn get_order(
         Ok::<_, Failure>((order, money))
     };
     let (mut order, money) = service.long_read(read).await?;
-    if let Some(all) = deliveries(&NodeSource::new(service, caller), money.as_ref()).await? {
-        order.refund_pending = Whole(all.sent().saturating_sub(order.refunded.0));
-        order.refund_returned = Whole(all.came_back().iter().map(|back| back.amount.0).fold(0, u64::saturating_add));
-        order.refundable = Whole(order.refundable.0.saturating_sub(order.refund_pending.0));
-    }
-    Ok(order)
+    let source = NodeSource::new(service.clone(), caller.clone());
+    let Some(all) = deliveries(&source, money.as_ref()).await? else { return Ok(order) };
+    let add_undelivered = move |service: &Service| {
+        let mut returned = all.came_back().iter().map(|back| back.amount.0).fold(0, u64::saturating_add);
+        let mut pending = 0_u64;
+        for (id, amount) in all.sent().into_iter().filter_map(|sent| Some((sent.record_id()?, sent.amount.0))) {
+            match status_of_return(service, &caller.scope, id.instruction.transaction)? {
+                PaymentStatus::Pending => pending = pending.saturating_add(amount),
+                PaymentStatus::InSuspense => returned = returned.saturating_add(amount),
+                _ => {}
+            }
+        }
+        (order.refund_pending, order.refund_returned) = (Whole(pending), Whole(returned));
+        order.refundable = Whole(order.refundable.0.saturating_sub(pending));
+        Ok(order)
+    };
+    service.long_read(add_undelivered).await
 }
 
 /// The same without the refunds that have not arrived.
@@ -264,7 +276,8 @@ fn lacks_history(service: &Service) -> Failure {
         .with_hint(MISSING_HISTORY_HINT)
 }
 
-/// Fills in the amounts of a paid order, and gives its status. None unless vouchers paid a part of it.
+/// Fills in the amounts of a paid order, and gives its status. None if vouchers cannot have paid a part of it: the order does
+/// not accept them, or a customer of another bank paid it.
 fn add_parts(
     service: &Service,
     checkout: &Checkout,
@@ -282,15 +295,13 @@ fn add_parts(
     }
     let shop = state.request.to;
     let payment = content.payments.iter().find(|each| each.id.instruction == paying && each.beneficiary == Some(shop));
-    // Without vouchers, only the payment's history tells whether its refunds have arrived.
-    let parts = Parts::of(service, shop, &content, (paying, payment))?;
-    let is_by_vouchers = |parts: &Parts| {
-        parts
-            .money
-            .as_ref()
-            .is_none_or(|money| Some(money.original.amount.get()) != checkout.amount.map(|whole| whole.0))
-    };
-    let Some(parts) = parts.filter(is_by_vouchers) else { return Ok(None) };
+    let Some(parts) = Parts::of(service, shop, &content, (paying, payment))? else { return Ok(None) };
+    // Only the history tells whether a refund to another bank has arrived.
+    if let Some((money, gateway)) = parts.money.as_ref().zip(other_banks(service)?)
+        && gateway.is_proxy(money.original.payer)
+    {
+        return Ok(None);
+    }
     let left = parts.left();
     order.payment = Some(paying.to_string());
     order.paid = checkout.amount.unwrap_or_default();

@@ -36,6 +36,8 @@ const AWARDS_MAX: usize = 100;
 const RECENT_TRANSACTIONS: usize = 100;
 /// The most shops of a customer's answer.
 const SHOPS_MAX: usize = 50;
+/// The most of them whose awards are read. Each takes a search of the shop's till records.
+const SHOPS_WITH_AWARDS_MAX: usize = 5;
 
 /// Whether an account is a customer's on this ledger, and open. Other payers stand for the customers of a bank.
 fn can_earn(service: &Service, shop: AccountId, customer: AccountId, now: Timestamp) -> Result<bool, Failure> {
@@ -139,8 +141,9 @@ pub async fn get_points(service: Arc<Service>, query: PointsQuery) -> Result<Sho
         answer.awards = of_customer(&service, (shop, customer.0), rules, period).await?;
         answer.awards.retain(|each| is_owed(each) || query.from.is_some_and(|from| from.0 <= each.time.0));
     } else if let Some(from) = query.from {
-        let from = points::earliest_purchase(&rules, from.0);
-        for customer in waiting_customers(&service, shop, rules.clone(), from.max(period.start)..period.end).await? {
+        let ripened = points::ripened(&rules, from.0, clock::now().get());
+        let start = ripened.start.max(period.start);
+        for customer in waiting_customers(&service, shop, rules.clone(), start..ripened.end.max(start)).await? {
             if answer.awards.len() >= AWARDS_MAX {
                 answer.has_more = true;
                 break;
@@ -196,7 +199,7 @@ pub async fn get_customer_points(service: Arc<Service>, query: CustomerPointsQue
     };
     let (mut answer, yesterday) = (CustomerPoints::default(), clock::now().get().saturating_sub(DAY));
     for (mut own, rules) in service.long_read(read).await? {
-        if let Some(period) = award_period(&service, &rules) {
+        if let Some(period) = award_period(&service, &rules).filter(|_| answer.shops.len() < SHOPS_WITH_AWARDS_MAX) {
             own.awards = of_customer(&service, (own.shop.0, customer), rules.into(), period).await?;
             own.awards.retain(|each| is_owed(each) || yesterday <= each.time.0);
         }

@@ -36,7 +36,11 @@ impl<'a> Keys<'a> {
     /// The fingerprint of a refund to all parts.
     fn of_refund(&self) -> Option<Claim> {
         let request = ("refund", self.key.text().as_str(), self.parts.id, self.asked());
-        claim(self.query, &hash::hash_of(Context::Name, &request).to_string())
+        let fingerprint = match self.parts.money.as_ref().and_then(|money| money.part) {
+            Some(part) => hash::hash_of(Context::Name, &(request, part)),
+            None => hash::hash_of(Context::Name, &request),
+        };
+        claim(self.query, &fingerprint.to_string())
     }
 
     /// The fingerprint of the return of one payment. It has no number, and has never had the end-to-end id.

@@ -111,6 +111,12 @@ impl Parts {
         content: &Content,
         (id, payment): (PaymentId, Option<&Payment>),
     ) -> Result<Option<Self>, Failure> {
+        if let Some((code, _)) = content.instruction(id).and_then(redeemed_by) {
+            // A fund's money for a voucher is no payment of the customer: the voucher goes back with the rest of its sale.
+            let whole = content.combined_payment().map(|last| Self::ending_with(service, shop, content, last));
+            let has_voucher = |parts: &Self| parts.all.iter().any(|part| part.code == Some(PublicKeyText(code)));
+            return Ok(whole.transpose()?.flatten().filter(has_voucher));
+        }
         let mut parts = payment.map(|payment| Self::alone(service, content, payment)).transpose()?.flatten();
         if !matches!(content.instruction(id), Some(Instruction::RequestPay { .. } | Instruction::Transfer(_))) {
             return Ok(parts);
@@ -122,6 +128,11 @@ impl Parts {
             let values = values_of(service, shop)?;
             let value = |payment| value_of(&values, payment, content.time);
             if let Some(value) = value(payment) {
+                let is_followed =
+                    |last: &PaymentId| content.other_asset_before(*last).is_some_and(|own| own.id == payment.id);
+                if let Some(last) = content.combined_payment().filter(is_followed) {
+                    return Ok(Self::ending_with(service, shop, content, last)?.filter(|all| all.points.is_some()));
+                }
                 // Points paid all that the vouchers left.
                 (parts.asset, parts.money, parts.all) = (value.currency.0, None, Vec::new());
                 parts.add_points(service, content, payment, value)?;
@@ -159,6 +170,17 @@ impl Parts {
             parts.all.push(part);
         }
         Ok(parts)
+    }
+
+    fn ending_with(
+        service: &Service,
+        shop: AccountId,
+        content: &Content,
+        last: PaymentId,
+    ) -> Result<Option<Self>, Failure> {
+        let payment =
+            content.payments.iter().find(|each| each.id.instruction == last && each.beneficiary == Some(shop));
+        Self::of(service, shop, content, (last, payment))
     }
 
     fn add_points(

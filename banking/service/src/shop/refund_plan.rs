@@ -48,6 +48,8 @@ const NOT_PAID: &str = "order_not_paid";
 /// The ledger's code for a return to an account that is closed.
 pub(super) const CLOSED: &str = "account_closed";
 
+const SEE_WORK_LIST: &str = "the list of exceptions says whether it is still owed";
+
 /// A plan, and what its entrances need beside the JSON.
 #[derive(Default)]
 pub(super) struct Planned {
@@ -243,10 +245,14 @@ impl Refund {
                 plan.findings.push(finding);
                 (RefundDelivery::Returned, message)
             }
-            Some(None) if !is_settled(service, scope, first)? => {
-                (RefundDelivery::Pending, ", and the customer's bank has not accepted it yet".to_owned())
-            }
-            _ => (RefundDelivery::Delivered, String::new()),
+            Some(None) => match status_of_return(service, scope, first)? {
+                PaymentStatus::Paid | PaymentStatus::Recalled => (RefundDelivery::Delivered, String::new()),
+                PaymentStatus::Returned | PaymentStatus::InSuspense => {
+                    (RefundDelivery::Returned, format!(", but it came back from the other bank; {SEE_WORK_LIST}"))
+                }
+                _ => (RefundDelivery::Pending, ", and the customer's bank has not accepted it yet".to_owned()),
+            },
+            None => (RefundDelivery::Delivered, String::new()),
         };
         (plan.status, plan.delivery) = (RefundPlanStatus::Done, Some(delivery));
         plan.message = Some(format!("transaction {first} has made this refund{message}"));
@@ -297,19 +303,25 @@ impl Refund {
             _ => (TOO_MUCH, format!("only {} can still be refunded", text(most))),
         };
         if let Some(back) = came_back.first() {
-            let (amount, id) = (text(back.amount.0), &back.id);
+            let again = self.deliveries.as_ref().and_then(|all| all.to_send_again(Some(Amount::new(back.amount.0)), 0));
+            let advice = if again.is_some() { "to send it again, refund that amount" } else { SEE_WORK_LIST };
             message += &format!(
-                "; a refund of {amount} came back from the other bank: to send it again, refund the payment {id}"
+                "; a refund of {} came back from the other bank as the payment {}: {advice}",
+                text(back.amount.0),
+                back.id
             );
         }
         planned.refuse(status, code, message)
     }
 }
 
-/// Whether the other bank has accepted the return that a transaction made.
-fn is_settled(service: &Service, scope: &Scope, transaction: TransactionId) -> Result<bool, Failure> {
+/// The status of the return that a transaction sent to another bank. It is pending until this node knows better.
+pub(super) fn status_of_return(
+    service: &Service,
+    scope: &Scope,
+    transaction: TransactionId,
+) -> Result<PaymentStatus, Failure> {
     let made = Tracker::new(service, scope)?.gross_payments(transaction, false)?;
-    Ok(made
-        .iter()
-        .any(|each| each.payment.kind == PaymentRecordKind::Return && each.payment.status != PaymentStatus::Pending))
+    let sent = made.iter().find(|each| each.payment.kind == PaymentRecordKind::Return);
+    Ok(sent.map_or(PaymentStatus::Pending, |each| each.payment.status))
 }

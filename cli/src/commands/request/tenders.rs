@@ -4,8 +4,10 @@ use super::{Pay, id_of};
 use crate::context::{GlobalArguments, amount_text};
 use crate::submission::acting::{Signed, SigningArguments, act, act_signed, with_reference};
 use clap::Args;
+use std::time::Duration;
 use syndic_back_office::assets::AssetBook;
-use syndic_back_office::failure::{Exit, Failure, parse};
+use syndic_back_office::failure::{Exit, Failure, Unsaid, parse};
+use syndic_back_office::outbound::Outbound;
 use syndic_back_office::sending::instructions_of;
 use syndic_client::api::families::idempotency::IdempotencyKeyText;
 use syndic_client::api::number::Whole;
@@ -19,6 +21,7 @@ use syndic_types::hash::{self, Context};
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::Amount;
 use syndic_types::signature::SecretKey;
+use syndic_types::transaction::TransactionId;
 use syndic_types::voucher::SHOWN_MILLISECONDS_MAX;
 
 #[derive(Debug, Args)]
@@ -108,33 +111,51 @@ impl Refund {
             self.amount.as_ref().map(|text| book.amount(text, &asked.asset)).transpose()?.map(|own| Whole(own.get()));
         query.idempotency_key = Some(IdempotencyKeyText(parse("--name", &self.name)?));
         let plan: RefundPlan = client.fetch(REFUND, &query).await?;
-        let message = plan.message.clone().unwrap_or_default();
-        match (plan.status, plan.delivery) {
-            (RefundPlanStatus::Ready, _) => {}
-            (RefundPlanStatus::Done, Some(RefundDelivery::Delivered)) => {
-                let first = plan.transaction.as_ref().map(|id| id.0.to_string()).unwrap_or_default();
-                global.answer(&plan, || format!("already refunded by transaction {first}"));
-                return Ok(());
+        let (code, message) = (plan.code.clone().unwrap_or_default(), plan.message.clone().unwrap_or_default());
+        let left = book.text(plan.refundable.0, &plan.asset);
+        let failure = Failure::usage(message).code(&code);
+        match plan.status {
+            RefundPlanStatus::Ready => {}
+            RefundPlanStatus::Done => return self.report_first(global, client, &query, plan).await,
+            RefundPlanStatus::KeyConflict => {
+                return Err(failure.hint("check that transaction; only a further refund needs a name of its own"));
             }
-            (RefundPlanStatus::Done, Some(RefundDelivery::Returned)) => {
+            _ if plan.refundable.0 == 0 => return Err(failure),
+            _ => {
                 return Err(
-                    Failure::new(Exit::Refused, message).hint("to send it again, repeat the command with a new --name")
+                    failure.hint_for("return_exceeds_payment", format!("to refund {left} or less, give that amount"))
                 );
             }
-            (RefundPlanStatus::Done, _) => {
-                return Err(Failure::new(Exit::Unknown, message).hint("repeat the command later, with the same --name"));
-            }
-            (RefundPlanStatus::KeyConflict, _) => {
-                return Err(Failure::usage(message)
-                    .hint("check that transaction; only a further refund needs a name of its own"));
-            }
-            _ if plan.refundable.0 > 0 => {
-                let left = book.text(plan.refundable.0, &plan.asset);
-                return Err(Failure::usage(message).hint(format!("to refund {left} or less, give that amount")));
-            }
-            _ => return Err(Failure::usage(message)),
         }
         let instructions = plan.instructions.iter().map(Instruction::try_from).collect::<Result<_, _>>();
         act(global, client, &self.signing, &book.paying_in(&plan.asset), instructions.map_err(Failure::usage)?).await
+    }
+
+    /// Says what became of the refund that the name has made, and waits if that is on its way to another bank.
+    async fn report_first(
+        &self,
+        global: &GlobalArguments,
+        client: &Client,
+        query: &RefundQuery,
+        mut plan: RefundPlan,
+    ) -> Result<(), Failure> {
+        let first: TransactionId =
+            parse("transaction", &plan.transaction.as_ref().map(|id| id.0.to_string()).unwrap_or_default())?;
+        if plan.delivery != Some(RefundDelivery::Delivered) {
+            let status = client.transaction(first, None, Duration::ZERO).await?;
+            let outbound = Outbound::of(client, first, &status, Duration::from_secs(self.signing.timeout)).await?;
+            outbound.verdict(client.node()).map_err(|failure| Failure {
+                payment_transaction: Some(first.to_string()),
+                unsaid: Unsaid::Everything,
+                ..failure
+            })?;
+            plan = client.fetch(REFUND, query).await?;
+            // The other bank can also give back a refund that it has accepted.
+            if plan.delivery == Some(RefundDelivery::Returned) {
+                return Err(Failure::new(Exit::Refused, plan.message.unwrap_or_default()).code("payment_returned"));
+            }
+        }
+        global.answer(&plan, || format!("already refunded by transaction {first}"));
+        Ok(())
     }
 }

@@ -1171,6 +1171,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/direct/{id}/recalls": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns the recalls of a direct credit, oldest first. Their sealed lines have the payer's reason in words. */
+        get: operations["get_direct_recalls"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/distributions": {
         parameters: {
             query?: never;
@@ -5679,6 +5696,11 @@ export interface components {
             return_url?: string;
             /** @description The outcome. */
             status: components["schemas"]["CheckoutStatus"];
+            /**
+             * Format: int32
+             * @description How often it was paid, unless it can be paid only once.
+             */
+            times_paid?: number;
             /** @description The payee's account. */
             to: string;
             /** @description The label of that account, if it has one. */
@@ -6328,7 +6350,7 @@ export interface components {
         };
         /** @description A customer's points at the shops that have ever set a rule or a value. */
         CustomerPoints: {
-            /** @description At most 50. */
+            /** @description At most 50, those that were paid last first. Only the first 5 have `awards`: ask for another by `shop`. */
             shops: components["schemas"]["PointsAtShop"][];
         };
         /** @description A search. It is a body, so that no log has the name. */
@@ -13161,6 +13183,11 @@ export interface components {
             remote_payee?: components["schemas"]["AccountText"];
             /** @description The payment, as `TRANSACTION:INDEX`, in which an earlier attempt came back. The plan returns that one. */
             resends?: string;
+            /**
+             * Format: int32
+             * @description How many returns and refunds the money has had.
+             */
+            returns?: number;
             /** @description What to do. */
             status: components["schemas"]["RefundPlanStatus"];
             /** @description The transaction that has used the idempotency key. */
@@ -27608,6 +27635,176 @@ export interface operations {
             };
         };
     };
+    get_direct_recalls: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The credit, as `TRANSACTION:INDEX`. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The instructions. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DirectInstructions"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_distribution: {
         parameters: {
             query: {
@@ -40807,6 +41004,8 @@ export interface operations {
                 reason?: components["schemas"]["ReasonText"];
                 /** @description The public keys that will sign, separated by commas. They decide whether words can be sealed. */
                 signers?: string;
+                /** @description For a caller that numbers its returns: only the return with this number is sent again if it came back. */
+                sequence?: number;
             };
             header?: {
                 /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */

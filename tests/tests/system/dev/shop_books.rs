@@ -112,6 +112,9 @@ fn a_partners_card_is_a_sale_and_a_suppliers_refund_is_none() {
     office.run(&script).done();
     office.run(&format!("syndic return {} $BOB", office.payment("RENT"))).done();
     let today = report(&office, "lines=9");
+    // The mall's money for its card must not pass for the customer's.
+    let card = today["lines"].as_array().unwrap().iter().find(|line| line["tender"] == "partner").unwrap();
+    assert_eq!(get(&office, &format!("/v1/refund?account={SHOP}&payment={}", &text(card, "id")[..64]))["status"], 404);
     assert_eq!(figures(&today["totals"][0], ["gross", "refunds", "net"]), "6700 0 6700");
     let tenders = today["totals"][0]["by_tender"].as_array().unwrap().iter();
     assert_eq!(Vec::from_iter(tenders.map(|each| figures(each, ["tender", "gross"]))), ["wallet 700", "partner 6000"]);

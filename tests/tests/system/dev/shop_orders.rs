@@ -168,3 +168,18 @@ async fn an_order_that_accepts_vouchers_is_refunded_to_each_part_once() {
     assert_eq!([state.paid, state.refunded, state.refundable].join(" "), "48.00 35.00 13.00");
     assert_eq!(office.received(), [1300, 0]);
 }
+
+#[test]
+fn a_request_without_a_count_is_done_if_it_ends_after_a_payment() {
+    let office = Office::open();
+    let create = format!("syndic request create EUR 10 --to {} --times 0 --for 30m $BOB --json", STAFF[0]);
+    let [paid, unpaid] = [(); 2].map(|()| syndic_tests::network::processes::text(&office.json(&create), "request"));
+    let outcome = |request: &str| {
+        let found = office.ask(&format!("/v1/checkouts/{request}"), None);
+        ["status", "times_paid"].map(|name| found.get(name).unwrap().to_string()).join(" ")
+    };
+    office.run(&format!("syndic request pay {paid} --by $EMPLOYER $ALICE")).done();
+    assert_eq!(outcome(&paid), r#""open" 1"#);
+    office.advance_days(1);
+    assert_eq!([outcome(&paid), outcome(&unpaid)], [r#""done" 1"#, r#""expired" 0"#]);
+}
