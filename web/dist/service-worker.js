@@ -1,5 +1,5 @@
 const PAGES = {"cashier":["cashier","pages/cashier-45MHTXJD.js","pages/cashier-7Q2JBPJW.js","pages/cashier-CEUMF2UX.js","pages/cashier-GJGFJUQ3.js","pages/cashier-SZKSGQJM.js","pages/cashier.css","pages/cashier.js","pages/icon.svg"],"wallet":["wallet","pages/icon.svg","pages/wallet-3PWVZCGG.js","pages/wallet-3WHTZWXU.js","pages/wallet-4R7AAJKV.js","pages/wallet-6VJOLRCK.js","pages/wallet-GUZVV5RE.js","pages/wallet-HEL4DM7V.js","pages/wallet-NYCI72XG.js","pages/wallet-OFW52O4G.js","pages/wallet-PGYIIHCT.js","pages/wallet-QSY5NLZD.js","pages/wallet-TTBCHTJQ.js","pages/wallet.css","pages/wallet.js"]};
-const VERSION = '0db82336366732124b16cf878da3e6ad03bb0ba2be1baaf66a0c24d0592cb2a0';
+const VERSION = '96f9da8ac9ca19f095d86709477ca80c8bce8562d03475dde0f446a590add8ad';
 // Lets the wallet and the till open without a connection. The build puts `PAGES` and `VERSION` in front of this text.
 // The network always comes first, and answers of the API are never cached.
 /* global PAGES, VERSION, self, caches, fetch, setTimeout */
@@ -12,9 +12,18 @@ const CACHE = FAMILY + VERSION;
 /** A connection can be too weak to fail. */
 const PATIENCE_MILLISECONDS = 4000;
 const paths = new Set(FILES.map((file) => new URL(file, self.location.href).pathname));
+/** The bank may add, change or remove it without a new build. The page itself stores the rest of the brand. */
+const LOGO = new URL('pages/logo', self.location.href);
+
+async function keepLogo() {
+  const [cache, response] = await Promise.all([caches.open(CACHE), fetch(LOGO)]);
+  if (response.ok) await cache.put(LOGO, response);
+  else if (response.status === 404) await cache.delete(LOGO);
+}
 
 async function install() {
   await (await caches.open(CACHE)).addAll(FILES);
+  await keepLogo().catch(() => undefined);
   await self.skipWaiting();
 }
 
@@ -37,7 +46,8 @@ self.addEventListener('install', (event) => event.waitUntil(install()));
 self.addEventListener('activate', (event) => event.waitUntil(activate()));
 self.addEventListener('fetch', (event) => {
   const { origin, pathname } = new URL(event.request.url);
-  if (event.request.method === 'GET' && origin === self.location.origin && paths.has(pathname)) {
-    event.respondWith(answer(event.request));
-  }
+  if (event.request.method !== 'GET' || origin !== self.location.origin) return;
+  const isLogo = pathname === LOGO.pathname;
+  if (isLogo) event.waitUntil(keepLogo().catch(() => undefined));
+  if (isLogo || paths.has(pathname)) event.respondWith(answer(event.request));
 });
