@@ -30,7 +30,8 @@ SHARED, PRIVATE, CORE = "shared", "private", "core"
 #: Every account begins with so many DEM, and has this key.
 FUNDS, KEY = 100, "customer.key"
 TOKEN = "0123456789abcdef0123"
-HTTP = httpx.Client(timeout=PATIENCE_SECONDS, trust_env=False, limits=httpx.Limits(max_keepalive_connections=0))
+# No connection becomes idle, because one thread can close an idle connection that another has just taken.
+HTTP = httpx.Client(timeout=PATIENCE_SECONDS, trust_env=False, headers={"Connection": "close"})
 #: So that no bundle expires on a busy machine.
 SENDING = "\n[sending]\nexpires_seconds = 600\nmax_wait_seconds = 900\n"
 NUMBERS = itertools.count(1)

@@ -5,7 +5,7 @@ import { after, before } from 'node:test';
 import * as sdk from '@syndic/sdk';
 import type { Page } from 'playwright-core';
 import { tillGrants } from '../app/cashier/till-keys.ts';
-import { type Bank, startConsortium, stopConsortium } from './harness/consortium.ts';
+import { audit, type Bank, startConsortium, stopConsortium } from './harness/consortium.ts';
 import { browserTest, eventually, type Holder, type Open, readQr } from './harness/index.ts';
 import { reviewHeldPayments } from './held-steps.ts';
 import { enterCode, shows } from './shop-steps.ts';
@@ -20,7 +20,7 @@ const until = inMilliseconds(86_400_000);
 
 let banks: Awaited<ReturnType<typeof startConsortium>>;
 before(async () => void (banks = await startConsortium()));
-after(stopConsortium);
+after(() => Promise.all([banks.ab, banks.cd].map((bank) => audit(banks.shared, bank))).finally(stopConsortium));
 
 type Party = Holder & { at: Bank; page: Page };
 

@@ -43,6 +43,7 @@ browserTest('a shop accepts a tariff, and sees each sale once with its fee and i
   await fill(till, 'Value', '25');
   await press(till, 'Add to the bill');
   await shows(till, 'Birthday card');
+  await press(till, 'Edit the total');
   await enterTotal(till, '12');
   await press(till, 'Paid in cash');
   await eventually(async () => assert.equal((await recordsOf(shop)).length, 1));

@@ -200,6 +200,8 @@ async function payByCode(story: Story, till: Device, { wallet }: Customer, total
 async function redeem(story: Story, till: Device, shop: string, customer: Customer) {
   const { words } = story;
   const { account, card } = customer;
+  // The button depends on the top-up, which this tab would see only at its next refresh.
+  await card.reload();
   await press(card, words.present);
   await press(card, words.onlyVoucher);
   const shortCode = await card.getByTestId('short-code').innerText();

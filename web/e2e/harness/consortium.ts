@@ -60,6 +60,7 @@ async function bankAt(bank: string, home: string, port: number, url: string) {
   return {
     bank,
     url,
+    node,
     api,
     operator,
     send,
@@ -84,6 +85,12 @@ export async function startConsortium() {
     bankAt('AB', directory, base + 100, local(24)),
   ]);
   return { ab, cd, shared, sharedAb };
+}
+
+/** Fails unless a bank's private ledger agrees with the shared ledger. */
+export function audit(shared: Bank, { bank, node }: Bank): Promise<string> {
+  const key = join(directory, 'keys', `${bank}-sealing.key`);
+  return shared.cli('interbank', 'audit', bank, '--sealing-key', key, '--private-node', node);
 }
 
 export const stopConsortium = (): Promise<string> => syndic('testnet', 'down', `--dir=${directory}`);

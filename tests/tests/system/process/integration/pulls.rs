@@ -95,4 +95,5 @@ fn a_pull_is_made_once_within_its_keys_limit_and_can_be_returned() {
 
     let payment = text(&first, "payment");
     gym.run(&format!("return {payment} --key {OWNER} --timeout 120")).done();
+    gym.run(&format!("interbank audit AB --sealing-key testnet/keys/AB-sealing.key --private-node {private}")).done();
 }
