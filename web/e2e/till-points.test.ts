@@ -178,6 +178,17 @@ browserTest('a void cancels an award that waits, and an open till sends one that
   await fill(page, 'Customer’s payment code or account', customer.account);
   for (const name of ['Add to the sale', 'Paid in cash', 'Next sale']) await press(page, name);
   await eventually(async () => assert.equal(await points(), 7n), 40_000);
+
+  // The customer who pays a part with points earns for the rest in cash.
+  await record(shop, 'next_value_record', `worth 1 ${asset} 100 ${network.currency}`);
+  await enterTotal(page, '30');
+  await press(page, 'Split or give change');
+  await fill(page, 'Amount given', '2');
+  await enterCode(page, (await codeWith(customer, [], [asset, 7n])).text);
+  await shows(page, 'Still due €28.00', 'Earns 28 points');
+  await press(page, 'Paid in cash');
+  await shows(page, 'Paid €30.00', '28 points');
+  await eventually(async () => assert.equal(await points(), 33n), 40_000);
 });
 
 browserTest('points pay beside a voucher and money, once, and each part goes back', async ({ open }) => {

@@ -112,7 +112,9 @@ export async function withWalletPayment(
   points: SalePayment[] = [],
 ): Promise<Sale> {
   const redeemed = { ...sale, vouchers: [...sale.vouchers, ...vouchers], payments: [...sale.payments, ...points] };
-  return withPayment(await currentSale(till, redeemed), { ...paid, tender: 'wallet' });
+  // Whoever pays with points also earns for what is paid at the counter, unless the cashier has named someone.
+  const customer = sale.customer ?? points[0]?.payer;
+  return withPayment(await currentSale(till, { ...redeemed, customer }), { ...paid, tender: 'wallet' });
 }
 
 /** Takes a step only if the bill is still as the cashier sees it. Otherwise the cashier gets the corrected bill. */
