@@ -201,7 +201,11 @@ browserTest('points pay part of a bill in two taps, are earned, and name their s
   const [only = assert.fail()] = pointsCodesOf(await shownCode(page));
   const all = payWithCode(only, { ...sale, remittance: 'T-19', asset: shop.asset, amount: 12n });
   await send([all], [await sdk.signerFromSeed(only.seed)]);
-  await page.getByRole('dialog', { name: 'Paid' }).getByText('Bill total€0.4012 “Stars”€0.40Money€0.00').waitFor();
+  // They can as well be the first part of a larger one, which the wallet cannot tell.
+  const paid = page.getByRole('dialog', { name: 'Paid' });
+  await paid.getByText('12 “Stars”€0.40').waitFor();
+  assert.doesNotMatch(await paid.innerText(), /Bill total|Money/);
+  await check(page, 'paid-only-points');
   await eventually(async () => assert.equal(await keysLeft(), 0));
   await closeResult(page);
 

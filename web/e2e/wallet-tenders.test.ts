@@ -62,7 +62,7 @@ browserTest('a gift card and vouchers pay a checkout, alone or with money', asyn
   await eventually(async () => assert.deepEqual(await holds(), [1000n, 5200n, 2n]));
   await undo();
   await page.reload();
-  await dialog(page, 'Paid', /€48\.00“Birthday card”€48\.00Money€0\.00/).waitFor();
+  await dialog(page, 'Paid', /Bill total€48\.00“Birthday card”€48\.00(?!Money)/).waitFor();
   await closeResult(page);
   assert.deepEqual(await holds(), [1000n, 5200n, 2n]);
 
@@ -165,7 +165,7 @@ browserTest('one code carries vouchers and money, and what the till leaves comes
   await visit(page, `#/payment-code-with/${card},${voucher}`);
   const unused = await shownCode(page);
   await take(shop, unused, 1000n, 0n);
-  await dialog(page, 'Paid', /€10\.00“Birthday card”€10\.00Money€0\.00ShopLotus Café/).waitFor();
+  await dialog(page, 'Paid', /€10\.00“Birthday card”€10\.00ShopLotus Café/).waitFor();
   await eventually(async () => assert.deepEqual([await holds(), await isRevoked(unused)], [[8300n, 2000n, 1n], true]));
   await closeResult(page);
 

@@ -15,8 +15,13 @@ export const pointsPart = ({ amount, of }: Sum, worth: Sum): Part => ({
   points: { amount: String(amount), decimals: of.decimals },
 });
 
-/** `spends` are the amounts that the till named when it redeemed vouchers. Cash or a card may have paid some of that. */
-export function billOf(parts: readonly Part[], unit: Unit, spends: readonly (string | undefined)[]): Bill {
+/**
+ * `spends` are the amounts that the till named when it redeemed vouchers. Cash or a card may have paid some of that.
+ * Without one, the wallet does not know the bill's total.
+ */
+export function billOf(all: readonly Part[], unit: Unit, spends: readonly (string | undefined)[]): Bill {
+  const parts = all.filter(({ amount }) => amount !== '0');
+  if (spends.every((spend) => spend === undefined)) return { unit, parts };
   const paid = sumOfParts(parts);
   const total = spends.reduce((most, spend = '0') => (BigInt(spend) > most ? BigInt(spend) : most), paid);
   return { total, unit, parts: total > paid ? [...parts, { tender: t.rest, amount: String(total - paid) }] : parts };

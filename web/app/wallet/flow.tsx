@@ -17,7 +17,7 @@ import { ConfirmSheet, Notice, ResultScreen, Text, toast } from '../shared/ui/in
 import { PaymentReceipt } from '../shared/ui/payment-parts.tsx';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import type { Sum } from './assets.ts';
-import { billOf } from './bill.ts';
+import { billOf, sumOfParts } from './bill.ts';
 import type { Session, Wallet } from './context.ts';
 import { Earned } from './earned.tsx';
 import { followTrades, forgetTrade } from './followed-trades.ts';
@@ -402,9 +402,11 @@ function Ended({ outcome, onDone }: { outcome: Outcome; onDone: () => void }): J
     );
   }
   const { parts, to, toName, toShop } = receipt ?? {};
+  // The parts of a request pay all of it.
+  const spends = [String(sumOfParts(parts?.parts ?? []))];
   const slip = (
     <PaymentReceipt
-      bill={parts && parts.parts.length > 0 ? billOf(parts.parts, parts.unit, []) : undefined}
+      bill={parts && parts.parts.length > 0 ? billOf(parts.parts, parts.unit, spends) : undefined}
       facts={to === undefined ? [] : payeeFacts(to, toName, toShop)}
       time={outcome.status?.time}
       transaction={outcome.transaction}

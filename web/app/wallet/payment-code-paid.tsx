@@ -35,7 +35,6 @@ function summaryOf(state: CodeState): { amount: string; bill?: Bill } {
   const parts = [
     ...redeemedParts(state),
     ...payments.map(({ sum, worth }) => (worth ? pointsPart(sum, worth) : { amount: String(sum.amount) })),
-    ...(state.payment ? [] : [{ amount: '0' }]),
   ];
   const spends = redeemed.map(({ shown }) => shown.spend);
   return { amount: money(sumOfParts(parts), unit), bill: billOf(parts, unit, spends) };

@@ -11,8 +11,8 @@ const t = defineMessages(
 );
 
 export interface Bill {
-  /** Before any voucher. */
-  total: Whole;
+  /** Before any voucher. Absent if the page knows only the parts. */
+  total?: Whole;
   unit: Unit;
   parts: readonly Part[];
 }
@@ -27,11 +27,11 @@ function labelOf({ name, points, tender }: Part): string {
 const partRows = (parts: readonly Part[], unit: Unit): [string, string][] =>
   parts.map((part) => [labelOf(part), money(part.amount, unit)]);
 
+const totalRows = ({ total, unit }: Bill): [string, string][] =>
+  total === undefined ? [] : [[t.total, money(total, unit)]];
+
 /** The total and then each part, as plain text for paper. */
-export const billRows = ({ total, unit, parts }: Bill): [string, string][] => [
-  [t.total, money(total, unit)],
-  ...partRows(parts, unit),
-];
+export const billRows = (bill: Bill): [string, string][] => [...totalRows(bill), ...partRows(bill.parts, bill.unit)];
 
 export const partFacts = (parts: readonly Part[], unit: Unit): [ComponentChildren, string][] =>
   partRows(parts, unit).map(([label, value], place) => [<Text key={place}>{label}</Text>, value]);
@@ -60,8 +60,8 @@ export function PaymentReceipt({ bill, shop, facts = [], time, sale, transaction
   return (
     <div class="receipt">
       {bill && (
-        <div class="receipt-bill">
-          <Facts items={[[t.total, money(bill.total, bill.unit)], ...partFacts(bill.parts, bill.unit)]} />
+        <div class={bill.total === undefined ? 'receipt-bill' : 'receipt-bill receipt-totalled'}>
+          <Facts items={[...totalRows(bill), ...partFacts(bill.parts, bill.unit)]} />
         </div>
       )}
       <Facts
