@@ -122,6 +122,10 @@ browserTest('sells a gift card in Chinese, and shows what is sold and still owed
   await shows(page, '近 30 天售出 €100.00 待兑付 €80.00');
   assert.match(await page.locator('.chart-x').innerText(), /周末双人早午餐/);
   await review(page, 'desk-tiles');
+  await press(page, '交易明细');
+  await button(page, /导出/).first().waitFor();
+  await page.getByRole('listitem').filter({ hasText: '€90.00' }).first().waitFor();
+  assert.doesNotMatch((await page.getByRole('main').textContent()) ?? '', /unit:/);
 });
 
 browserTest('shows that a budget is spent, and then sells no more', async ({ open }) => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { revokeRestrictedKey } from '@syndic/sdk';
 import { balanceOf, browserTest, eventually, newVoucher, present, send, transfer } from './harness/index.ts';
 import { button, enterCode, enterTotal, fill, press, review, shows } from './shop-steps.ts';
-import { count, findSale, paymentCodes, recordsOf, saleNumber, sell, setUp } from './till-steps.ts';
+import { codeWith, count, findSale, paymentCodes, recordsOf, saleNumber, sell, setUp } from './till-steps.ts';
 
 browserTest('splits a bill among four tenders after one discount, and gives change', async ({ open }) => {
   const { shop, customer, card, link } = await setUp();
@@ -65,6 +65,29 @@ browserTest('splits a bill among four tenders after one discount, and gives chan
   for (const name of ['Void sale', 'Void the sale']) await press(page, name);
   await shows(page, 'Sale voided', 'Hand back in cash €17.50', 'Refund on the card terminal €10.00');
   assert.deepEqual([await balanceOf(shop.account), await balanceOf(customer.account, card)], [0n, 9000n]);
+
+  // What is taken off an open bill, with the pencil or the bin, is neither a part of the sale nor a refund.
+  for (const name of ['Done', 'Sale']) await press(page, name);
+  await enterCode(page, (await present(customer, discount)).shortCode, '120');
+  for (const name of ['Add another voucher', 'Edit the total', 'Give back and edit']) await press(page, name);
+  await enterCode(page, (await present(customer, card, 300n)).shortCode, '12');
+  for (const name of ['Add another voucher', 'Remove Birthday card', 'Remove']) await press(page, name);
+  await shows(page, 'Charge €12.00');
+  await enterCode(page, (await codeWith(customer, [[discount, 1n]])).text);
+  await shows(page, 'Paid €12.00');
+  const edited = await saleNumber(page);
+  for (const name of ['Next sale', 'Today']) await press(page, name);
+  await shows(page, 'Gross sales €12.00 1 sale', 'Voucher discounts €5.00 1 voucher');
+  assert.doesNotMatch(await page.getByRole('main').innerText(), /refund|returned|Paid by gift card/i);
+
+  const { page: phone } = await open('wallet#/activity', { identity: customer });
+  const row = phone.getByRole('button', { name: edited });
+  await row.waitFor();
+  assert.match(await row.innerText(), /€7\.00 \+ Coffee voucher ×\s1\n.*−€12\.00/s);
+  // The row before it is the void of the first sale.
+  assert.match(await phone.getByRole('main').getByRole('listitem').nth(1).innerText(), /^Refund.*\+€20\.00/s);
+  await row.click();
+  await shows(phone, 'Bill total €12.00 “Coffee voucher” €5.00 Money €7.00 Shop');
 });
 
 browserTest('refuses a barcode, questions a large amount, and sells after an offline reload', async ({ open }) => {

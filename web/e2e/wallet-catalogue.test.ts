@@ -243,6 +243,9 @@ browserTest('the market shows the price of one, and three taps buy it', async ({
   await buyCard(byAmount, '€4.50', '€5.00');
   await buyCard(() => see(page, 'Price of a €15.00 card'), '€13.50', '€15.00');
   assert.deepEqual([await balanceOf(bob.account, card), await balanceOf(bob.account)], [6000n, 3800n]);
+  await visit(page, '/activity');
+  await page.getByRole('button', { name: /Bought.*Reader’s card.*€13\.50/ }).waitFor();
+  assert.doesNotMatch(await textOf(page), /unit:/);
 });
 
 browserTest('in Chinese, a voucher is found by its shop and asked for, and its sale is reported', async ({ open }) => {

@@ -1,5 +1,6 @@
 // A day's entries as its sales: each with its parts, what was given back, and whether it was voided.
 import type { Unit } from '../shared/format.ts';
+import { removalsIn } from '../shared/payment-parts.ts';
 import { type Entry, isReturn } from './day.ts';
 import { byteLength, SALE_NUMBER_BYTES_MAX, tagIn } from './sale.ts';
 import { sum } from './takings.ts';
@@ -25,11 +26,26 @@ const amountOf = (entries: Entry[]): bigint => sum(entries.map(({ amount }) => a
 const keyOf = ({ number = '', transaction, unit }: Entry): string =>
   `${unit.asset}:${tagIn(number) ? number : (transaction ?? number)}`;
 
-function saleOf(first: Entry, entries: Entry[], isVoided: boolean): DaySale {
+const pays = ({ kind, item }: Entry): boolean => kind !== 'void' && item !== 'refundReturned' && !isReturn(kind);
+
+/** Lowers each part by what was taken off the open bill, and leaves out the parts of which nothing stayed. */
+function withoutRemovals(entries: Entry[]): Entry[] {
+  const removals = removalsIn(entries, pays, ({ kind, part }) => part !== undefined && isReturn(kind));
+  return entries.flatMap((entry) => {
+    if (removals.includes(entry)) return [];
+    const removed = pays(entry) ? amountOf(removals.filter(({ part }) => part === entry.part)) : 0n;
+    if (removed === 0n) return entry;
+    const left = BigInt(entry.amount) - removed;
+    return left > 0n ? { ...entry, amount: String(left) } : [];
+  });
+}
+
+function saleOf(first: Entry, all: Entry[], isVoided: boolean): DaySale {
   const { number, id = '', unit } = first;
+  const entries = withoutRemovals(all);
   const cameBack = entries.filter(({ item }) => item === 'refundReturned');
   const returns = entries.filter(({ kind }) => isReturn(kind));
-  const parts = entries.filter((each) => each.kind !== 'void' && !cameBack.includes(each) && !returns.includes(each));
+  const parts = entries.filter(pays);
   // A payer's own remittance text can be longer than any sale number.
   const target = number && byteLength(number) <= SALE_NUMBER_BYTES_MAX ? number : id;
   const [total, returned] = [amountOf(parts), amountOf(returns) - amountOf(cameBack)];

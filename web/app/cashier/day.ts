@@ -48,6 +48,8 @@ export interface Entry {
   id?: string;
   /** The transaction that paid it, or that it gives back. */
   transaction?: string;
+  /** Its line in the shop's report, or the line that it gives back. */
+  part?: string;
   /** Names an event of the journal in the close that counts it. */
   event?: string;
 }
@@ -180,10 +182,11 @@ async function entriesOf(till: Till, records: SaleRecord[], lines: Line[]): Prom
     // Only the journal knows which sales this device made before it was paired again.
     const isInJournal = line.channel === 'till' && numbers.has(number ?? '');
     const isOwn = isInJournal && !others.includes(named) && !isReturn(kind.kind);
-    const [unit, id] = [await unitOf(currency), line.code ?? (returns ?? line.id).split('.')[0]];
+    const part = returns ?? line.id;
+    const [unit, id] = [await unitOf(currency), line.code ?? part.split('.')[0]];
     const name = kind.kind === 'deskRefund' ? undefined : line.name;
-    const [at, transaction] = [Number(line.time), (returns ?? line.id).split(':')[0]];
-    entries.push({ ...kind, tag: isOwn ? till.tag : named, unit, amount, at, number, name, id, transaction });
+    const [at, transaction] = [Number(line.time), part.split(':')[0]];
+    entries.push({ ...kind, tag: isOwn ? till.tag : named, unit, amount, at, number, name, id, transaction, part });
   }
   return entries;
 }

@@ -6,6 +6,7 @@ import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { internalName } from '../shared/internal-accounts.ts';
 import { ledgerNow } from '../shared/ledger.ts';
+import { noteOf } from '../shared/offer-note.ts';
 import { Badge, Button, ErrorNotice, Icon, Row, Text } from '../shared/ui/index.ts';
 import { timeIn } from './periods.ts';
 import { loadRefundPlan, loadRefundSubject, type RefundSubject } from './refund-reads.ts';
@@ -85,6 +86,9 @@ function partyText({ names }: ItemProps, line: Line): string | undefined {
   return names?.get(partyOf(line)) ?? (customer && (internalName(customer) ?? shortAccount(customer)));
 }
 
+/** A sale on the market carries the offer's note. */
+const textOf = ({ channel, text }: Line): string | undefined => (channel === 'market' ? noteOf({ note: text }) : text);
+
 function amountText(report: Report, line: Line): string | undefined {
   const { kind, amount, asset } = inCurrency(line);
   return kind === 'void' ? undefined : (SIGNS[kind] ?? '') + money(amount, unitIn(report, asset));
@@ -103,7 +107,7 @@ function LineRow(props: ItemProps & { line: Line; first?: Line }) {
     (!first || timeOf(line) !== timeOf(first)) && timeOf(line),
     till && till !== first?.till && tillName(report, till),
     sale !== first?.sale && sale,
-    text !== first?.text && text,
+    text !== first?.text && textOf(line),
   ];
   return (
     <Row
@@ -179,7 +183,7 @@ export function SaleItem(props: ItemProps) {
   const shared: Line = areAwards
     ? { ...first, customer: undefined, sale: undefined }
     : { ...first, till: row.find(({ till }) => till)?.till, text: row.find(({ text }) => text)?.text };
-  const { till, sale, text, time } = shared;
+  const { till, sale, time } = shared;
   return (
     <li class={`sale-item sale-${state}`}>
       <details>
@@ -195,7 +199,7 @@ export function SaleItem(props: ItemProps) {
                   timeIn(report.time_zone, time, areAwards ? 'date' : 'moment'),
                   till && tillName(report, till),
                   sale,
-                  text,
+                  textOf(shared),
                 ]}
               />
             </span>

@@ -1,6 +1,7 @@
 // Groups a report's lines into one row for each sale.
 import { tagIn } from '../cashier/sale.ts';
 import { sum } from '../cashier/takings.ts';
+import { removalsIn } from '../shared/payment-parts.ts';
 import { timeIn } from './periods.ts';
 import { isMoney, type Line, type Report } from './report-words.ts';
 
@@ -94,15 +95,14 @@ export function billOf(report: Report, lines: SaleRow): Bill | undefined {
   const last = parts[parts.length - 1];
   if (!last) return undefined;
   const { asset } = parts.find((part) => isMoney(report, part)) ?? last;
-  // A part that went back before the last one was paid was taken off the open bill.
-  const isRemoval = (line: Line): boolean => line.returns !== undefined && row.indexOf(line) < row.indexOf(last);
   const valueOf = (counted: Line[]): bigint => {
     const signed = (line: Line): bigint =>
       (givesBack(line) ? -1n : 1n) * BigInt(line.asset === asset ? line.amount : 0);
     return sum(counted.map(signed));
   };
   const returns = row.filter((line) => givesBack(line) || line.kind === 'refund-returned');
-  const total = valueOf([...parts, ...returns.filter(isRemoval)]);
+  const removals = removalsIn(row, pays, (line) => line.returns !== undefined && returns.includes(line));
+  const total = valueOf([...parts, ...removals]);
   const kept = valueOf([...parts, ...returns]);
   if (row.some(({ kind }) => kind === 'void')) return { asset, total, state: 'voided' };
   return { asset, total, state: kept >= total ? 'paid' : kept > 0n ? 'partly-refunded' : 'refunded' };

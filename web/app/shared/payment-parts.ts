@@ -13,6 +13,15 @@ export interface Part {
   tender?: string | undefined;
 }
 
+/**
+ * What went back before a sale's last part was paid. That was taken off the open bill, and is no refund.
+ * `events` are the sale's, in the order of time.
+ */
+export function removalsIn<T>(events: readonly T[], pays: (event: T) => boolean, isBack: (event: T) => boolean): T[] {
+  const last = events.map(pays).lastIndexOf(true);
+  return events.filter((event, place) => place < last && isBack(event));
+}
+
 /** The fields that the instructions of such a purchase have. */
 export interface Step {
   kind?: string;

@@ -3,6 +3,7 @@ import type { Api, Client } from '@syndic/sdk';
 import { instructionsOf } from '../shared/instructions.ts';
 import { isCashAccount } from '../shared/internal-accounts.ts';
 import { cached, ledger } from '../shared/ledger.ts';
+import { noteOf } from '../shared/offer-note.ts';
 import { bankOf, proxiesAmong } from '../shared/other-banks.ts';
 import { ibanInNote, nameInNote } from '../shared/payment-details.ts';
 import type { Step } from '../shared/payment-parts.ts';
@@ -23,6 +24,8 @@ export interface Entry {
   gift?: string | undefined;
   /** The redemption that made this debit. */
   accept?: Step | undefined;
+  /** The code of the redemption that this credit gives back, wholly or in part. */
+  givesBack?: string | undefined;
   /** The counterparty, or the shop of a redemption, whose booking has none. */
   party?: string | undefined;
   /** The counterparty's public name, if it is a shop. */
@@ -63,6 +66,12 @@ async function isSettlement(account: string, { of }: Sum): Promise<boolean> {
   return of.kind === 'currency' && (await cached(settlementAccounts, JSON.stringify(query), load)) === account;
 }
 
+/** The bookings of a trade carry the offer's note. */
+const withoutUnit = (booking: Api['Booking']): Api['Booking'] => ({
+  ...booking,
+  remittance: noteOf({ note: booking.remittance }) || undefined,
+});
+
 async function describe(client: Client, booking: Api['Booking'], proxies: Set<string>): Promise<Entry> {
   const isGeneral = booking.kind === 'other' || booking.kind === 'transfer';
   const mayBeDirect = isGeneral || booking.kind === 'return';
@@ -76,7 +85,16 @@ async function describe(client: Client, booking: Api['Booking'], proxies: Set<st
   const isAward = sum.of.kind === 'points' && booking.run === AWARD_RUN;
   const kind = isAward ? 'award' : isPayOut ? 'issuance' : (isGeneral && named) || booking.kind;
   const { counterparty, direction } = booking;
-  const entry = { booking, sum, kind, gift: instruction?.gift, accept, party: accept?.by ?? counterparty };
+  const isBack = direction === 'credit' && (named === 'voucher-reverse' || named === 'card-refund');
+  const entry = {
+    booking: kind.startsWith('offer') ? withoutUnit(booking) : booking,
+    sum,
+    kind,
+    gift: instruction?.gift,
+    accept,
+    givesBack: isBack ? instruction?.code : undefined,
+    party: accept?.by ?? counterparty,
+  };
   if (counterparty === undefined) return entry;
   if (booking.unsealed) {
     const { kind: line, counterparty: customer, name, iban } = booking.unsealed;

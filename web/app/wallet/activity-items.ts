@@ -1,7 +1,7 @@
 // Joins the bookings that are one event for a customer: a sale with its points, a refund, or a trade.
 import type { Unit } from '../shared/format.ts';
 import { cached } from '../shared/ledger.ts';
-import type { Part } from '../shared/payment-parts.ts';
+import { type Part, removalsIn } from '../shared/payment-parts.ts';
 import type { Bill } from '../shared/ui/payment-parts.tsx';
 import { type Entry, transactionOf } from './activity-entries.ts';
 import { isCounted } from './assets.ts';
@@ -86,6 +86,27 @@ function groupsOf(entries: Entry[]): Entry[][] {
   return groups;
 }
 
+/** Leaves out the redemptions that a till took off an open bill, and their returns. A gift card can stay in part. */
+function withoutRemovals(entries: Entry[]): Entry[] {
+  const inOrder = [...entries].reverse();
+  const isReturnOf = (part: Entry, { givesBack, sum }: Entry): boolean =>
+    givesBack !== undefined && givesBack === part.accept?.code && sum.of.asset === part.sum.of.asset;
+  const removals = groupsOf(entries.filter(isPayment)).flatMap((parts) =>
+    removalsIn(
+      inOrder,
+      (entry) => parts.includes(entry),
+      (entry) => parts.some((part) => isReturnOf(part, entry)),
+    ),
+  );
+  return entries.flatMap((entry) => {
+    if (removals.includes(entry)) return [];
+    const own = removals.filter((removal) => isReturnOf(entry, removal));
+    if (own.length === 0) return entry;
+    const amount = own.reduce((left, { sum }) => left - sum.amount, entry.sum.amount);
+    return amount > 0n ? { ...entry, sum: { ...entry.sum, amount } } : [];
+  });
+}
+
 /** An award names its sale by number. It keeps a row of its own unless exactly one loaded sale has that number. */
 function withAwards(items: Item[]): Item[] {
   return items.filter(({ kind, main: award }) => {
@@ -111,7 +132,7 @@ async function partOf(session: Session, entry: Entry): Promise<[Part, string] | 
   if (!voucher) return [{ amount: booking.amount }, asset];
   const load = async () => (await session.client.find('/v1/shown/{code}', { path: { code } }))?.paid;
   // A refund lowers what the ledger says that a gift card has paid. The booking stays.
-  const amount = isCounted(sum.of) ? code && (await cached(redeemed, code, load)) : booking.amount;
+  const amount = isCounted(sum.of) ? code && (await cached(redeemed, code, load)) : String(sum.amount);
   return amount ? [{ name, amount }, voucher.currency.asset] : undefined;
 }
 
@@ -128,4 +149,4 @@ async function withBill(session: Session, item: Item): Promise<Item> {
 }
 
 export const loadItems = (session: Session, entries: Entry[]): Promise<Item[]> =>
-  Promise.all(withAwards(groupsOf(entries).map(itemOf)).map((item) => withBill(session, item)));
+  Promise.all(withAwards(groupsOf(withoutRemovals(entries)).map(itemOf)).map((item) => withBill(session, item)));
