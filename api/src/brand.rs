@@ -100,7 +100,9 @@ mod tests {
         let directory = tempfile::tempdir().unwrap();
         syndic_node_core::testing::found(directory.path());
         let file = directory.path().join("AB/node.toml");
-        std::fs::write(directory.path().join("AB/logo"), logo).unwrap();
+        let path = directory.path().join("logo");
+        std::fs::write(&path, logo).unwrap();
+        let settings = settings.replace("'logo'", &format!("'{}'", path.display()));
         let text = format!("{settings}\n{}", std::fs::read_to_string(&file).unwrap());
         Brand::of(&Config::parse(&file, &text).unwrap()).map_err(|error| error.to_string())
     }

@@ -81,8 +81,7 @@ impl Content {
         };
         let (own, earlier) = (transfer(id.instruction)?, transfer(id.instruction.checked_sub(1)?)?);
         let sale = |each: &Payment| (each.originator, each.beneficiary, each.references.remittance.clone());
-        let is_at_till = own.references.remittance.as_deref().and_then(tag_in).is_some();
-        (is_at_till && sale(own) == sale(earlier) && own.asset != earlier.asset).then_some(earlier)
+        (is_at_till(own) && sale(own) == sale(earlier) && own.asset != earlier.asset).then_some(earlier)
     }
 
     pub(super) fn instruction(&self, id: PaymentId) -> Option<&Instruction> {
@@ -337,6 +336,12 @@ impl<'a> LedgerLines<'a> {
         let money = super::refund_parts::money_left(self.service, payment, content.time)?;
         Ok(money.filter(|money| money.is_refundable).map(|money| Whole(money.left.get())))
     }
+}
+
+/// Whether a transfer has the number of a till's sale.
+pub(super) fn is_at_till(payment: &Payment) -> bool {
+    let references = &payment.references;
+    sale_number(references.end_to_end_id.as_deref(), references.remittance.as_deref()).and_then(tag_in).is_some()
 }
 
 /// Gifts, dividends, net settlement and the like are no sales.

@@ -1,6 +1,6 @@
 //! The parts of a payment that vouchers, gift cards, points and money made together, and the instruction that gives each back.
 
-use super::ledger_lines::Content;
+use super::ledger_lines::{Content, is_at_till};
 use super::point_records::{value_of, values_of};
 use crate::Service;
 use crate::failure::Failure;
@@ -12,7 +12,6 @@ use syndic_api_schema::tenders::{RefundPart, RefundPoints, RefundTender};
 use syndic_api_schema::text::PublicKeyText;
 use syndic_node_core::process::clock;
 use syndic_rules::points::worth;
-use syndic_rules::sale_numbers::tag_in;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::Text;
@@ -123,7 +122,7 @@ impl Parts {
         }
         let mut first = id.instruction;
         if let (Some(payment), Some(parts)) = (payment, &mut parts)
-            && payment.references.remittance.as_deref().and_then(tag_in).is_some()
+            && is_at_till(payment)
         {
             let values = values_of(service, shop)?;
             let value = |payment| value_of(&values, payment, content.time);

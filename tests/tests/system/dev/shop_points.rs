@@ -7,6 +7,8 @@ use syndic_tests::network::processes::text;
 
 /// Has Bob's key. The employer is its customer.
 const SHOP: &str = STAFF[0];
+/// The end-to-end id of a payment code's transfer.
+const CODE: &str = "9f2b8c1d9e4a4b7c8d6e5f4a3b2c1d0f";
 
 fn points(office: &Office) -> Value {
     office.ask(&format!("/v1/shop-points?account={SHOP}&from=0"), None)
@@ -60,7 +62,7 @@ fn points_go_back_at_the_value_at_which_they_paid_and_the_books_show_what_the_re
     record(&office, "next_value_record", "worth 100 CAFEP 500 EUR");
     let script = format!(
         "syndic transfer 300 CAFEP --from {SHOP} --to $EMPLOYER $BOB
-        syndic transfer 90 CAFEP --from $EMPLOYER --to {SHOP} --end-to-end-id BILL --remittance 0102-9F3A-K7M2QX $ALICE
+        syndic transfer 90 CAFEP --from $EMPLOYER --to {SHOP} --end-to-end-id {CODE} --remittance 0102-9F3A-K7M2QX $ALICE
         syndic voucher create CAFEV --issuer CD --name Tea --worth '5 EUR' --for 90d --redeemers {SHOP} --fund {SHOP} $CD $BOB
         syndic asset mint CAFEV 3 --to $EMPLOYER $CD
         syndic asset mint CAFEV 10 --to {SHOP} $CD"
@@ -68,7 +70,7 @@ fn points_go_back_at_the_value_at_which_they_paid_and_the_books_show_what_the_re
     office.run(&script).done();
     record(&office, "next_value_record", "worth 100 CAFEP 100 EUR");
 
-    let plan = office.ask(&format!("/v1/refund?account={SHOP}&payment={}&amount=200", office.payment("BILL")), None);
+    let plan = office.ask(&format!("/v1/refund?account={SHOP}&payment={}&amount=200", office.payment(CODE)), None);
     assert_eq!([&plan["status"], &plan["asset"], &plan["refundable"]], ["ready", "EUR", "450"]);
     assert_eq!([&plan["parts"][0]["points"]["amount"], &plan["instructions"][0]["amount"]], ["40", "40"]);
 
