@@ -4,6 +4,7 @@ import json
 import uuid
 from collections import Counter
 from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from urllib.parse import urlencode
 from xml.etree import ElementTree
@@ -71,7 +72,15 @@ def flatten(element: Element, parent: str = "") -> Iterator[tuple[str, dict[str,
 
 
 def compare(name: str, sent: Element, arrived: Element) -> int:
-    """Returns the number of elements. Only a derived UETR and the group header's elements may have been added."""
+    """Returns the number of elements. Only a derived UETR and the group header's elements may have been added,
+    and the settlement date must be the true one.
+    """
+    today = datetime.now(UTC).date()
+    for stated in sent.findall("{*}IntrBkSttlmDt"):
+        stated.text = arrived.findtext("{*}IntrBkSttlmDt")
+        # Midnight can have passed since.
+        days = (str(today), str(today - timedelta(days=1)))
+        require(stated.text in days, f"the transaction of {name} settled on {today}, but states {stated.text}")
     expected = list(flatten(sent))
     added = {f"/CdtTrfTxInf/{each}" for each in (*INHERITED, "PmtId/UETR")} - {path for path, _, _ in expected}
     found = [row for row in flatten(arrived) if not any(f"{row[0]}/".startswith(f"{path}/") for path in added)]

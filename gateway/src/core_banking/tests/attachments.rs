@@ -15,11 +15,15 @@ use syndic_testkit::data;
 
 const TAX: &str = "<Strd><TaxRmt><RefNb>VAT-2026-11</RefNb><TtlTaxAmt Ccy=\"EUR\">12.50</TtlTaxAmt></TaxRmt></Strd>";
 
-/// Prints every element of each file's transaction on one line, with an XML parser that is not ours.
+/// Prints every element of each file's transaction on one line, with an XML parser that is not ours. Every other
+/// file is one that was sent, whose settlement date must become the rig's.
 const FLATTEN: &str = "
 import sys, xml.etree.ElementTree as tree
 def flat(e): return e.tag.split('pacs.008')[-1].lstrip('.0123456789}'), e.attrib, [flat(c) for c in e] or e.text
-for name in sys.argv[1:]: print(ascii(flat(tree.parse(name).find('.//{*}CdtTrfTxInf'))))";
+for place, name in enumerate(sys.argv[1:]):
+    transaction = tree.parse(name).find('.//{*}CdtTrfTxInf')
+    for date in transaction.findall('{*}IntrBkSttlmDt') if place % 2 == 0 else []: date.text = '2027-01-15'
+    print(ascii(flat(transaction)))";
 
 /// A payment with an ultimate debtor, two full address lines, tax data and supplementary data.
 fn rich(number: u8) -> String {

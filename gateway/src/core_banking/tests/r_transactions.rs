@@ -10,17 +10,18 @@ use syndic_iso20022::interbank::{self as iso, Kind};
 use syndic_testkit::data;
 
 /// Prints each element of a sent transaction that the received one lacks, with an XML parser that is not ours. A gateway
-/// gives each core system the message id that it knows.
+/// gives each core system the message id that it knows, and the day of the settlement.
 const COMPARE: &str = "
 import sys, collections, xml.etree.ElementTree as tree
 def leaves(e, path=''):
     path += '/' + e.tag.split('}')[-1]
     return [x for c in e for x in leaves(c, path)] or [(path, str(e.attrib), (e.text or '').strip())]
-def read(name):
+def read(name, settled=None):
     found = [e for e in tree.parse(name).iter() if e.tag.split('}')[-1] in ('TxInf', 'TxInfAndSts', 'Sts')]
+    for date in (d for e in found for d in e.findall('{*}IntrBkSttlmDt') if settled): date.text = settled
     return collections.Counter(x for e in found for x in leaves(e) if '/OrgnlGrpInf/OrgnlMsg' not in x[0])
 for sent, received in zip(sys.argv[1::2], sys.argv[2::2]):
-    for lost in read(sent) - read(received): print(sent, ascii(lost))";
+    for lost in read(sent, '2027-01-15') - read(received): print(sent, ascii(lost))";
 
 fn recall(subject: &str) -> String {
     let case = "<Case><Id>CASE-77</Id><Cretr><Pty><Nm>Desk</Nm></Pty></Cretr></Case>";
