@@ -112,7 +112,7 @@ export async function withWalletPayment(
   points: SalePayment[] = [],
 ): Promise<Sale> {
   const redeemed = { ...sale, vouchers: [...sale.vouchers, ...vouchers], payments: [...sale.payments, ...points] };
-  // Whoever pays with points also earns for what is paid at the counter, unless the cashier has named someone.
+  // A customer who pays with points also earns on cash or card, unless the cashier has named another one.
   const customer = sale.customer ?? points[0]?.payer;
   return withPayment(await currentSale(till, { ...redeemed, customer }), { ...paid, tender: 'wallet' });
 }

@@ -203,7 +203,7 @@ impl Parts {
         Ok(())
     }
 
-    /// What has not been refunded of all parts, whether it still can be or not.
+    /// The unrefunded amount of all parts, including those whose time for refunds has ended.
     pub(super) fn left(&self) -> u64 {
         self.all.iter().map(|part| part.left.0).fold(0, u64::saturating_add)
     }
