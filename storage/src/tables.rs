@@ -12,6 +12,7 @@ pub(crate) mod batch_index;
 pub(crate) mod batch_times;
 pub(crate) mod block_heights;
 pub(crate) mod blocks;
+pub(crate) mod election_failures;
 pub(crate) mod epochs;
 pub(crate) mod executed_ids;
 pub(crate) mod finalizations;

@@ -50,6 +50,8 @@ pub struct EpochRecord {
     pub validators: Vec<EpochSeat>,
     /// The candidates that were in jail during it.
     pub jailed: Vec<JailedValidator>,
+    /// Why its election failed, so that the previous validators stayed in place. Only a node that executed the election knows.
+    pub election_failure: Option<String>,
 }
 
 /// A validator's record in an epoch.

@@ -88,7 +88,7 @@ impl Session {
         ] {
             self.run(&format!("DELETE FROM {rows}"), values![account])?;
         }
-        Ok(())
+        self.run("DELETE FROM till_records WHERE account = $1", values![&crate::tills::visits_of(account)])
     }
 }
 

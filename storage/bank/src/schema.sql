@@ -48,6 +48,7 @@ CREATE TABLE desks (actor TEXT NOT NULL, time BIGINT NOT NULL, name TEXT NOT NUL
 -- The ranges of blocks from which cases and actions were copied, without `high`.
 CREATE TABLE scanned (low BIGINT NOT NULL, high BIGINT NOT NULL, PRIMARY KEY (low, high));
 
+-- A row of the kind `visit` indexes the sales by customer: its `account` is `visits of CUSTOMER`, and its `till` is the shop.
 CREATE TABLE till_records (
     account TEXT NOT NULL, till TEXT NOT NULL, kind TEXT NOT NULL, id TEXT NOT NULL, version BIGINT NOT NULL,
     time BIGINT NOT NULL, body TEXT NOT NULL, place TEXT NOT NULL, PRIMARY KEY (account, till, kind, id)

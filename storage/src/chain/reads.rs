@@ -15,6 +15,7 @@ use crate::tables;
 use crate::tables::attestations::Attestations;
 use crate::tables::block_heights::BlockHeights;
 use crate::tables::blocks::Blocks;
+use crate::tables::election_failures::ElectionFailures;
 use crate::tables::epochs::Epochs;
 use crate::tables::finalizations::Finalizations;
 use crate::tables::histories::Histories;
@@ -322,6 +323,24 @@ impl ChainStore {
         self.database.write(writes, Durability::Process)
     }
 
+    /// Notes why the election of an epoch failed.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn save_election_failure(&self, epoch: Epoch, reason: &str) -> Result<(), StorageError> {
+        let mut writes = Writes::default();
+        writes.put::<ElectionFailures>(&self.database, &epoch, &reason.to_owned())?;
+        self.database.write(writes, Durability::Process)
+    }
+
+    /// Why the election of an epoch failed; none if it did not, or if it was not executed here.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn election_failure(&self, epoch: Epoch) -> Result<Option<String>, StorageError> {
+        self.database.get::<ElectionFailures>(&epoch)
+    }
+
     /// Deletes the terms of an epoch of which the chain has no block, and will have none.
     ///
     /// # Errors
@@ -329,6 +348,7 @@ impl ChainStore {
     pub fn forget_epoch(&self, epoch: Epoch) -> Result<(), StorageError> {
         let mut writes = Writes::default();
         writes.delete::<Epochs>(&self.database, &epoch)?;
+        writes.delete::<ElectionFailures>(&self.database, &epoch)?;
         self.database.write(writes, Durability::Process)
     }
 

@@ -141,7 +141,9 @@ pub fn page(service: &Service, query: &EpochsQuery) -> Result<EpochPage, Failure
             break;
         }
         let epoch = EpochInForce::of(terms)?;
-        page.epochs.push(describe(&epoch, last, slots(service, &epoch, last, &mut reads)?.as_ref()));
+        let mut record = describe(&epoch, last, slots(service, &epoch, last, &mut reads)?.as_ref());
+        record.election_failure = store.election_failure(Epoch::new(number))?;
+        page.epochs.push(record);
         last = Some(epoch.terms.after);
     }
     Ok(page)

@@ -152,7 +152,7 @@ pub async fn list_catalogue(
             .as_deref()
             .map(|cursor| key_of(cursor).ok_or_else(|| invalid("after", "expected the `next` of a page")));
         let after = after.transpose()?;
-        let index = service.catalogue.index(service)?;
+        let index = service.catalogue.index(service, query.includes.as_ref().map(|asset| asset.0))?;
         let view = LedgerView::of(service)?;
         let cards = Cards { service, view: &view, caller: &caller };
         let (order, with_ended, now) = (query.sort.unwrap_or_default(), query.ended.unwrap_or(false), clock::now());

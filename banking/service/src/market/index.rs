@@ -1,7 +1,7 @@
 //! The catalogue's index: what each item can be found and sorted by. It has only public names.
 //!
-//! It is rebuilt after new blocks. A slow rebuild is repeated for at most a twentieth of the time, so a new item
-//! of a large market is listed a little later. A page always reads its items from the present state.
+//! It is rebuilt after new blocks. A large one is rebuilt for at most a twentieth of the time, so a new item of a large market
+//! is listed a little later, unless a request names its asset. A page always reads its items from the present state.
 
 use super::consent::consent;
 use crate::Service;
@@ -27,9 +27,9 @@ use syndic_types::state::{AssetState, KeyPrefix, StateKey, StateValue};
 use syndic_types::voucher::Worth;
 use tokio::time::Instant;
 
-/// An index that is built faster than this is never out of date.
-const QUICK: Duration = Duration::from_millis(100);
-/// The share of the time that may go into building slower ones, as a divisor.
+/// An index with fewer assets, offers and auctions than this is never out of date.
+const LARGE: usize = 5_000;
+/// The share of the time that may go into building larger ones, as a divisor.
 const REST_FACTOR: u32 = 20;
 const ORDERS: [CatalogueOrder; 4] =
     [CatalogueOrder::Newest, CatalogueOrder::Ending, CatalogueOrder::Price, CatalogueOrder::Name];
@@ -127,6 +127,10 @@ impl Index {
         }
         let start = places.partition_point(|place| item(place).is_some_and(|own| Some(self.key(own, order)) <= after));
         places.iter().skip(start).filter_map(item)
+    }
+
+    fn is_large(&self) -> bool {
+        self.goods.len() + self.sections.get(&CatalogueSection::Offers).map_or(0, |own| own.items.len()) >= LARGE
     }
 
     fn sort(&mut self) {
@@ -334,7 +338,7 @@ pub(crate) struct Cache(Mutex<Option<Built>>);
 impl Cache {
     /// The vouchers that a shop owes, and its points.
     pub(crate) fn assets_of(&self, service: &Service, shop: AccountId) -> Result<Vec<AssetCode>, Failure> {
-        Ok(self.index(service)?.goods.iter().filter(|good| good.owner == Some(shop)).map(|good| good.code).collect())
+        Ok(self.index(service, None)?.goods.iter().filter(|good| good.owner == Some(shop)).map(|good| good.code).collect())
     }
 
     /// The shops that issue the points among some assets.
@@ -343,7 +347,7 @@ impl Cache {
         service: &Service,
         assets: &BTreeSet<AssetCode>,
     ) -> Result<Vec<AccountId>, Failure> {
-        let index = self.index(service)?;
+        let index = self.index(service, None)?;
         Ok(index
             .goods
             .iter()
@@ -352,12 +356,17 @@ impl Cache {
             .collect())
     }
 
-    pub(super) fn index(&self, service: &Service) -> Result<Arc<Index>, Failure> {
+    /// An index that has the asset `named`, if that exists.
+    pub(super) fn index(&self, service: &Service, named: Option<AssetCode>) -> Result<Arc<Index>, Failure> {
         // Concurrent requests wait for this rebuild instead of starting their own.
         let mut built = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let snapshot = service.shared.store.snapshot()?;
         let height = snapshot.head().height;
-        let rests = |own: &Built| own.took > QUICK && own.at.elapsed() < own.took.saturating_mul(REST_FACTOR);
+        let state = named.map(|code| snapshot.get(&StateKey::Asset(code))).transpose()?.flatten();
+        let has_named = |index: &Index| state.is_none() || index.goods.iter().any(|good| Some(good.code) == named);
+        let rests = |own: &Built| {
+            own.index.is_large() && own.at.elapsed() < own.took.saturating_mul(REST_FACTOR) && has_named(&own.index)
+        };
         if let Some(known) = built.as_ref().filter(|own| own.height == height || rests(own)) {
             return Ok(Arc::clone(&known.index));
         }

@@ -5,6 +5,7 @@ use super::point_records::{rules_of, values_of};
 use super::till_lines::TillBooks;
 use super::too_many;
 use crate::Service;
+use crate::cases::listing::check_bank;
 use crate::duplicates::order_keys::paid_order;
 use crate::failure::{Failure, unreadable};
 use crate::history::bookings::BookingReader;
@@ -160,13 +161,31 @@ const fn is_owed(award: &PointsAward) -> bool {
     award.due.0 > 0 || award.pending.0 > 0
 }
 
-/// The accounts that a customer has paid lately, newest first, and then the shops whose points it holds.
-fn shops_of(service: &Service, customer: AccountId) -> Result<Vec<AccountId>, Failure> {
-    let (mut shops, mut reader) = (Vec::new(), BookingReader::new(service));
-    for place in service.indexed_store()?.history(&customer, None, RECENT_TRANSACTIONS)? {
-        let payments = reader.any_at(place, Content::of)?.flatten().into_iter().flat_map(|content| content.payments);
-        shops.extend(payments.filter(|each| each.originator == Some(customer)).filter_map(|each| each.beneficiary));
+/// The shops of this bank at whose tills a customer has lately paid in cash or by card, with the times.
+async fn visits_of(service: &Arc<Service>, customer: AccountId) -> Result<Vec<(u64, AccountId)>, Failure> {
+    if check_bank(service, customer).is_err() {
+        return Ok(Vec::new());
     }
+    let read = move |_: &Service, store: &syndic_bank_store::Store| {
+        Ok(store.read(|session| session.shops_visited(customer, SHOPS_WITH_AWARDS_MAX))?)
+    };
+    service.with_bank_store(read).await
+}
+
+/// The accounts that a customer has paid lately, on the ledger or in `visits`, newest first; then the shops whose points it holds.
+fn shops_of(
+    service: &Service,
+    customer: AccountId,
+    mut visits: Vec<(u64, AccountId)>,
+) -> Result<Vec<AccountId>, Failure> {
+    let mut reader = BookingReader::new(service);
+    for place in service.indexed_store()?.history(&customer, None, RECENT_TRANSACTIONS)? {
+        let Some(content) = reader.any_at(place, Content::of)?.flatten() else { continue };
+        let paid = content.payments.iter().filter(|each| each.originator == Some(customer));
+        visits.extend(paid.filter_map(|each| Some((content.time.get(), each.beneficiary?))));
+    }
+    visits.sort_by_key(|(time, _)| std::cmp::Reverse(*time));
+    let mut shops: Vec<AccountId> = visits.into_iter().map(|(_, shop)| shop).collect();
     let mut held = BTreeSet::new();
     for entry in service.shared.store.snapshot()?.scan(StatePrefix::HoldingsOf(customer), None)? {
         if let (StateKey::Holding(_, asset), _) = entry? {
@@ -182,9 +201,10 @@ fn shops_of(service: &Service, customer: AccountId) -> Result<Vec<AccountId>, Fa
 /// Returns what a customer's shops give and take for points, and its awards there.
 pub async fn get_customer_points(service: Arc<Service>, query: CustomerPointsQuery) -> Result<CustomerPoints, Failure> {
     let customer = query.account.0;
+    let visits = if query.shop.is_none() { visits_of(&service, customer).await? } else { Vec::new() };
     let read = move |service: &Service| {
         let mut found = Vec::new();
-        for shop in query.shop.map_or_else(|| shops_of(service, customer), |shop| Ok(vec![shop.0]))? {
+        for shop in query.shop.map_or_else(|| shops_of(service, customer, visits), |shop| Ok(vec![shop.0]))? {
             let (rules, values) = (rules_of(service, shop)?, values_of(service, shop)?);
             if found.len() < SHOPS_MAX && !(rules.is_empty() && values.is_empty()) {
                 let mut own = PointsAtShop::new(AccountText(shop));

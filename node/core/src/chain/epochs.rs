@@ -191,6 +191,7 @@ pub fn elect(store: &ChainStore, before: &EpochTerms, last: &Block, turns: &Turn
             epoch,
             "the election failed, so the validator set stays unchanged: {reason}; see `syndic candidates`"
         );
+        store.save_election_failure(next.epoch(), &reason.to_string())?;
     }
     store.save_epoch(&next)?;
     Ok(next)

@@ -29,4 +29,10 @@ fn history_stays_true_and_a_revert_or_a_failing_election_is_announced() {
     let reason = "only 3 candidates are ready and have stake";
     network.wait("candidates says why", || network.syndic(&["candidates"]).done().out.contains(reason).then_some(()));
     network.wait("the log says why", || network.nodes[0].log().contains(reason).then_some(()));
+    let epochs = network.wait("the list of epochs says why", || {
+        let page: serde_json::Value = serde_json::from_str(&network.nodes[0].get("/v1/epochs").unwrap().1).unwrap();
+        let is_noted = page["epochs"][0]["election_failure"].as_str().is_some_and(|own| own.starts_with(reason));
+        is_noted.then(|| page["epochs"].as_array().unwrap().clone())
+    });
+    assert!(epochs.last().unwrap()["election_failure"].is_null(), "{epochs:?}");
 }
