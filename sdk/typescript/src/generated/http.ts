@@ -7132,6 +7132,8 @@ export interface components {
         };
         /** @description An epoch and its validators. */
         EpochRecord: {
+            /** @description Why its election failed, so that the previous validators stayed in place. Only a node that executed the election knows. */
+            election_failure?: string;
             /** @description Its scheduled end, in milliseconds since 1970; absent if it never ends. */
             ends?: components["schemas"]["Whole"];
             /** @description The epoch. */
