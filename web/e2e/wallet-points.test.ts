@@ -71,6 +71,8 @@ browserTest('points are earned, converted at the shown rate, and spent', async (
   const points = () => Promise.all([cafe, books].map(({ asset }) => balanceOf(customer.account, asset)));
 
   const { page } = await open('wallet#/activity', { identity: customer });
+  // A large catalogue lists new points late.
+  await page.route(/\/v1\/catalogue\?/, (route) => route.fulfill({ json: { items: [] } }), { times: 1 });
   await page.getByRole('button', { name: /Points earned.*Lotus Café · T-17.*\+350/ }).waitFor();
   await press(page, 'Cards');
   await see(page, '350');

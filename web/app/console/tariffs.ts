@@ -2,7 +2,7 @@
 import type { Api, SettlementInstruction, SettlementTariff } from '@syndic/sdk';
 import { assetText, givenName, money, type Unit, type Whole } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { cached, unitOf } from '../shared/ledger.ts';
+import { unitOf } from '../shared/ledger.ts';
 import type { Effect, Pair } from './effects.ts';
 import type { Staff } from './session.ts';
 
@@ -99,12 +99,10 @@ export type Terms = Api['PointTerms'] & {
   bankName: (code: string) => string;
 };
 
-const institutions = new Map<string, Promise<Api['InstitutionList']>>();
-
 export async function loadTerms({ client, bank }: Staff): Promise<Terms> {
   const [terms, list] = await Promise.all([
     client.get('/v1/settlement/points', { query: { institution: bank.institution } }),
-    cached(institutions, '', () => client.get('/v1/institutions')),
+    client.get('/v1/institutions'),
   ]);
   const bankName = (code: string): string => {
     const name = list.institutions.find((each) => each.code === code)?.name;

@@ -19,6 +19,12 @@ export interface Load<T> {
   reload: () => void;
 }
 
+interface Refresh<T> {
+  every?: number;
+  /** Ends the refreshing. */
+  until?: (data: T) => boolean;
+}
+
 const RETRY_AFTER = 2000;
 const isSame = (left: unknown[], right: unknown[]): boolean =>
   left.length === right.length && left.every((value, index) => Object.is(value, right[index]));
@@ -27,7 +33,7 @@ const isSame = (left: unknown[], right: unknown[]): boolean =>
  * Loads data, and again when `inputs` change or `every` milliseconds after each load. Data for other inputs is never
  * returned. A refresh that fails for a lost connection keeps the data and is retried.
  */
-export function useLoad<T>(load: () => Promise<T>, inputs: unknown[], { every }: { every?: number } = {}): Load<T> {
+export function useLoad<T>(load: () => Promise<T>, inputs: unknown[], { every, until }: Refresh<T> = {}): Load<T> {
   const [state, setState] = useState<{ inputs: unknown[]; data?: T; error?: unknown }>();
   const [round, setRound] = useState(0);
   const latest = useRef(load);
@@ -43,7 +49,7 @@ export function useLoad<T>(load: () => Promise<T>, inputs: unknown[], { every }:
         const data = await latest.current();
         if (!isCurrent) return;
         setState({ inputs, data });
-        schedule(every);
+        if (!until?.(data)) schedule(every);
       } catch (error) {
         if (!isCurrent) return;
         setState((old) => {

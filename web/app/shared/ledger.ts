@@ -46,13 +46,22 @@ export function watchConnection(): void {
   setInterval(probe, 2000);
 }
 
-/** Remembers successful results by key. */
-export function cached<T>(cache: Map<string, Promise<T>>, key: string, load: () => Promise<T>): Promise<T> {
+/** Long enough for the rows of one list to share a request. */
+const INCOMPLETE_KEPT = 2000;
+
+/** Remembers complete results by key. The node may yet learn what it lacks, so any other result is soon forgotten. */
+export function cached<T>(
+  cache: Map<string, Promise<T>>,
+  key: string,
+  load: () => Promise<T>,
+  isComplete = (result: T): boolean => result !== undefined,
+): Promise<T> {
   const known = cache.get(key);
   if (known) return known;
   const loading = load();
   cache.set(key, loading);
-  loading.catch(() => cache.delete(key));
+  const forget = (): void => void cache.delete(key);
+  loading.then((result) => isComplete(result) || setTimeout(forget, INCOMPLETE_KEPT), forget);
   return loading;
 }
 

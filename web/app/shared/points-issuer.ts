@@ -11,10 +11,12 @@ export interface PointsIssuer {
 
 const issuers = new Map<string, Promise<PointsIssuer | undefined>>();
 
-/** Undefined for an asset that is not points. */
-export const pointsIssuer = (asset: string, on = ownLedger): Promise<PointsIssuer | undefined> =>
-  cached(issuers, `${on.id} ${asset}`, async () => {
+/** Undefined for an asset that the catalogue does not list as points, or not yet. */
+export function pointsIssuer(asset: string, on = ownLedger): Promise<PointsIssuer | undefined> {
+  const load = async () => {
     const query = { section: 'points', includes: asset, ended: true } as const;
     const listed = (await on.client.get('/v1/catalogue', { query })).items[0]?.assets[0];
     return listed && { shop: listed.shop, institution: listed.issuer };
-  });
+  };
+  return cached(issuers, `${on.id} ${asset}`, load, (issuer) => issuer?.shop !== undefined);
+}

@@ -74,14 +74,16 @@ export async function voucherInfo(
 const vouchers = new Map<string, Promise<VoucherInfo | undefined>>();
 
 /** Returns undefined for an asset that is not a voucher. The result is cached, with the agreements of that moment. */
-export const loadVoucher = (asset: string, on = ownLedger): Promise<VoucherInfo | undefined> =>
-  cached(vouchers, `${on.id} ${asset}`, async () => {
+export function loadVoucher(asset: string, on = ownLedger): Promise<VoucherInfo | undefined> {
+  const load = async () => {
     const voucher = await on.client.find('/v1/vouchers/{asset}', { path: { asset } });
     if (!voucher) return undefined;
     // Another ledger's node may be too old for cards. No partner's shop is shown then.
     const card = on.client.get('/v1/vouchers/{asset}/availability', { path: { asset } }).catch(() => undefined);
     return withCard(await voucherInfo(voucher, on), await card);
-  });
+  };
+  return cached(vouchers, `${on.id} ${asset}`, load, (voucher) => voucher?.owedBy !== undefined);
+}
 
 const price = (units: Whole, { currency }: VoucherInfo): string => money(units, currency, { trim: true });
 

@@ -44,10 +44,11 @@ type Instructions = (Step & { gift?: string })[];
 const instructions = new Map<string, Promise<Instructions>>();
 
 function instructionsIn(client: Client, transaction: string): Promise<Instructions> {
-  return cached(instructions, transaction, async () => {
+  const load = async () => {
     const status = await client.find('/v1/transactions/{transaction}', { path: { transaction } });
     return instructionsOf(status?.content) as Instructions;
-  });
+  };
+  return cached(instructions, transaction, load, (found) => found.length > 0);
 }
 
 /** The ledger has only the bank's settlement account and hashes. The browser that paid knows the rest. */

@@ -30,7 +30,8 @@ const assets = new Map<string, Asset>();
 export async function loadAsset(asset: string, on = ownLedger): Promise<Asset> {
   const key = `${on.id} ${asset}`;
   const known = assets.get(key);
-  if (known) return known;
+  // An answer about a voucher can be incomplete, and `loadVoucher` knows when to ask again.
+  if (known) return known.kind === 'voucher' ? { ...known, voucher: await loadVoucher(asset, on) } : known;
   const { name, decimals, kind } = await on.client.get('/v1/assets/{asset}', { path: { asset } });
   const loaded = {
     asset,

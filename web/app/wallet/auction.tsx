@@ -98,7 +98,7 @@ export interface Described {
 }
 
 export async function describeAuction(client: Client, auction: Api['Auction'], on = ownLedger): Promise<Described> {
-  return { auction, lot: await loadGoods(client, auction.lot, on), least: await loadGoods(client, auction.least, on) };
+  return { auction, lot: await loadGoods(auction.lot, on), least: await loadGoods(auction.least, on) };
 }
 
 type Shown = Described & { sellerName: string | undefined };

@@ -31,8 +31,9 @@ const pastValues = new Map<string, Promise<PointsValue | undefined>>();
 export async function worthWhenPaid({ client, account }: Session, booking: Api['Booking']): Promise<Sum | undefined> {
   const { counterparty: shop, time: at, asset, amount } = booking;
   if (shop === undefined) return undefined;
-  const value = await cached(pastValues, `${shop} ${asset} ${at}`, async () =>
-    valueAmong((await client.get('/v1/customer-points', { query: { account, shop, at } })).shops, asset),
-  );
+  const load = async () =>
+    valueAmong((await client.get('/v1/customer-points', { query: { account, shop, at } })).shops, asset);
+  // A shop cannot set a value for the past.
+  const value = await cached(pastValues, `${shop} ${asset} ${at}`, load, () => true);
   return value && loadSum({ asset: value.currency, amount: worthOf(BigInt(amount), value) });
 }

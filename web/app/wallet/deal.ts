@@ -1,7 +1,8 @@
 // The two sides of an offer or an auction as a customer reads them: goods with their shop, and the price of one.
-import type { Api, Client } from '@syndic/sdk';
+import type { Api } from '@syndic/sdk';
 import { defineMessages } from '../shared/i18n.ts';
 import { ownLedger } from '../shared/ledger.ts';
+import { pointsIssuer } from '../shared/points-issuer.ts';
 import { nameOfShop } from '../shared/voucher-shops.ts';
 import type { Shop } from '../shared/voucher.ts';
 import { isCounted, loadSum, type Sum, sumText } from './assets.ts';
@@ -30,18 +31,9 @@ export interface Goods extends Sum {
   shop?: Shop | undefined;
 }
 
-const pointShops = new Map<string, Shop>();
-
-export async function loadGoods(client: Client, leg: Api['Leg'], on = ownLedger): Promise<Goods> {
+export async function loadGoods(leg: Api['Leg'], on = ownLedger): Promise<Goods> {
   const sum = await loadSum(leg, on);
-  if (sum.of.kind !== 'points') return { ...sum, shop: sum.of.voucher?.owedBy };
-  const key = `${on.id} ${leg.asset}`;
-  if (!pointShops.has(key)) {
-    const query = { section: 'points', includes: leg.asset, ended: true } as const;
-    const shop = (await client.get('/v1/catalogue', { query })).items[0]?.assets[0]?.shop;
-    if (shop) pointShops.set(key, shop);
-  }
-  return { ...sum, shop: pointShops.get(key) };
+  return { ...sum, shop: sum.of.kind === 'points' ? (await pointsIssuer(leg.asset, on))?.shop : sum.of.voucher?.owedBy };
 }
 
 /**

@@ -91,8 +91,8 @@ export interface Described {
   unit?: bigint | undefined;
 }
 
-export async function describeOffer(client: Client, offer: Api['Offer'], on = ownLedger): Promise<Described> {
-  const sums = (legs: Api['Leg'][]) => Promise.all(legs.map((leg) => loadGoods(client, leg, on)));
+export async function describeOffer(offer: Api['Offer'], on = ownLedger): Promise<Described> {
+  const sums = (legs: Api['Leg'][]) => Promise.all(legs.map((leg) => loadGoods(leg, on)));
   return { offer, give: await sums(offer.give), left: await sums(offer.left), want: await sums(offer.want) };
 }
 
@@ -106,7 +106,7 @@ async function loadUnit(client: Client, sale: string): Promise<bigint | undefine
 export async function loadOffer(client: Client, id: string, on = ownLedger): Promise<Shown> {
   const offer = await (on === ownLedger ? ledger : client).get('/v1/offers/{offer}', { path: { offer: id } });
   const [described, names, unit] = await Promise.all([
-    describeOffer(client, offer, on),
+    describeOffer(offer, on),
     shopNames([offer.from], client),
     offer.is_divisible ? loadUnit(client, offer.offer) : undefined,
   ]);

@@ -45,7 +45,7 @@ export function PointsTiles(): JSX.Element | null {
 
 function Tile({ of, pending }: { of: Asset; pending: bigint | undefined }): JSX.Element {
   const { holdings } = useWallet();
-  const shop = useLoad(() => pointsIssuer(of.asset), [of.asset]).data?.shop?.label;
+  const shop = useLoad(() => pointsIssuer(of.asset), [of.asset], { every: 3000, until: Boolean }).data?.shop?.label;
   const isFrozen = holdings.some(({ asset, isFrozen }) => asset === of.asset && isFrozen);
   const notes = [pending !== undefined && t.pending(quantity(pending, of.decimals)), isFrozen && t.frozen];
   return (

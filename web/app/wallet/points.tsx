@@ -95,7 +95,7 @@ async function loadTerms(session: Session, { of: { asset }, shop }: Points): Pro
 }
 
 export function PointsScreen({ asset }: { asset: string }): JSX.Element {
-  const points = useLoad(() => loadPoints(asset), [asset]);
+  const points = useLoad(() => loadPoints(asset), [asset], { every: 3000, until: ({ bank }) => bank !== undefined });
   return (
     <Screen title={t.title}>
       <Loaded of={points}>{(data) => <Overview points={data} />}</Loaded>

@@ -98,7 +98,7 @@ async function loadTrade(client: Client, account: string, route: string): Promis
   if (kind === 'offer') {
     const offer = await ledger.find('/v1/offers/{offer}', { path: { offer: id } });
     if (!offer) return undefined;
-    const { give, want } = await describeOffer(client, offer);
+    const { give, want } = await describeOffer(offer);
     const until = offer.status === 'open' ? offer.until : undefined;
     return { route, state: offerState(offer), goods: give, price: want, until };
   }
