@@ -80,12 +80,34 @@ browserTest('splits a bill among four tenders after one discount, and gives chan
   await shows(page, 'Gross sales €12.00 1 sale', 'Voucher discounts €5.00 1 voucher');
   assert.doesNotMatch(await page.getByRole('main').innerText(), /refund|returned|Paid by gift card/i);
 
+  // The wallet sees neither the cash that follows a removed voucher, nor the rest of a bill that a gift card pays in part.
+  await Promise.all([press(page, 'Sale'), transfer(shop, customer.account, discount, 1n)]);
+  await enterCode(page, (await present(customer, discount)).shortCode, '130');
+  for (const name of ['Add another voucher', 'Edit the total', 'Give back and edit']) await press(page, name);
+  await enterTotal(page, '13');
+  await press(page, 'Paid in cash');
+  await shows(page, 'Paid €13.00');
+  await press(page, 'Next sale');
+  await enterTotal(page, '30');
+  await press(page, 'Split or give change');
+  await give('9');
+  await enterCode(page, (await present(customer, card, 2000n)).shortCode);
+  await shows(page, 'Accepted −€9.00', 'Still due €21.00');
+
   const { page: phone } = await open('wallet#/activity', { identity: customer });
+  const rows = phone.getByRole('main').getByRole('listitem');
+  for (const [place, part] of [[0, '“Birthday card” €9.00'], [2, '“Coffee voucher” €5.00']] as const) {
+    await rows.nth(place).getByRole('button').click();
+    await shows(phone, `${part} Shop`);
+    assert.doesNotMatch(await phone.getByRole('dialog').innerText(), /Bill total|Rest of the bill/);
+    await review(phone, `wallet-part-${place}`);
+    await press(phone, 'Close');
+  }
   const row = phone.getByRole('button', { name: edited });
   await row.waitFor();
   assert.match(await row.innerText(), /€7\.00 \+ Coffee voucher ×\s1\n.*−€12\.00/s);
   // The row before it is the void of the first sale.
-  assert.match(await phone.getByRole('main').getByRole('listitem').nth(1).innerText(), /^Refund.*\+€20\.00/s);
+  assert.match(await rows.nth(5).innerText(), /^Refund.*\+€20\.00/s);
   await row.click();
   await shows(phone, 'Bill total €12.00 “Coffee voucher” €5.00 Money €7.00 Shop');
 });

@@ -5,7 +5,7 @@ import { type Part, removalsIn } from '../shared/payment-parts.ts';
 import type { Bill } from '../shared/ui/payment-parts.tsx';
 import { type Entry, transactionOf } from './activity-entries.ts';
 import { isCounted } from './assets.ts';
-import { billOf, pointsPart, sumOfParts } from './bill.ts';
+import { billOf, pointsPart, sumOfParts, totalNamedBy } from './bill.ts';
 import { HOUR, type Session } from './context.ts';
 import { worthWhenPaid } from './customer-points.ts';
 
@@ -86,11 +86,12 @@ function groupsOf(entries: Entry[]): Entry[][] {
   return groups;
 }
 
+const isReturnOf = (part: Entry, { givesBack, sum }: Entry): boolean =>
+  givesBack !== undefined && givesBack === part.accept?.code && sum.of.asset === part.sum.of.asset;
+
 /** Leaves out the redemptions that a till took off an open bill, and their returns. A gift card can stay in part. */
 function withoutRemovals(entries: Entry[]): Entry[] {
   const inOrder = [...entries].reverse();
-  const isReturnOf = (part: Entry, { givesBack, sum }: Entry): boolean =>
-    givesBack !== undefined && givesBack === part.accept?.code && sum.of.asset === part.sum.of.asset;
   const removals = groupsOf(entries.filter(isPayment)).flatMap((parts) =>
     removalsIn(
       inOrder,
@@ -136,7 +137,7 @@ async function partOf(session: Session, entry: Entry): Promise<[Part, string] | 
   return amount ? [{ name, amount }, voucher.currency.asset] : undefined;
 }
 
-async function withBill(session: Session, item: Item): Promise<Item> {
+async function withBill(session: Session, item: Item, all: Entry[]): Promise<Item> {
   const { entries, main } = item;
   if (!isPayment(main) || (entries.length === 1 && !main.accept)) return item;
   // Without a part's amount, the receipt lists what was booked.
@@ -144,9 +145,18 @@ async function withBill(session: Session, item: Item): Promise<Item> {
   const unit = entries.map(({ sum: { of } }): Unit => of.voucher?.currency ?? of).find(({ kind }) => kind !== 'points');
   const parts = found.flatMap((each) => (each && each[1] === unit?.asset ? [each[0]] : []));
   if (!unit || parts.length < entries.length) return item;
-  const spends = entries.map(({ accept }) => accept?.amount);
-  return { ...item, bill: billOf(parts, unit, spends), paid: sumOfParts(parts) };
+  const paid = sumOfParts(parts);
+  const totals = entries.flatMap((entry) => {
+    // The parts of a request pay all of it.
+    if (entry.kind === 'request-pay') return paid;
+    // A voucher that went back before the bill was paid may have made way for another total.
+    const isBack = all.some((other) => isReturnOf(entry, other));
+    return totalNamedBy(entry.sum.of.voucher, entry.accept?.amount).filter((total) => !isBack || total === paid);
+  });
+  return { ...item, bill: billOf(parts, unit, totals), paid };
 }
 
 export const loadItems = (session: Session, entries: Entry[]): Promise<Item[]> =>
-  Promise.all(withAwards(groupsOf(withoutRemovals(entries)).map(itemOf)).map((item) => withBill(session, item)));
+  Promise.all(
+    withAwards(groupsOf(withoutRemovals(entries)).map(itemOf)).map((item) => withBill(session, item, entries)),
+  );

@@ -3,6 +3,7 @@ import type { Unit } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import type { Part } from '../shared/payment-parts.ts';
 import type { Bill } from '../shared/ui/payment-parts.tsx';
+import type { VoucherInfo } from '../shared/voucher.ts';
 import type { Sum } from './assets.ts';
 
 const t = defineMessages({ rest: 'Rest of the bill' }, { rest: '其余金额' });
@@ -15,14 +16,17 @@ export const pointsPart = ({ amount, of }: Sum, worth: Sum): Part => ({
   points: { amount: String(amount), decimals: of.decimals },
 });
 
+/** The bill that a redemption names. For a gift card, a till names only the part that the card is to pay. */
+export const totalNamedBy = (voucher: VoucherInfo | undefined, spend: string | undefined): bigint[] =>
+  voucher?.terms.worth === undefined || spend === undefined ? [] : [BigInt(spend)];
+
 /**
- * `spends` are the amounts that the till named when it redeemed vouchers. Cash or a card may have paid some of that.
- * Without one, the wallet does not know the bill's total.
+ * `totals` are what the sale's redemptions say of the bill. Cash or a card may have paid some of that. The bill has no
+ * total unless they agree, and cover the parts: gift cards that a till sells come on top.
  */
-export function billOf(all: readonly Part[], unit: Unit, spends: readonly (string | undefined)[]): Bill {
+export function billOf(all: readonly Part[], unit: Unit, totals: readonly bigint[]): Bill {
   const parts = all.filter(({ amount }) => amount !== '0');
-  if (spends.every((spend) => spend === undefined)) return { unit, parts };
-  const paid = sumOfParts(parts);
-  const total = spends.reduce((most, spend = '0') => (BigInt(spend) > most ? BigInt(spend) : most), paid);
+  const [paid, [total]] = [sumOfParts(parts), totals];
+  if (total === undefined || total < paid || totals.some((other) => other !== total)) return { unit, parts };
   return { total, unit, parts: total > paid ? [...parts, { tender: t.rest, amount: String(total - paid) }] : parts };
 }

@@ -14,7 +14,7 @@ import { QrCode } from '../shared/ui/qr.tsx';
 import type { VoucherInfo } from '../shared/voucher.ts';
 import { type Asset, isCounted, loadAsset } from './assets.ts';
 import { CheckedCard, useAvailability } from './availability.tsx';
-import { billOf } from './bill.ts';
+import { billOf, totalNamedBy } from './bill.ts';
 import { MINUTE, type Session, useWallet } from './context.ts';
 import { redemptionCode } from './derived.ts';
 import type { Intent } from './flow.tsx';
@@ -185,7 +185,7 @@ function Redeemed({ shown, voucher }: Presented): JSX.Element {
   }
   const { redeemed_by: merchant = '', redeemed_at: time, paid = '0', spend, sale } = shown;
   const shop = voucher.shops.find(({ account }) => account === merchant)?.label ?? merchant;
-  const bill = billOf([{ name: voucher.name, amount: paid }], voucher.currency, [spend]);
+  const bill = billOf([{ name: voucher.name, amount: paid }], voucher.currency, totalNamedBy(voucher, spend));
   const amount = (voucher.terms.worth === undefined ? t.used : t.saved)(money(paid, voucher.currency));
   return (
     <ResultScreen tone="success" title={t.redeemed} amount={amount} onDone={done}>

@@ -403,10 +403,10 @@ function Ended({ outcome, onDone }: { outcome: Outcome; onDone: () => void }): J
   }
   const { parts, to, toName, toShop } = receipt ?? {};
   // The parts of a request pay all of it.
-  const spends = [String(sumOfParts(parts?.parts ?? []))];
+  const totals = [sumOfParts(parts?.parts ?? [])];
   const slip = (
     <PaymentReceipt
-      bill={parts && parts.parts.length > 0 ? billOf(parts.parts, parts.unit, spends) : undefined}
+      bill={parts && parts.parts.length > 0 ? billOf(parts.parts, parts.unit, totals) : undefined}
       facts={to === undefined ? [] : payeeFacts(to, toName, toShop)}
       time={outcome.status?.time}
       transaction={outcome.transaction}

@@ -7,7 +7,7 @@ import type { Part } from '../shared/payment-parts.ts';
 import { Notice, ResultScreen, Text } from '../shared/ui/index.ts';
 import { type Bill, PaymentReceipt } from '../shared/ui/payment-parts.tsx';
 import { sumText } from './assets.ts';
-import { billOf, pointsPart, sumOfParts } from './bill.ts';
+import { billOf, pointsPart, sumOfParts, totalNamedBy } from './bill.ts';
 import { Earned } from './earned.tsx';
 import { payeeFacts } from './flow.tsx';
 import { OutboundResult } from './other-bank.tsx';
@@ -36,8 +36,8 @@ function summaryOf(state: CodeState): { amount: string; bill?: Bill } {
     ...redeemedParts(state),
     ...payments.map(({ sum, worth }) => (worth ? pointsPart(sum, worth) : { amount: String(sum.amount) })),
   ];
-  const spends = redeemed.map(({ shown }) => shown.spend);
-  return { amount: money(sumOfParts(parts), unit), bill: billOf(parts, unit, spends) };
+  const totals = redeemed.flatMap(({ shown, sum }) => totalNamedBy(sum.of.voucher, shown.spend));
+  return { amount: money(sumOfParts(parts), unit), bill: billOf(parts, unit, totals) };
 }
 
 function Receipt({ state, bill }: { state: CodeState; bill: Bill | undefined }): JSX.Element {
