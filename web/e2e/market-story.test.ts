@@ -110,8 +110,10 @@ for (const words of [IN_ENGLISH, IN_CHINESE]) {
     const code = await payer.getByTestId('payment-code').innerText();
     await check(payer, 'code');
     await enterCode(till, code);
-    await check(till, 'till-paid', words.received, words.earned);
+    await shows(till, words.received);
+    await node.control('clock/advance', { by: '30s' });
     await check(payer, 'paid-cafe', words.paid, '48.00', words.shop);
+    await check(till, 'till-paid', words.received, words.earned);
     await closeResult(payer, words.done);
     await Promise.all([till.close(), payer.close()]);
 

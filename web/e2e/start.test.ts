@@ -30,6 +30,8 @@ const IN_ENGLISH = {
   toPhone: 'Phone',
   scan: 'Scan the code',
   noCode: 'The phone shows no code yet',
+  pending: '+48 points, available from',
+  toSpend: 'start the next sale',
   toCode: 'Pay',
   market: 'Market',
   goods: ['Lunch voucher', 'Gift card', 'Coffee voucher', 'Book voucher', 'Lantern Books', 'Bid'],
@@ -53,6 +55,8 @@ const IN_CHINESE: typeof IN_ENGLISH = {
   toPhone: '手机',
   scan: '扫码收款',
   noCode: '手机上还没有出示码',
+  pending: '起可用',
+  toSpend: '开始下一单',
   toCode: '付款',
   market: '集市',
   goods: ['午餐券', '礼品卡', '咖啡代金券', '购书券', '灯笼书店', '出价'],
@@ -93,7 +97,7 @@ async function playStory(page: Page, node: DevNode, words: Words, taps: () => nu
   await toCode();
   await phone.getByTestId('payment-code').waitFor();
   await press(page, words.scan);
-  await shows(till, words.received, '48.00');
+  await shows(till, words.received, '48.00', words.pending);
   await shows(phone, words.paid, '48.00', '+48');
   await atStep(1);
 
@@ -109,12 +113,16 @@ async function playStory(page: Page, node: DevNode, words: Words, taps: () => nu
   await press(phone, words.buyNow);
   await shows(phone, words.bought);
   assert.equal(taps() - atMarket, 3);
+  await node.control('clock/advance', { by: '30s' });
   await atStep(2);
 
   await press(phone, words.done);
+  await shows(page, words.toSpend);
   await press(page, words.toTill);
   await press(till, words.nextSale);
   await enterBill('20');
+  // The voucher's price has earned 8 more.
+  await shows(phone, `56 ${words.cafePoints}`);
   const atHome = taps();
   await toCode();
   for (const name of [words.lunch, words.cafePoints]) {
@@ -124,24 +132,25 @@ async function playStory(page: Page, node: DevNode, words: Words, taps: () => nu
   assert.equal(taps() - atHome, 3);
   await checkScreen(page, `start-${words.language}-code`);
   await press(page, words.scan);
-  const receipt = ['20.00', words.lunch, '10.00', words.cafePoints, '2.40', '7.60'];
+  const receipt = ['20.00', words.lunch, '10.00', words.cafePoints, '2.80', '7.20'];
   await shows(till, words.received, ...receipt);
   await shows(phone, words.paid, ...receipt);
   await atStep(3);
 
   await press(page, words.toPhone);
   await press(phone, words.done);
-  await shows(phone, '436.40');
+  await shows(phone, '436.80');
   const [account = ''] = /AB\d\d-\d+/.exec(await phone.locator('main').innerText()) ?? [];
   await eventually(async () => {
     const held = (asset: string) => node.api.balance(account, asset).then(({ available }) => available);
     const { shops } = await node.api.get('/v1/customer-points', { query: { account } });
-    const due = shops.flatMap(({ awards }) => awards).reduce((sum, award) => sum + BigInt(award.due), 0n);
-    // The 48 points are spent, and the voucher's price and the rest of the bill have earned 8 and 7.
-    assert.deepEqual([await held('DEM'), await held('STARTCAFL0'), (await held('STARTCAFP')) + due], [43_640n, 0n, 15n]);
+    const awards = shops.flatMap((shop) => shop.awards);
+    const due = awards.reduce((sum, award) => sum + BigInt(award.due) + BigInt(award.pending ?? 0), 0n);
+    // The 56 points are spent, and the rest of the bill has earned 7.
+    assert.deepEqual([await held('DEM'), await held('STARTCAFL0'), (await held('STARTCAFP')) + due], [43_680n, 0n, 7n]);
   });
   const desk = await newTab(link(page, words.toDesk));
-  await shows(desk, words.shop, /\b63\.60 DEM/);
+  await shows(desk, words.shop, /\b63\.20 DEM/);
   await checkScreen(desk, `start-${words.language}-books`);
   await desk.close();
   await press(page, words.toTill);

@@ -54,7 +54,7 @@ browserTest('a purchase earns points once, and a refund is set off against later
   ]);
   const { page } = await open(link);
   await enterTotal(page, '12.50');
-  await shows(page, 'Earns 12 points', /^(?!.*Sell a gift card)/);
+  await shows(page, 'Up to 12 points', /^(?!.*Sell a gift card)/);
   const [cash, bar] = [await button(page, 'Paid in cash').boundingBox(), await page.locator('.tab-bar').boundingBox()];
   assert.ok(cash && bar && cash.y + cash.height <= bar.y, 'the tab bar covers “Paid in cash”');
   await review(page, 'till-earns');
@@ -134,7 +134,7 @@ browserTest('another till makes the awards of a lost till, and of one without th
 
   await page.bringToFront();
   await enterTotal(page, '4');
-  await shows(page, 'Earns 4 points');
+  await shows(page, 'Up to 4 points');
   await setOffline(true);
   await sellTo(page, customer.account, '4');
   await shows(page, 'Paid €4.00', 'Points pending');
@@ -172,7 +172,7 @@ browserTest('a void cancels an award that waits, and an open till sends one that
   await shows(page, 'Continue');
   await page.reload();
   await enterCode(page, (await present(customer, discount)).shortCode, '12');
-  await shows(page, 'Accepted', 'Earns 7 points');
+  await shows(page, 'Accepted', 'Up to 7 points');
   await review(page, 'till-accepted-earns');
   await press(page, 'Add customer');
   await fill(page, 'Customer’s payment code or account', customer.account);
@@ -185,7 +185,7 @@ browserTest('a void cancels an award that waits, and an open till sends one that
   await press(page, 'Split or give change');
   await fill(page, 'Amount given', '2');
   await enterCode(page, (await codeWith(customer, [], [asset, 7n])).text);
-  await shows(page, 'Still due €28.00', 'Earns 28 points');
+  await shows(page, 'Still due €28.00', 'Up to 28 points');
   await press(page, 'Paid in cash');
   await shows(page, 'Paid €30.00', '28 points');
   await eventually(async () => assert.equal(await points(), 33n), 40_000);
@@ -225,7 +225,7 @@ browserTest('points pay beside a voucher and money, once, and each part goes bac
   await shows(page, 'Bill total €22.00 “Coffee voucher” €5.00 100 “Beans” €5.00 Wallet €12.00', '+12 points');
   await review(page, 'till-paid-with-points');
   for (const name of ['Next sale', 'Today']) await press(page, name);
-  await shows(page, 'Gross sales €22.00 1 sale', 'Paid with points €5.00');
+  await shows(page, 'Bills before discounts €22.00 1 sale', 'Paid with points €5.00');
   await review(page, 'till-today-points');
   await press(page, /Coffee voucher/);
   await press(page, 'Refund');

@@ -215,7 +215,7 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
   await press(page, 'Done');
 
   await press(page, 'Today');
-  await shows(page, 'Gross sales €41.50 2 sales · 1 voided, not counted', 'Wallet payments €12.50 1 payment');
+  await shows(page, 'Bills before discounts €41.50 2 sales · 1 voided, not counted', 'Wallet payments €12.50 1 payment');
   await shows(page, 'Voided Card terminal', /^(?!.*Refunds paid)/);
   await review(page, 'till-today-voided');
   await press(page, 'Close the day');

@@ -77,7 +77,7 @@ browserTest('splits a bill among four tenders after one discount, and gives chan
   await shows(page, 'Paid €12.00');
   const edited = await saleNumber(page);
   for (const name of ['Next sale', 'Today']) await press(page, name);
-  await shows(page, 'Gross sales €12.00 1 sale', 'Voucher discounts €5.00 1 voucher');
+  await shows(page, 'Bills before discounts €12.00 1 sale', 'Voucher discounts €5.00 1 voucher');
   assert.doesNotMatch(await page.getByRole('main').innerText(), /refund|returned|Paid by gift card/i);
 
   // The wallet sees neither the cash that follows a removed voucher, nor the rest of a bill that a gift card pays in part.

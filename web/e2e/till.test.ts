@@ -150,7 +150,7 @@ browserTest(
     await press(page, 'Today');
     await shows(page, 'Paid by gift card €3.00 1 payment', 'Wallet payments €12.00 1 payment');
     await shows(page, 'Voucher discounts €5.00 1 voucher', 'Vouchers returned €5.00 1 voucher');
-    await shows(page, 'Gross sales €20.00 1 sale', '€5.00 refunded');
+    await shows(page, 'Bills before discounts €20.00 1 sale', '€5.00 refunded');
     assert.equal(await page.getByRole('listitem').count(), 1);
     await review(page, 'till-today');
   },

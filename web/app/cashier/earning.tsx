@@ -18,7 +18,7 @@ import type { Till } from './session.ts';
 
 const t = defineMessages(
   {
-    earns: (points: string) => `Earns ${points}`,
+    earns: (points: string) => `Up to ${points}`,
     earnsSome: 'Earns points',
     add: 'Add customer',
     remove: 'Remove the customer',
@@ -44,7 +44,7 @@ const t = defineMessages(
     other: 'They are awarded later. You can start the next sale.',
   },
   {
-    earns: (points) => `本单可得 ${points}`,
+    earns: (points) => `本单最多可得 ${points}`,
     earnsSome: '本单可得积分',
     add: '添加顾客',
     remove: '移除顾客',
@@ -144,7 +144,10 @@ interface EarningProps {
   onRemove: () => void;
 }
 
-/** A preview, which also works without a connection. The node calculates the award, for each payment of the sale. */
+/**
+ * An upper bound, which needs neither a connection nor the customer. The node calculates the award for each payment of
+ * the sale, and sets off the customer's earlier refunds.
+ */
 export function Earning({ sale, rule, onAdd, onRemove }: EarningProps) {
   if (rule?.currency !== sale.unit.asset) return null;
   const amount = amountFault(sale) ? 0n : dueOf(sale) + paidOf(sale) - pointsPaidOf(sale);

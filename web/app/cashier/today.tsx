@@ -21,7 +21,7 @@ const t = defineMessages(
     vouchers: (count: number) => (count === 1 ? '1 voucher' : `${count} vouchers`),
     payments: (count: number) => (count === 1 ? '1 payment' : `${count} payments`),
     refunded: 'Refunds paid',
-    gross: 'Gross sales',
+    billed: 'Bills before discounts',
     sales: (count: number) => (count === 1 ? '1 sale' : `${count} sales`),
     voids: (count: number) => `${count} voided, not counted`,
     wasRefunded: 'Refunded',
@@ -35,7 +35,7 @@ const t = defineMessages(
     vouchers: (count) => `${count} 张`,
     payments: (count) => `${count} 笔`,
     refunded: '退款',
-    gross: '销售总额',
+    billed: '优惠前账单总额',
     sales: (count) => `${count} 单`,
     voids: (count) => `另有 ${count} 单已作废，未计入`,
     wasRefunded: '已退款',
@@ -71,9 +71,9 @@ function Totals({ sales, unit }: { sales: DaySale[]; unit: Unit | undefined }) {
   const voids = sales.length - counted.length;
   return (
     <div class="card till-totals">
-      <div class="till-gross">
+      <div class="till-billed">
         <Stat
-          label={t.gross}
+          label={t.billed}
           value={totalsText(sold, ({ total }) => String(total), unit)}
           detail={[t.sales(sold.length), voids > 0 && t.voids(voids)].filter(Boolean).join(' · ')}
         />

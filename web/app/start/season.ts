@@ -24,6 +24,8 @@ import { names, roleNames } from './words.ts';
 const SEASON = 180 * DAY;
 const PREFIX = 'STARTCAF';
 export const CAFE_POINTS = `${PREFIX}P`;
+/** Long enough to try a void, and about as long as the story takes to buy its voucher. */
+const AWARD_WAIT = 30_000;
 const POINTS_PER_DAY = 10_000n;
 /** It is part of the till's key, so it is the same in every language. */
 const TILL_LABEL = 'POS 1';
@@ -94,10 +96,10 @@ export function newPoints(shop: string, asset: string, name: string): Instructio
   ];
 }
 
-/** One point for each whole unit of the currency. Awards do not wait, so that the story can spend them at once. */
+/** One point for each whole unit of the currency. */
 function earningRule(shop: Shop, currency: Unit): Promise<Instruction[]> {
   const per = String(parseAmount('1', currency.decimals));
-  const rule = { asset: CAFE_POINTS, points: '1', currency: currency.asset, per, wait: '0' };
+  const rule = { asset: CAFE_POINTS, points: '1', currency: currency.asset, per, wait: String(AWARD_WAIT) };
   return ruleInstructions(shop, rule, [currency]);
 }
 

@@ -13,7 +13,16 @@ import { story } from './words.ts';
 const STEPS = ['earn', 'buy', 'pay', 'books'] as const;
 type Step = (typeof STEPS)[number];
 
-async function stepReached(cast: Cast, { lunch }: Season): Promise<Step> {
+async function expectsPoints(cast: Cast): Promise<boolean> {
+  const query = { account: cast.accountOf('customer'), shop: cast.accountOf('shop') };
+  const { shops } = await ledger.get('/v1/customer-points', { query });
+  return shops.some(({ awards }) => awards.some(({ pending = '0', due }) => pending !== '0' || due !== '0'));
+}
+
+/** `waiting` is the step `pay` before the points have arrived. */
+async function stageReached(cast: Cast, { lunch }: Season): Promise<Step | 'waiting'> {
+  // This comes first, so that points that arrive meanwhile are in one of the two answers.
+  const isExpected = await expectsPoints(cast);
   const [{ balances }, voucher] = await Promise.all([
     ledger.get('/v1/accounts/{account}/balances', { path: { account: cast.accountOf('customer') } }),
     ledger.get('/v1/vouchers/{asset}', { path: { asset: lunch } }),
@@ -22,8 +31,9 @@ async function stepReached(cast: Cast, { lunch }: Season): Promise<Step> {
   const has = (wanted: string): boolean =>
     balances.some(({ asset, available, held }) => asset === wanted && (available !== '0' || held !== '0'));
   if (voucher.paid !== '0' && !has(lunch)) return 'books';
-  if (!has(CAFE_POINTS)) return 'earn';
-  return has(lunch) ? 'pay' : 'buy';
+  if (has(CAFE_POINTS)) return has(lunch) ? 'pay' : 'buy';
+  if (!isExpected) return 'earn';
+  return has(lunch) ? 'waiting' : 'buy';
 }
 
 /** Types the phone's code at the till, as a keyboard scanner would. Returns false if the phone shows none. */
@@ -37,13 +47,15 @@ function scan(phone: HTMLIFrameElement | null, till: HTMLIFrameElement | null): 
 }
 
 export function Story({ cast, season }: { cast: Cast; season: Season }) {
-  const reached = useLoad(() => stepReached(cast, season), [cast], { every: 1000 }).data ?? 'earn';
+  const stage = useLoad(() => stageReached(cast, season), [cast], { every: 1000 }).data ?? 'earn';
+  const reached = stage === 'waiting' ? 'pay' : stage;
   const [chosen, choose] = useState<Step>();
   const [hasNoCode, setNoCode] = useState(false);
   useEffect(() => choose(undefined), [reached]);
   const step = chosen ?? reached;
   const [phone, till] = [useRef<HTMLIFrameElement>(null), useRef<HTMLIFrameElement>(null)];
-  const isScanning = step === 'earn' || step === 'pay';
+  const isWaiting = step === 'pay' && stage === 'waiting';
+  const isScanning = step === 'earn' || (step === 'pay' && !isWaiting);
   // Where the devices are stacked, a swipe scrolls the device's own page and not this one.
   const jump = (device: typeof phone, label: string) => (
     <Button kind="secondary" small onClick={() => device.current?.scrollIntoView({ block: 'end' })}>
@@ -63,7 +75,7 @@ export function Story({ cast, season }: { cast: Cast; season: Season }) {
             </li>
           ))}
         </ol>
-        <p aria-live="polite">{story[step].text}</p>
+        <p aria-live="polite">{isWaiting ? story.waiting : story[step].text}</p>
         {hasNoCode && isScanning && <Notice tone="warning">{story.noCode}</Notice>}
         <div class="story-actions">
           {jump(till, story.toTill)}
