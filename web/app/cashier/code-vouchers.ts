@@ -7,6 +7,7 @@ import { type PayingKey, type PaymentCode, payWithCode, voucherSeedsOf } from '.
 import { publicKeyOf, signerOf } from '../shared/secrets.ts';
 import { keyNamed } from './code-points.ts';
 import { appliedOf, discountOn, reductionOf, refusalOf } from './redeem.ts';
+import { loadRefundPlan } from './refund-plan.ts';
 import { loadLines } from './report.ts';
 import {
   type AppliedVoucher,
@@ -104,7 +105,7 @@ export async function partsOf(
   if (!request.accepts_vouchers) return { vouchers: [], money: total };
   if (payment === undefined) throw new UserError(t.missing);
   const isWhole = (parts: Part[]): boolean => sum(parts.map(({ amount }) => amount)) === BigInt(total);
-  const plan = await till.client.get('/v1/refund-plan', { query: { account: till.account, payment } });
+  const plan = await loadRefundPlan(till, payment);
   let parts = plan.parts.map(({ tender, code, name, left }): Part => ({
     code,
     name,

@@ -21,7 +21,7 @@ import { type CardStanding, hasPrintedCards, loadCard } from './card-standing.ts
 import { cardAssetsOf } from './catalogue.ts';
 import { findOwnNumber, type FoundSale, findSale, isSaleNumber } from './find-sale.ts';
 import { COUNTER_TENDERS, counterPaid, counterRest, type SaleRecord } from './journal.ts';
-import { loadPointsPurchases, type PointsPurchase } from './planned-refund.ts';
+import { loadPointsPurchases, type PointsPurchase } from './points-purchases.ts';
 import { PointsRefundSheet } from './points-refund.tsx';
 import { ReceiptSheet } from './receipt.tsx';
 import { RefundSheet, type RefundTarget } from './refund.tsx';

@@ -9,14 +9,8 @@ import { type Amendment, keepAmendment } from './amendments.ts';
 import { amend } from './bank-copy.ts';
 import { canCancel, cancellation, type CardStanding } from './card-standing.ts';
 import { COUNTER_TENDERS, counterRest, type CounterTender, noteCancelledCards, type SaleRecord } from './journal.ts';
-import {
-  loadPointsPurchases,
-  plannedInstructions,
-  type PointsPurchase,
-  returnedCodes,
-  sharesOf,
-} from './planned-refund.ts';
-import { refundInstruction } from './refund-instruction.ts';
+import { loadPointsPurchases, type PointsPurchase, returnedCodes, sharesOf } from './points-purchases.ts';
+import { plannedInstructions, planReturn } from './refund-plan.ts';
 import type { AppliedVoucher } from './sale.ts';
 import type { Till } from './session.ts';
 import { claimsOf, coverOf, explainClaim } from './sold-cards.ts';
@@ -113,10 +107,15 @@ export async function undo(till: Till, work: Undo, accepted?: string): Promise<v
       return { from: till.account, to, asset, amount, endToEndId, counted };
     });
     await checkSimilar(till.client, pays, accepted);
+    const returns = await Promise.all(refunds.map((each) => planReturn(till, each, each.amount))).catch(
+      (error: unknown) => {
+        throw explained(error);
+      },
+    );
     const instructions = [
       ...vouchers.map(({ code }): Instruction => ({ type: 'VoucherReverse', code })),
       ...cards.map(cancellation),
-      ...refunds.map((refund) => refundInstruction(till.account, refund)),
+      ...returns.flat(),
       ...planned.flatMap(({ plan }) => plannedInstructions(plan)),
       ...claimsOf(till.account, keys),
     ];

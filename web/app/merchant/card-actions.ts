@@ -1,7 +1,7 @@
 // Reads the shop's gift cards, and refunds or replaces one.
 import { type Api, idempotencyKey, type Instruction } from '@syndic/sdk';
 import { cashKeyOf, loadCardHistory } from '../cashier/card-history.ts';
-import { refundInstruction } from '../cashier/refund-instruction.ts';
+import { planReturn } from '../cashier/refund-plan.ts';
 import { byteLength, SALE_NUMBER_BYTES_MAX, tagIn } from '../cashier/sale.ts';
 import { type Refundable, refundableOf } from '../cashier/standing.ts';
 import { collect, DAY, isSalePayment, loadBookings, saleNumberOf } from '../cashier/takings.ts';
@@ -81,12 +81,12 @@ export async function findPurchase(shop: Shop, card: Card): Promise<Refundable |
 /** Cancels a card. The same transaction returns its balance to the buyer of `purchase`, or notes that cash was paid. */
 export function refundCard(shop: Shop, card: Card, purchase: Refundable | undefined, isForCash: boolean) {
   const note = isForCash && !purchase ? [idempotencyKey({ by: shop.account, key: cashKeyOf(card.card) })] : [];
-  const refund = purchase ? [refundInstruction(shop.account, { ...purchase, amount: BigInt(card.left) })] : [];
+  const refund = async () => (purchase ? planReturn(shop, purchase, BigInt(card.left)) : []);
   return applyOrPropose(shop, {
     id: `cancel-card:${card.card}:${card.left}:${purchase?.payment.payment ?? 'cash'}`,
     since: Date.now(),
     route: cardRoute(card.card),
-    instructions: [...note, cancelCard(card), ...refund],
+    instructions: async () => [...note, cancelCard(card), ...(await refund())],
   });
 }
 

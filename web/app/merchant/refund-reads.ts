@@ -1,5 +1,6 @@
 // What the refund of a report's line needs: its payment in money, and the node's plan if vouchers or points paid a part.
-import { type Api, approvalInstructions, fromHex, type Instruction } from '@syndic/sdk';
+import type { Instruction } from '@syndic/sdk';
+import { loadLargestPlan, plannedInstructions, planReturn, type RefundPlan } from '../cashier/refund-plan.ts';
 import { type Refundable, refundableOf } from '../cashier/standing.ts';
 import { loadBookings } from '../cashier/takings.ts';
 import { UserError } from '../shared/errors.ts';
@@ -17,8 +18,6 @@ const t = defineMessages(
   { missing: '该服务已没有这笔收款的记录。', nothing: '这笔收款已全部退还，或已超过退款期限。' },
 );
 
-export type RefundPlan = Api['RefundPlan'];
-
 export interface RefundSubject {
   line: Line;
   unit: Unit;
@@ -29,18 +28,13 @@ export interface RefundSubject {
   inMoney?: Refundable;
   /** For a payment with vouchers or points: the plan that refunds all that is left. */
   whole?: RefundPlan;
+  /** The instructions that refund `left`. */
+  all: Instruction[];
   /** The codes of the parts that another shop has paid for, and gets its money back for. */
   partnerCodes: string[];
 }
 
-export const loadRefundPlan = ({ account, client }: Shop, payment: string, amount?: bigint): Promise<RefundPlan> =>
-  client.get('/v1/refund-plan', { query: { account, payment, amount: amount?.toString() } });
-
-/** A plan's list has the encoding of an approval request's. */
-export const plannedInstructions = ({ encoded }: RefundPlan): Instruction[] =>
-  encoded ? [...approvalInstructions({ instructions: fromHex(encoded) })] : [];
-
-/** A return names the booking of its payment, and counts the earlier returns. */
+/** The payment's booking, with its earlier returns. */
 async function loadMoney(shop: Shop, line: Line, { asset }: Unit): Promise<Refundable | undefined> {
   const { id, amount, combined_payment } = line;
   const instruction = combined_payment ?? id.replace(/\.\d+$/, '');
@@ -51,13 +45,6 @@ async function loadMoney(shop: Shop, line: Line, { asset }: Unit): Promise<Refun
   if (!payment) return undefined;
   const { counterparty, time } = payment;
   return refundableOf(payment, await loadBookings(shop, { asset, counterparty, from: Number(time) }));
-}
-
-/** Without an amount, the node plans no refund if the time for refunds has ended for a part. */
-async function loadLargestPlan(shop: Shop, payment: string): Promise<RefundPlan> {
-  const plan = await loadRefundPlan(shop, payment);
-  const most = BigInt(plan.refundable);
-  return plan.status === 'ready' || most === 0n ? plan : loadRefundPlan(shop, payment, most);
 }
 
 export async function loadRefundSubject(shop: Shop, line: Line, unit: Unit, zone: string): Promise<RefundSubject> {
@@ -71,5 +58,6 @@ export async function loadRefundSubject(shop: Shop, line: Line, unit: Unit, zone
   const codes = whole?.parts.flatMap(({ code }) => code ?? []) ?? [];
   const shown = await Promise.all(codes.map((code) => ledger.get('/v1/shown/{code}', { path: { code } })));
   const partnerCodes = shown.filter(({ terms }) => terms.fund !== shop.account).map(({ code }) => code);
-  return { line, unit, zone, left, inMoney, whole, partnerCodes };
+  const alone = inMoney && !whole ? await planReturn(shop, inMoney, left, line.id) : [];
+  return { line, unit, zone, left, inMoney, whole, all: whole ? plannedInstructions(whole) : alone, partnerCodes };
 }

@@ -2,7 +2,7 @@
 import type { Instruction } from '@syndic/sdk';
 import { useState } from 'preact/hooks';
 import { cancellation, type CardStanding } from '../cashier/card-standing.ts';
-import { refundInstruction } from '../cashier/refund-instruction.ts';
+import { loadRefundPlan, plannedInstructions, planReturn, type RefundPlan } from '../cashier/refund-plan.ts';
 import { ReturnedCards } from '../cashier/returned-cards.tsx';
 import {
   type CardCover,
@@ -29,7 +29,7 @@ import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import { numberText } from './earning-rule.ts';
 import { FieldErrors, readAmount } from './inputs.ts';
 import { timeIn } from './periods.ts';
-import { loadRefundPlan, plannedInstructions, type RefundPlan, type RefundSubject } from './refund-reads.ts';
+import type { RefundSubject } from './refund-reads.ts';
 import { applyOrPropose, type Shop } from './session.ts';
 import { staffText } from './staff-form.tsx';
 
@@ -106,6 +106,11 @@ function Parts({ whole, plan, unit }: { whole: RefundPlan; plan: RefundPlan | un
   );
 }
 
+interface Share {
+  money: bigint;
+  instructions: () => Promise<Instruction[]>;
+}
+
 /** How an amount is refunded. `share` is absent until that is known, and if there is an obstacle. */
 function useDivision(shop: Shop, { line, left, inMoney, whole }: RefundSubject, amount: bigint | undefined) {
   const read = async (): Promise<RefundPlan | undefined> => {
@@ -119,16 +124,14 @@ function useDivision(shop: Shop, { line, left, inMoney, whole }: RefundSubject, 
     if (plan.status === 'splits-voucher') return hasPoints(plan) ? t.splitsPoints : t.splits;
     return plan.status === 'ready' ? undefined : t.changed;
   };
-  const shareOf = (wanted: bigint, plan?: RefundPlan): { money: bigint; instructions: Instruction[] } | undefined => {
-    if (!whole && inMoney) {
-      return { money: wanted, instructions: [refundInstruction(shop.account, { ...inMoney, amount: wanted })] };
-    }
+  const shareOf = (wanted: bigint, plan?: RefundPlan): Share | undefined => {
+    if (!whole && inMoney) return { money: wanted, instructions: () => planReturn(shop, inMoney, wanted, line.id) };
     if (!plan || obstacleOf(plan)) return undefined;
     const part = plan.parts.find(({ tender, points }) => tender === 'money' && !points);
-    return { money: BigInt(part?.amount ?? 0), instructions: plannedInstructions(plan) };
+    return { money: BigInt(part?.amount ?? 0), instructions: () => Promise.resolve(plannedInstructions(plan)) };
   };
   const share = amount ? shareOf(amount, loaded.data) : undefined;
-  return { loaded, share, obstacle: obstacleOf(loaded.data), all: shareOf(left, whole)?.instructions };
+  return { loaded, share, obstacle: obstacleOf(loaded.data) };
 }
 
 interface Props {
@@ -138,7 +141,7 @@ interface Props {
 }
 
 export function RefundSheet({ shop, subject, onClose }: Props) {
-  const { line, unit, zone, left, inMoney, whole, partnerCodes } = subject;
+  const { line, unit, zone, left, inMoney, whole, all, partnerCodes } = subject;
   const [since] = useState(Date.now);
   const [text, setText] = useState(decimalText(left, unit.decimals));
   const [returned, setReturned] = useState<CardStanding[]>([]);
@@ -149,7 +152,7 @@ export function RefundSheet({ shop, subject, onClose }: Props) {
     if (wanted > left) throw new UserError(t.atMost(money(left, unit)));
     return wanted;
   });
-  const { loaded, share, obstacle, all } = useDivision(shop, subject, amount);
+  const { loaded, share, obstacle } = useDivision(shop, subject, amount);
   const partnerParts = loaded.data?.parts.filter(({ code = '' }) => partnerCodes.includes(code)) ?? [];
   const toPartners = sum(partnerParts.map((part) => part.amount));
   // Only money buys gift cards, so only its share of a refund can leave one unpaid.
@@ -176,12 +179,12 @@ export function RefundSheet({ shop, subject, onClose }: Props) {
       since,
       route: 'sales',
       check: async () => {
-        await review.check({ instructions: share.instructions });
+        await review.check({ instructions: await share.instructions() });
         if (paid) await checkSimilar(shop.client, [pays], accepted);
       },
-      instructions: [
+      instructions: async () => [
         ...cancel.map(cancellation),
-        ...share.instructions,
+        ...(await share.instructions()),
         ...(paid ? claimsOf(shop.account, refundKeys(seen, cancel, 'wallet')) : []),
       ],
     }).catch((error: unknown) => {

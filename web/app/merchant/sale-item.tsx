@@ -1,4 +1,5 @@
 // One row of Sales: a sale with its parts inside, or another payment.
+import { loadRefundPlan } from '../cashier/refund-plan.ts';
 import { Fragment } from 'preact';
 import { sum } from '../cashier/takings.ts';
 import { money, shortAccount } from '../shared/format.ts';
@@ -9,7 +10,7 @@ import { ledgerNow } from '../shared/ledger.ts';
 import { noteOf } from '../shared/offer-note.ts';
 import { Badge, Button, ErrorNotice, Icon, Row, Text } from '../shared/ui/index.ts';
 import { timeIn } from './periods.ts';
-import { loadRefundPlan, loadRefundSubject, type RefundSubject } from './refund-reads.ts';
+import { loadRefundSubject, type RefundSubject } from './refund-reads.ts';
 import { eventText, kindNames, type Line, type Report, tillName, unitIn } from './report-words.ts';
 import { billOf, givenBack, givesBack, inCurrency, refundableIn, type SaleRow } from './sale-rows.ts';
 import type { Shop } from './session.ts';

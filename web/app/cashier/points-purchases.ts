@@ -1,9 +1,7 @@
 // The refund of a payment with points. The node divides it among gift cards, points, money and vouchers.
-import { type Api, approvalInstructions, fromHex, type Instruction } from '@syndic/sdk';
+import { loadLargestPlan, type RefundPlan } from './refund-plan.ts';
 import type { Refundable } from './standing.ts';
 import type { Reader } from './takings.ts';
-
-export type RefundPlan = Api['RefundPlan'];
 
 /** The transfers of one transaction that paid with points, and the plan that gives back all that it can. */
 export interface PointsPurchase {
@@ -11,20 +9,6 @@ export interface PointsPurchase {
   payment: string;
   transfers: Refundable[];
   plan: RefundPlan;
-}
-
-export const loadRefundPlan = ({ account, client }: Reader, payment: string, amount?: bigint): Promise<RefundPlan> =>
-  client.get('/v1/refund-plan', { query: { account, payment, amount: amount?.toString() } });
-
-/** A plan's list has the encoding of an approval request's. */
-export const plannedInstructions = ({ encoded }: RefundPlan): Instruction[] =>
-  encoded ? [...approvalInstructions({ instructions: fromHex(encoded) })] : [];
-
-/** Without an amount, the node plans no refund if the time for refunds has ended for a part. */
-async function loadLargestPlan(shop: Reader, payment: string): Promise<RefundPlan> {
-  const plan = await loadRefundPlan(shop, payment);
-  const most = BigInt(plan.refundable);
-  return plan.status === 'ready' || most === 0n ? plan : loadRefundPlan(shop, payment, most);
 }
 
 const transactionOf = ({ payment }: Refundable): string => payment.payment.slice(0, 64);
