@@ -10,6 +10,7 @@ import { startTest } from './start-steps.ts';
 const PORT_OFFSET = 70;
 const LOOPBACK = { listener: 'loopback' } as const;
 const HOUR = 3_600_000;
+const TOO_FEW = 'only 3 candidates are ready and have stake delegated to them, and 4 are needed';
 const EVIDENCE = 'e'.repeat(64);
 
 startTest(
@@ -40,7 +41,7 @@ browserTest('says why an election would fail and why candidates are left out', a
     weight_total: '3',
     is_quorum: false,
     sitting_go_on: true,
-    failure: 'only 3 candidates are ready and have stake delegated to them, and 4 are needed',
+    failure: TOO_FEW,
     left_out: [{ institution: 'GH', reason: 'barred', advice: `lift the ban ${MARKUP}` }],
   }));
   await edit(page, '/v1/institutions', ({ institutions }: Api['InstitutionList']) => ({
@@ -66,7 +67,17 @@ browserTest('says why an election would fail and why candidates are left out', a
   await checkScreen(page, 'explorer-election-failing');
   await visit(page, 'institution/GH', 'Next election Banned lift the ban', 'Banned for signing conflicting messages');
   await visit(page, 'validators', /CD Bank CD Voting 1 25% Declined its leader slots/, 'would fail');
+  const past = [1000, 999, 998, 997].map((number) => ({
+    ...epochAt(number, HOUR),
+    ...([999, 998].includes(number) && { election_failure: TOO_FEW }),
+  }));
+  await edit(page, '/v1/epochs?*', () => ({ epochs: past }));
+  const shown = await visit(page, 'epochs', /998–999 .*Election failed, .* only 3 candidates are ready.* 997 /);
+  assert.equal(shown.split('Election failed').length, 2);
+  await checkScreen(page, 'explorer-epochs-failed');
   await page.getByRole('button', { name: '中文' }).click();
+  await shows(page, '选举失败，验证节点留任：已就绪且获得权益委托的候选节点只有 3 个，至少需要 4 个');
+  await checkScreen(page, 'explorer-epochs-failed-zh');
   await visit(page, 'election', '选举将失败', '候选节点只有 3 个，至少需要 4 个', 'CD 银行', '因冲突签名被封禁', '其权益不计入');
 });
 

@@ -100,7 +100,7 @@ export function jailTerms(code: string, epochs: Epoch[]): JailTerm[] {
   return terms;
 }
 
-/** Consecutive epochs with the same validators, weights, jailed validators and protocol version. */
+/** Consecutive epochs with the same validators, weights, jailed validators, protocol version and election failure. */
 export interface Period {
   newest: Epoch;
   oldest: Epoch;
@@ -110,8 +110,8 @@ export interface Period {
 }
 
 export function periodsOf(epochs: Epoch[]): Period[] {
-  const terms = ({ validators, jailed, protocol }: Epoch): string =>
-    JSON.stringify([validators.map(({ institution, weight }) => [institution, weight]), jailed, protocol]);
+  const terms = ({ validators, jailed, protocol, election_failure: failure }: Epoch): string =>
+    JSON.stringify([validators.map(({ institution, weight }) => [institution, weight]), jailed, protocol, failure]);
   const periods: Period[] = [];
   for (const epoch of epochs) {
     const period = periods[periods.length - 1];

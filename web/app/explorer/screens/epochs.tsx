@@ -3,6 +3,7 @@ import { count, dateTime } from '../../shared/format.ts';
 import { defineMessages } from '../../shared/i18n.ts';
 import { type Epoch, loadEpochs, type Period, periodsOf, tallyOf } from '../data/epochs.ts';
 import { useLive } from '../data/live.ts';
+import { ElectionFailure } from '../parts/election.tsx';
 import { Answer, Pager, Panel, Screen } from '../parts/layout.tsx';
 import { Codes, m, Tabs } from '../parts/members.tsx';
 import { Table } from '../parts/table.tsx';
@@ -25,6 +26,7 @@ const t = defineMessages(
     left: (codes: string) => `Left: ${codes}`,
     released: (codes: string) => `Released: ${codes}`,
     jailed: (codes: string) => `Jailed: ${codes}`,
+    failed: 'Election failed, so the validators stayed in place: ',
     weights: 'New weights',
     protocol: (version: number) => `Protocol version ${version}`,
     partly: 'Some epochs are not counted: this node lacks the blocks',
@@ -44,6 +46,7 @@ const t = defineMessages(
     left: (codes) => `退出：${codes}`,
     released: (codes) => `恢复参选：${codes}`,
     jailed: (codes) => `暂停参选：${codes}`,
+    failed: '选举失败，验证节点留任：',
     weights: '权重调整',
     protocol: (version) => `协议版本 ${version}`,
     partly: '部分纪元未统计：本节点缺少相应区块',
@@ -73,6 +76,19 @@ function changesOf(epoch: Epoch, previous: Epoch): string[] {
     ...(isReweighted ? [t.weights] : []),
     ...(epoch.protocol === previous.protocol ? [] : [t.protocol(epoch.protocol)]),
   ];
+}
+
+function changesIn({ oldest, previous }: Period): VNode[] | undefined {
+  const lines = (previous ? changesOf(oldest, previous) : []).map((text) => <div key={text}>{text}</div>);
+  if (oldest.election_failure !== undefined) {
+    lines.unshift(
+      <div key="failure">
+        {t.failed}
+        <ElectionFailure reason={oldest.election_failure} />
+      </div>,
+    );
+  }
+  return lines.length > 0 ? lines : undefined;
 }
 
 function Missed({ period: { newest, epochs } }: { period: Period }): VNode {
@@ -136,11 +152,7 @@ export function Epochs({ argument }: { argument: string }): VNode {
                       <Codes codes={codesOf(newest.validators)} figure={(code) => count(weightOf(newest, code) ?? 0)} />
                     ),
                   },
-                  {
-                    head: t.change,
-                    cell: ({ oldest, previous }) =>
-                      previous && changesOf(oldest, previous).map((text) => <div key={text}>{text}</div>),
-                  },
+                  { head: t.change, cell: changesIn },
                   { head: t.missed, cell: (period) => <Missed period={period} /> },
                   {
                     head: m.jailed,
