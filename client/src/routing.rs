@@ -10,7 +10,7 @@ use crate::interbank::{Line, LineKind, Party, Uetr, clean_text};
 use futures::future::try_join_all;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use syndic_api_schema::duplicates::matching::blinded::{BLINDED_DIGITS, BLINDED_ID};
+use syndic_api_schema::duplicates::blinded::{BLINDED_DIGITS, BLINDED_ID};
 use syndic_api_schema::families::direct::views;
 use syndic_api_schema::location::{AccountLocation, LOCATION, PayeeRoute};
 use syndic_api_schema::mirror::Read;
@@ -30,7 +30,7 @@ use syndic_types::numbers::Amount;
 use syndic_types::protocol::ProtocolConfig;
 use syndic_types::signature::Signature;
 
-pub use syndic_api_schema::duplicates::matching::blinded::is_blinded;
+pub use syndic_api_schema::duplicates::blinded::is_blinded;
 
 /// How long a deposit stays open, in milliseconds: longer than a review by the payee's bank.
 const DEPOSIT_LASTS: u64 = 6 * DAY;

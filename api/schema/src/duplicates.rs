@@ -1,20 +1,14 @@
 //! The duplicate check: whether intended payments are new, or were already paid, scheduled or cancelled.
 //!
-//! `docs/reference/duplicate-check.md` has the rules. They are implemented once, in `matching`, which a node runs on what its
-//! index finds, and a client on what it downloads from a node of an earlier release.
+//! `docs/reference/duplicate-check.md` has the rules, and `syndic_rules::duplicates` implements them.
 
 #[doc(hidden)]
-pub mod decisions;
+pub mod blinded;
 pub mod declared_rows;
 #[doc(hidden)]
 pub mod identities;
 #[doc(hidden)]
-pub mod matching;
-mod rules;
-#[doc(hidden)]
 pub mod spelling;
-#[cfg(test)]
-mod tests;
 
 use crate::families::idempotency::{IdempotencyKeyText, KeyDateText};
 use crate::number::Whole;

@@ -6,7 +6,7 @@ mod tariff;
 
 pub use offer::{MANDATE_PREFIX, OFFERS_MAX, Offer, SET_OFF_PREFIX, bill_order, read_bill_order};
 pub use settlement::FeeSettlement;
-pub use tariff::{FeeTariff, credit};
+pub use tariff::FeeTariff;
 
 use crate::instruction::InstructionFields;
 use crate::number::Whole;

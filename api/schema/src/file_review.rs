@@ -1,14 +1,11 @@
 //! The review of a payment file: which rows are new, changed, removed, paid or in question. Clerks and approvers get the same.
 
-use crate::duplicates::{ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckStatus as Status};
+use crate::duplicates::{ExistingState, PaymentCheck, PaymentCheckStatus as Status};
 use crate::families::approvals::ApprovalReferenceText;
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, PaymentText};
-use std::collections::BTreeMap;
 use syndic_api_schema_derive::json;
-use syndic_types::account::AccountId;
 use syndic_types::families::payout::PayoutId;
-use syndic_types::identity::Identity;
 
 /// Reviews the unpaid lines of a stored file ([`FileReviewQuery`], [`FileReview`]).
 pub const STORED_REVIEW: &str = "/v1/stored-files/review";
@@ -93,37 +90,11 @@ pub struct RowValues {
     pub mandate: Option<String>,
 }
 
-/// A row with the reference of its mandate. Internal to Syndic's crates.
-#[doc(hidden)]
-pub type Line = (IntendedPayment, Option<String>);
-
 impl RowValues {
-    fn of((row, mandate): &Line) -> Self {
-        Self {
-            payee: row.creditor.as_ref().and(row.payee.clone()),
-            mandate: mandate.clone(),
-            order: row.order.as_ref().map(|id| id.0.to_string()).unwrap_or_default(),
-            account: row.payee.as_ref().filter(|_| row.creditor.is_none()).unwrap_or(&row.payer).clone(),
-            asset: row.asset.clone(),
-            amount: row.amount.unwrap_or_default(),
-            remittance: Some(row.remittance.as_ref().map(|text| text.0.to_string()).unwrap_or_default()),
-        }
-    }
-
-    fn of_payment(payment: &ExistingPayment) -> Self {
-        Self {
-            order: payment.order.clone().unwrap_or_default(),
-            account: payment.payee.as_ref().filter(|_| payment.creditor.is_none()).unwrap_or(&payment.payer).clone(),
-            asset: payment.asset.clone(),
-            amount: payment.amount.unwrap_or_default(),
-            remittance: None,
-            payee: payment.creditor.as_ref().and(payment.payee.clone()),
-            mandate: None,
-        }
-    }
-
-    fn is_same_payment(&self, other: &Self) -> bool {
-        *self == Self { order: self.order.clone(), ..other.clone() }
+    /// Those that every payment has. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub const fn new(order: String, account: AccountText, asset: AssetText, amount: Whole) -> Self {
+        Self { order, account, asset, amount, remittance: None, payee: None, mandate: None }
     }
 }
 
@@ -141,6 +112,14 @@ pub struct ReviewedRow {
     pub before: Option<RowValues>,
     /// What the duplicate check found, with the other payment and its time.
     pub check: Option<PaymentCheck>,
+}
+
+impl ReviewedRow {
+    /// A row about which nothing else is known. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub const fn new(state: RowState, values: RowValues) -> Self {
+        Self { state, index: None, values, before: None, check: None }
+    }
 }
 
 /// How many rows have each state.
@@ -165,7 +144,9 @@ pub struct ReviewCounts {
 }
 
 impl ReviewCounts {
-    const fn of(&mut self, state: RowState) -> &mut u32 {
+    /// The count of a state. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub const fn of(&mut self, state: RowState) -> &mut u32 {
         match state {
             RowState::InQuestion => &mut self.in_question,
             RowState::Changed => &mut self.changed,
@@ -194,6 +175,14 @@ pub struct ReplacedFile {
     pub due: Whole,
 }
 
+impl ReplacedFile {
+    /// Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub const fn new(payout: PaymentText, due: Whole) -> Self {
+        Self { payout, due }
+    }
+}
+
 /// A page of a review. The counts are those of the page, and the last page has the removed rows.
 #[json]
 #[derive(Default)]
@@ -218,84 +207,5 @@ impl FileReview {
         }
         self.rows.extend(following.rows);
         self.next = following.next;
-    }
-}
-
-/// The name under which a row is found in another version of its file.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Name {
-    Identity(Identity),
-    Order(String),
-}
-
-fn name_of(row: &IntendedPayment) -> (AccountId, Name) {
-    let by_id = || Name::Order(row.order.as_ref().map(|id| id.0.to_string()).unwrap_or_default());
-    (row.owner().0, row.identity.as_ref().map_or_else(by_id, |own| Name::Identity(own.0.with_attempt(0))))
-}
-
-/// Builds a review row by row. Internal to Syndic's crates.
-#[doc(hidden)]
-#[derive(Default)]
-pub struct Reviewer {
-    review: FileReview,
-    /// The lines of the replaced files that no row has been compared with.
-    earlier: BTreeMap<(AccountId, Name), RowValues>,
-}
-
-impl Reviewer {
-    /// Names a replaced file with its unpaid lines, before any row is added.
-    pub fn replace(&mut self, payout: PaymentText, due: Whole, lines: impl Iterator<Item = Line>) {
-        self.review.replaces.push(ReplacedFile { payout, due });
-        self.earlier.extend(lines.map(|line| (name_of(&line.0), RowValues::of(&line))));
-    }
-
-    /// Whether a row in this state would only be counted.
-    pub fn only_counts(&mut self, state: RowState, has_check: bool) -> bool {
-        self.review.replaces.is_empty() && (!has_check || *self.review.counts.of(state) >= LISTED_MAX)
-    }
-
-    /// Counts a row without listing it.
-    pub const fn count(&mut self, state: RowState) {
-        *self.review.counts.of(state) += 1;
-    }
-
-    /// Passes over a row that another page reviews.
-    pub fn skip(&mut self, row: &IntendedPayment) {
-        self.earlier.remove(&name_of(row));
-    }
-
-    /// Adds a row in the state that it has if no file is replaced.
-    pub fn add(&mut self, index: u32, row: &Line, state: RowState, check: Option<&PaymentCheck>) {
-        let (values, earlier) = (RowValues::of(row), self.earlier.remove(&name_of(&row.0)));
-        let check = check.filter(|check| check.reason.is_some());
-        let (state, before) = match (state, earlier) {
-            (RowState::New, Some(line)) if line.is_same_payment(&values) => (RowState::Unchanged, None),
-            // Whatever else waits under this name, the replaced line is what was approved.
-            (RowState::New | RowState::Waiting | RowState::Changed, Some(line)) if !line.is_same_payment(&values) => {
-                (RowState::Changed, Some(line))
-            }
-            (RowState::Changed, _) => (state, check.and_then(|own| own.payment.as_deref()).map(RowValues::of_payment)),
-            _ => (state, None),
-        };
-        let is_plain = state == RowState::Unchanged || (state == RowState::New && self.review.replaces.is_empty());
-        if is_plain && check.is_none() {
-            return self.count(state);
-        }
-        self.list(ReviewedRow { state, index: Some(index), values, before, check: check.cloned() });
-    }
-
-    fn list(&mut self, row: ReviewedRow) {
-        self.count(row.state);
-        if *self.review.counts.of(row.state) <= LISTED_MAX {
-            self.review.rows.push(row);
-        }
-    }
-
-    /// The page. Only the last one has the removed rows.
-    pub fn finish(mut self, next: Option<String>) -> FileReview {
-        for values in std::mem::take(&mut self.earlier).into_values().filter(|_| next.is_none()) {
-            self.list(ReviewedRow { state: RowState::Removed, index: None, values, before: None, check: None });
-        }
-        FileReview { next, ..self.review }
     }
 }

@@ -13,7 +13,6 @@ use crate::failure::{Exit, Failure};
 use crate::feedback;
 use std::time::{Duration, Instant};
 use syndic_client::api::coverage::{MISSING_HISTORY_HINT, NO_INDEXES_STATUS};
-use syndic_client::api::duplicates::decisions::KeyText;
 use syndic_client::api::duplicates::identities::is_period;
 use syndic_client::api::duplicates::{
     ExistingPayment, ExistingState, IntendedPayment, LACKS_HISTORY_STATUS, PAYMENT_CHECKS_MAX, PaymentCheck,
@@ -25,6 +24,7 @@ use syndic_client::api::problem::{ProblemKind, SEARCH_INDEX};
 use syndic_client::client::{Client, ClientError};
 use syndic_client::tasks::keys::is_unavailable;
 use syndic_client::time_text::utc;
+use syndic_rules::duplicates::decisions::KeyText;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::numbers::Timestamp;

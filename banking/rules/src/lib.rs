@@ -5,7 +5,10 @@
 
 pub mod assets;
 pub mod direct;
+pub mod duplicates;
 pub mod exceptions;
+pub mod fees;
+pub mod file_review;
 pub mod findings;
 pub mod market;
 pub mod outgoing;

@@ -19,7 +19,6 @@ use syndic_back_office::sending::instructions_of;
 use syndic_back_office::sending::send;
 use syndic_back_office::signing_key::SigningKey;
 use syndic_back_office::statuses::Unreceived;
-use syndic_client::api::duplicates::decisions::single_refusal_key;
 use syndic_client::api::duplicates::spelling::invoice_reference;
 use syndic_client::api::duplicates::{
     ExistingPayment, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status,
@@ -31,6 +30,7 @@ use syndic_client::api::payment_record::PaymentRecordKind;
 use syndic_client::api::text::IdentityText;
 use syndic_client::client::Client;
 use syndic_client::tasks::keys::is_unavailable;
+use syndic_rules::duplicates::decisions::single_refusal_key;
 use syndic_rules::exceptions::approval_command;
 use syndic_types::account::AccountId;
 use syndic_types::families::idempotency;

@@ -1,14 +1,13 @@
 //! The identities and order ids of all rows of a declared source. The command line calls [`identify`], and pages ask a node.
 
 use super::identities::{Namespace, Party, check_invoice, check_number};
-use super::matching::rows::derived_order;
 use crate::text::{AccountText, IdText, IdentityText};
 use jiff::civil::{Date, ISOWeekDate, Weekday};
 use std::collections::HashMap;
 use syndic_api_schema_derive::json;
 use syndic_types::account::AccountId;
 use syndic_types::families::payment_order::OrderKind;
-use syndic_types::hash::{self, Context};
+use syndic_types::hash::{self, Context, Digest};
 use syndic_types::identity::Identity;
 
 /// `POST`: derives the identities of a file's rows ([`IdentitiesRequest`], [`IdentitiesAnswer`]).
@@ -136,6 +135,17 @@ pub(super) fn period_start(text: &str) -> Option<u64> {
     };
     let since = first_day.ok()?.duration_since(Date::constant(1970, 1, 1));
     Some(u64::try_from(since.as_millis()).unwrap_or(0))
+}
+
+/// An order id with the beginning of another, and a digest. Internal to Syndic's crates.
+#[doc(hidden)]
+pub fn derived_order(id: &str, digest: Digest) -> Option<IdText> {
+    /// How many bytes of a row's id begin its replacement, which then fits the 35 bytes of protocol 1.
+    const ID_BYTES_KEPT: usize = 20;
+    let kept = id.char_indices().take_while(|(at, next)| at + next.len_utf8() <= ID_BYTES_KEPT);
+    let start: String = kept.map(|(_, character)| character).collect();
+    let digest = digest.to_string();
+    format!("{start}+{digest:.12}").parse().ok().map(IdText)
 }
 
 /// Identifies all rows of one payer. Internal to Syndic's crates.

@@ -126,7 +126,7 @@ pub fn canonical_invoice(invoice: &str) -> String {
 }
 
 /// A shorter number may be a row's or an employee's.
-pub(super) const DISTINCT_BYTES_MIN: usize = 4;
+pub const DISTINCT_BYTES_MIN: usize = 4;
 
 /// The number in `RE-4711` or `Nr.4711`, unless it is short.
 fn without_prefix(word: &str) -> Option<&str> {

@@ -112,7 +112,7 @@ fn is_scientific(id: &str) -> bool {
 }
 
 /// Whether an id is what a spreadsheet shows for a long number, a narrow column or an error.
-pub(super) fn is_mangled(id: &str) -> bool {
+pub fn is_mangled(id: &str) -> bool {
     let id = id.trim().to_ascii_uppercase();
     // `12E3` may be an id as it was typed.
     let is_scientific = is_scientific(&id) && id.contains(['+', '.', ',']);
@@ -141,13 +141,13 @@ pub fn may_be_converted(id: &str) -> bool {
 }
 
 /// Whether one id may be a spreadsheet's conversion of another. Two different dates are two ids.
-pub(super) fn is_converted(own: &str, other: &str) -> bool {
+pub fn is_converted(own: &str, other: &str) -> bool {
     may_be_converted(own) != (is_mangled(other) || may_be_converted(other))
         || date_parts(own).is_some_and(|date| Some(date) == date_parts(other))
 }
 
 /// The day, counted from 1970, that a run label names as `2027-01-29`, `20270129`, `29.01.2027` or `29-Jan-2027`.
-pub(super) fn named_day(run: &str) -> Option<u64> {
+pub fn named_day(run: &str) -> Option<u64> {
     let run = run.to_lowercase();
     let words = run.as_bytes().chunk_by(|one, next| {
         (one.is_ascii_digit(), one.is_ascii_alphabetic()) == (next.is_ascii_digit(), next.is_ascii_alphabetic())
@@ -171,7 +171,7 @@ pub(super) fn named_day(run: &str) -> Option<u64> {
 }
 
 /// Whether a text names a month, as `Salary January`, `Lohn 01/2027` and `1月工资` do.
-pub(super) fn names_month(text: &str) -> bool {
+pub fn names_month(text: &str) -> bool {
     let is_period = |word: &str| {
         word.get(..3).and_then(month_number).is_some()
             || word.parse().is_ok_and(|year: u16| (2000..2200).contains(&year))

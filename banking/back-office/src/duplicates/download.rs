@@ -10,8 +10,6 @@ use std::rc::Rc;
 use std::time::Duration;
 use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery};
 use syndic_client::api::coverage::NO_INDEXES_STATUS;
-use syndic_client::api::duplicates::decisions::{self, Decision, KeyText};
-use syndic_client::api::duplicates::matching::{self, Evidence};
 use syndic_client::api::duplicates::{
     ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentChecksRequest,
 };
@@ -26,6 +24,8 @@ use syndic_client::api::transaction::Direction;
 use syndic_client::client::ClientError;
 use syndic_client::tasks::keys::instructions_in;
 use syndic_client::tasks::keys::is_unavailable;
+use syndic_rules::duplicates::decisions::{self, Decision, KeyText};
+use syndic_rules::duplicates::{self as matching, Evidence};
 use syndic_types::account::AccountId;
 use syndic_types::families::payment_order::remittance_digest;
 use syndic_types::instruction::{Actor, Instruction, PaymentId};

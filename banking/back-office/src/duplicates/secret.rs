@@ -10,13 +10,13 @@ use crate::sending::send_all;
 use crate::signing_key::SigningKey;
 use std::collections::BTreeMap;
 use std::time::Duration;
-use syndic_client::api::duplicates::decisions::KeyText;
 use syndic_client::api::duplicates::{
     IntendedPayment, PAYMENT_CHECKS_MAX, PaymentCheck, PaymentCheckReason, PaymentCheckStatus, PaymentChecksRequest,
 };
 use syndic_client::api::families::idempotency::{CONFLICT, REPEATED};
 use syndic_client::api::text::IdentityText;
 use syndic_client::client::Client;
+use syndic_rules::duplicates::decisions::KeyText;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::calendar::DAY;

@@ -1,8 +1,4 @@
-//! Lets a wallet or a till use the consortium's other ledgers.
-//!
-//! - Those pages may connect to the public listeners in the bank directory.
-//! - Only a public listener answers another origin, and only a member's. It grants nothing for a cookie, a client
-//!   certificate or an address, so such a page can do no more than any visitor.
+//! Whether an account is on this ledger or in its bank's own books.
 
 use crate::Service;
 use crate::banks::directory::addressing;

@@ -1,7 +1,7 @@
 //! The node's side of the duplicate check: gathering what the ledger has about some intended payments.
 //!
 //! This file reads the state, and [`history`] reads the blocks to which the search index points. The rules are in
-//! `syndic_api_schema::duplicates`.
+//! `syndic_rules::duplicates`.
 
 mod history;
 mod identities;
@@ -13,10 +13,8 @@ use crate::Service;
 use crate::access::caller::Scope;
 use crate::failure::Failure;
 use crate::statuses::outstanding::Filter;
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
-use syndic_api_schema::duplicates::decisions::{self, Decision, KeyText};
-use syndic_api_schema::duplicates::matching::blinded::{has_only_plain_key, is_blinded};
-use syndic_api_schema::duplicates::matching::{self, Evidence};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use syndic_api_schema::duplicates::blinded::is_blinded;
 use syndic_api_schema::duplicates::{
     ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason, PaymentCheckStatus,
     PaymentChecksAnswer, PaymentChecksRequest,
@@ -25,6 +23,9 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_record::PaymentRecordKind;
 use syndic_api_schema::text::{DigestText, IdentityText};
 use syndic_ledger::outstanding::{Outstanding, Source, Stage};
+use syndic_rules::duplicates::blinded::has_only_plain_key;
+use syndic_rules::duplicates::decisions::{self, Decision, KeyText};
+use syndic_rules::duplicates::{self as matching, Evidence};
 use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
 use syndic_types::families::idempotency;
@@ -51,7 +52,7 @@ struct Gathering<'a> {
     unpaid: Vec<ExistingPayment>,
     decisions: BTreeMap<usize, Decision>,
     refusals: BTreeMap<usize, u64>,
-    named: HashSet<String>,
+    named: BTreeSet<String>,
     /// The rows that the ledger has not paid as they are, with their indexes.
     open: Vec<(usize, &'a IntendedPayment)>,
 }

@@ -4,7 +4,7 @@
 //! Each statement has two keys, so that it can be renewed before it ends.
 
 use crate::failure::Failure;
-use syndic_api_schema::duplicates::decisions::KeyText;
+use syndic_rules::duplicates::decisions::KeyText;
 use syndic_storage::StateSnapshot;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;

@@ -338,7 +338,13 @@ pub(crate) struct Cache(Mutex<Option<Built>>);
 impl Cache {
     /// The vouchers that a shop owes, and its points.
     pub(crate) fn assets_of(&self, service: &Service, shop: AccountId) -> Result<Vec<AssetCode>, Failure> {
-        Ok(self.index(service, None)?.goods.iter().filter(|good| good.owner == Some(shop)).map(|good| good.code).collect())
+        Ok(self
+            .index(service, None)?
+            .goods
+            .iter()
+            .filter(|good| good.owner == Some(shop))
+            .map(|good| good.code)
+            .collect())
     }
 
     /// The shops that issue the points among some assets.

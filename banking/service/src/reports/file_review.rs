@@ -13,10 +13,11 @@ use std::collections::BTreeSet;
 use syndic_api_schema::duplicates::{
     IntendedPayment, PAYMENT_CHECKS_MAX, PaymentCheckReason as Reason, PaymentChecksRequest,
 };
-use syndic_api_schema::file_review::{FileReview, FileReviewQuery, Line, Reviewer, RowState};
+use syndic_api_schema::file_review::{FileReview, FileReviewQuery, RowState};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::text::{IdentityText, PaymentText};
 use syndic_ledger::outstanding::Stage;
+use syndic_rules::file_review::{Line, Reviewer};
 use syndic_storage::StateSnapshot;
 use syndic_types::families::approvals::{self, Reference};
 use syndic_types::families::payout::{CHUNK_LINES, File, FileStatus, Instruction, PayoutId, Progress};

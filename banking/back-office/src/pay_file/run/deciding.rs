@@ -21,7 +21,6 @@ use futures::{StreamExt, TryStreamExt};
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::Path;
 use std::time::Duration;
-use syndic_client::api::duplicates::decisions::refusal_key;
 use syndic_client::api::duplicates::identities::is_period;
 use syndic_client::api::duplicates::{
     ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason,
@@ -30,6 +29,7 @@ use syndic_client::api::duplicates::{
 use syndic_client::api::families::idempotency::REPEATED;
 use syndic_client::api::text::{AccountText, IdentityText};
 use syndic_client::client::Client;
+use syndic_rules::duplicates::decisions::refusal_key;
 use syndic_types::account::AccountId;
 use syndic_types::codec::Text;
 use syndic_types::families::idempotency;

@@ -15,8 +15,9 @@ use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
 use syndic_client::api::duplicates::IntendedPayment;
 use syndic_client::api::families::payout::stored::StoredLineStatus;
-use syndic_client::api::file_review::{FileReview, Reviewer, RowState};
+use syndic_client::api::file_review::{FileReview, RowState};
 use syndic_client::api::text::IdText;
+use syndic_rules::file_review::Reviewer;
 use syndic_types::families::payout::PayoutId;
 use syndic_types::intended::Intended;
 

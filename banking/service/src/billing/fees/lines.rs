@@ -13,8 +13,9 @@ use crate::history::terms::{reversal_term, reversed_term};
 use crate::statuses::incidents::Reversal;
 use crate::statuses::tracking::Place;
 use std::collections::{BTreeMap, BTreeSet};
-use syndic_api_schema::fees::{FeeLine, credit};
+use syndic_api_schema::fees::FeeLine;
 use syndic_api_schema::number::Whole;
+use syndic_rules::fees::{self, credit};
 use syndic_types::account::AccountId;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::{Epoch, Timestamp};
@@ -190,7 +191,7 @@ impl<'a> Itemiser<'a> {
             && (payment.beneficiary, payment.asset) == (Some(shop), asset)
             && self.tariffs.apply_at(time);
         let Some(payer) = payment.originator.filter(|_| is_sale) else { return Ok(None) };
-        let fee = self.tariffs.at(time).map_or(0, |tariff| tariff.fee(payment.amount.get()));
+        let fee = self.tariffs.at(time).map_or(0, |tariff| fees::fee(tariff, payment.amount.get()));
         if (payment.is_from_customer || payment.is_to_customer) && self.tells_customers_from_bank(epoch)? {
             return Ok((!payment.is_to_customer).then_some(fee));
         }

@@ -1,10 +1,12 @@
 //! When two payments may be the same one: the rules for references, texts and dates.
 
-use super::identities::{canonical, canonical_invoice, other_spellings};
-use super::spelling::{fold, invoice_reference, is_converted, named_day, names_month, text_digests};
-use super::{ExistingPayment, ExistingState, IntendedPayment, PaymentChecksRequest};
-use crate::payment_check::RECENT_PERIOD;
-use crate::payment_record::PaymentRecordKind;
+use syndic_api_schema::duplicates::identities::{canonical, canonical_invoice, other_spellings};
+use syndic_api_schema::duplicates::spelling::{
+    fold, invoice_reference, is_converted, named_day, names_month, text_digests,
+};
+use syndic_api_schema::duplicates::{ExistingPayment, ExistingState, IntendedPayment, PaymentChecksRequest};
+use syndic_api_schema::payment_check::RECENT_PERIOD;
+use syndic_api_schema::payment_record::PaymentRecordKind;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::calendar::DAY;

@@ -1,23 +1,23 @@
 //! Whether a file is a copy or a corrected version of another run. One row proves little, so the whole file decides.
 
+use super::pairs::{Owner, Pair, Terms};
 use super::{Effect, Matcher, Reason, Row};
-use crate::duplicates::ExistingState;
-use crate::duplicates::rules::{Owner, Pair, Terms};
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet};
+use syndic_api_schema::duplicates::ExistingState;
 use syndic_types::hash::Digest;
 
 /// For each run: how many of its payments stand for a row, and how many it has.
-pub(super) type Runs<'a> = HashMap<(Owner, &'a str), (usize, usize)>;
+pub(super) type Runs<'a> = BTreeMap<(Owner, &'a str), (usize, usize)>;
 
 /// How much of each run a file repeats.
 pub(super) struct Versions<'a> {
     runs: Runs<'a>,
     /// The owners that have a row whose key belongs to a payment with other details.
-    shifted: HashSet<Owner>,
+    shifted: BTreeSet<Owner>,
     /// For each run: how many of its payments have a row's payee, and its invoice reference or else its id and own text.
-    named: HashMap<(Owner, &'a str), usize>,
+    named: BTreeMap<(Owner, &'a str), usize>,
     /// The remittance texts that only one row has.
-    own_texts: HashSet<Digest>,
+    own_texts: BTreeSet<Digest>,
 }
 
 impl Versions<'_> {
@@ -87,15 +87,15 @@ impl Versions<'_> {
     }
 }
 
-fn has_same_id_and_own_text(pair: &Pair<'_>, own_texts: &HashSet<Digest>) -> bool {
+fn has_same_id_and_own_text(pair: &Pair<'_>, own_texts: &BTreeSet<Digest>) -> bool {
     pair.has_same_id() && pair.has_same_text() && pair.row.texts.iter().any(|text| own_texts.contains(text))
 }
 
 impl<'a> Matcher<'a> {
     /// The remittance texts that only one row has, in each Unicode form.
-    fn own_texts(&self) -> HashSet<Digest> {
-        let mut counts: HashMap<Digest, usize> = HashMap::new();
-        for text in self.rows.iter().flat_map(|row| row.terms.texts.iter().collect::<HashSet<_>>()) {
+    fn own_texts(&self) -> BTreeSet<Digest> {
+        let mut counts: BTreeMap<Digest, usize> = BTreeMap::new();
+        for text in self.rows.iter().flat_map(|row| row.terms.texts.iter().collect::<BTreeSet<_>>()) {
             *counts.entry(*text).or_default() += 1;
         }
         counts.into_iter().filter_map(|(text, count)| (count == 1).then_some(text)).collect()
@@ -115,14 +115,14 @@ impl<'a> Matcher<'a> {
 
     pub(super) fn versions(&self) -> Versions<'a> {
         let shifted = self.rows.iter().filter(|row| row.own.is_some() && row.check.is_none());
-        let invoices: HashSet<_> =
+        let invoices: BTreeSet<_> =
             self.rows.iter().filter_map(|row| Some((row.terms.parties, row.terms.reference.as_ref()?))).collect();
         let own_texts = self.own_texts();
-        let orders: HashSet<_> = (self.rows.iter().map(|row| row.terms))
+        let orders: BTreeSet<_> = (self.rows.iter().map(|row| row.terms))
             .flat_map(|row| row.texts.iter().map(move |text| (row.parties, &row.id, text)))
             .filter(|(.., text)| own_texts.contains(*text))
             .collect();
-        let (mut named, mut counted) = (HashMap::new(), HashSet::new());
+        let (mut named, mut counted) = (BTreeMap::new(), BTreeSet::new());
         for each in self.existing.iter().filter(|each| each.payment.was_paid() || each.payment.is_pending()) {
             let Terms { parties, reference, id, texts, .. } = &each.terms;
             let is_named = match reference {
@@ -219,7 +219,7 @@ impl<'a> Matcher<'a> {
 struct Overlap<'a> {
     runs: Runs<'a>,
     /// For each owner: its rows that equal such an order, and all its rows.
-    owners: HashMap<Owner, (usize, usize)>,
+    owners: BTreeMap<Owner, (usize, usize)>,
     matched: usize,
     rows: usize,
 }
@@ -228,7 +228,7 @@ impl<'a> Overlap<'a> {
     /// `matched` has the owner of each row that equals such an order.
     fn of(matcher: &Matcher<'a>, matched: impl ExactSizeIterator<Item = Owner>) -> Self {
         let mut overlap =
-            Self { runs: matcher.runs(), owners: HashMap::new(), matched: matched.len(), rows: matcher.rows.len() };
+            Self { runs: matcher.runs(), owners: BTreeMap::new(), matched: matched.len(), rows: matcher.rows.len() };
         for row in &matcher.rows {
             overlap.owners.entry(row.terms.owner).or_default().1 += 1;
         }

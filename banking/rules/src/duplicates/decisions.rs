@@ -1,10 +1,11 @@
 //! How decisions are recorded: as idempotency keys of the account, so that they last as long as order keys do, and every node
-//! has them. Internal to Syndic's crates.
+//! has them.
 //!
 //! "This row is payment X" is two keys in one transaction. The first follows from the row, and from whether X had paid it by
 //! then, so the state alone can answer. The second is the first, a colon and the identity of X.
 
-use super::{ExistingPayment, IntendedPayment};
+use syndic_api_schema::duplicates::spelling::fold;
+use syndic_api_schema::duplicates::{ExistingPayment, IntendedPayment};
 use syndic_types::codec::{Encode, Text};
 use syndic_types::families::idempotency::{DECISION_PREFIX, IDEMPOTENCY_KEY_BYTES_MAX};
 use syndic_types::hash::{self, Context};
@@ -29,7 +30,7 @@ pub struct Decision {
 
 /// The first 13 bytes of a hash, in hexadecimal.
 fn short(of: impl Encode) -> String {
-    hex::encode(hash::hash_of(Context::Name, &of).as_bytes().first_chunk::<13>().unwrap_or(&[0; 13]))
+    format!("{:.26}", hash::hash_of(Context::Name, &of).to_string())
 }
 
 /// The first key of a decision about an undeclared row; none without an order key. It covers the row's parties and amount,
@@ -52,7 +53,7 @@ pub fn row_keys(row: &IntendedPayment, was_paid: bool) -> impl Iterator<Item = K
 
 /// The key that records when rows of a run were first refused. A node's refusal at submission leaves no other trace.
 pub fn refusal_key(run: &str) -> KeyText {
-    format!("{DECISION_PREFIX}refused:{}", short(super::spelling::fold(run).as_str())).parse().unwrap_or_default()
+    format!("{DECISION_PREFIX}refused:{}", short(fold(run).as_str())).parse().unwrap_or_default()
 }
 
 /// The same for one order that was sent by itself.

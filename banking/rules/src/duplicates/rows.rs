@@ -1,26 +1,17 @@
 //! What follows from the rows alone: the ids that replace theirs, and repeats among them.
 
-use super::{PaymentCheck, Reason, Status};
-use crate::duplicates::rules::Terms;
-use crate::duplicates::spelling::is_mangled;
-use crate::text::IdText;
-use std::collections::HashMap;
-use syndic_types::hash::{self, Context, Digest};
-
-/// How many bytes of a row's id begin its replacement, which then fits the 35 bytes of protocol 1.
-const ID_BYTES_KEPT: usize = 20;
+use super::pairs::Terms;
+use super::{PaymentCheck, Reason, Status, With, bare};
+use std::collections::BTreeMap;
+use syndic_api_schema::duplicates::declared_rows::derived_order;
+use syndic_api_schema::duplicates::spelling::is_mangled;
+use syndic_api_schema::text::IdText;
+use syndic_types::hash::{self, Context};
 
 /// An unused id for a row whose own is taken. The same row gets the same one, so a retry pays nothing twice.
 pub(super) fn free_order(row: &Terms<'_>) -> Option<IdText> {
     let (_, id) = row.key?;
     derived_order(id, hash::hash_of(Context::Name, &(id, row.parties, row.money, row.reference.as_deref())))
-}
-
-pub(crate) fn derived_order(id: &str, digest: Digest) -> Option<IdText> {
-    let kept = id.char_indices().take_while(|(at, next)| at + next.len_utf8() <= ID_BYTES_KEPT);
-    let start: String = kept.map(|(_, character)| character).collect();
-    let digest = digest.to_string();
-    format!("{start}+{digest:.12}").parse().ok().map(IdText)
 }
 
 /// Compares the rows that would be paid with all other rows.
@@ -31,7 +22,7 @@ pub(super) fn compare_rows(rows: &[Terms<'_>], checks: &mut [PaymentCheck]) {
     // A declared row is identified by its declaration alone.
     let mut all: Vec<_> = (0u32..).zip(rows).zip(checks).filter(|((_, row), _)| row.identity.is_none()).collect();
     all.sort_by_key(|(_, check)| is_new(check));
-    let (mut named, mut equal) = (HashMap::new(), HashMap::new());
+    let (mut named, mut equal) = (BTreeMap::new(), BTreeMap::new());
     for ((place, row), check) in all {
         let money = (row.parties, row.money, row.due);
         let names = [row.reference.as_ref().map(|name| (None, name)), row.key.map(|_| (Some(&row.run), &row.id))];
@@ -45,6 +36,6 @@ pub(super) fn compare_rows(rows: &[Terms<'_>], checks: &mut [PaymentCheck]) {
             None => continue,
         };
         let free_order = check.free_order.take();
-        *check = PaymentCheck { status, reason: Some(reason), row: other, free_order, ..PaymentCheck::default() };
+        *check = bare(status, reason).with(|own| (own.row, own.free_order) = (other, free_order));
     }
 }

@@ -1,4 +1,4 @@
-//! Pairing intended payments with existing ones. Internal to Syndic's crates.
+//! The duplicate check: pairing intended payments with existing ones. `docs/reference/duplicate-check.md` has the rules.
 //!
 //! - keys and recorded decisions give answers; everything else gives questions or warnings;
 //! - an existing payment stands for one row, so equal rows are counted and not merged;
@@ -8,26 +8,30 @@
 pub mod blinded;
 mod copies;
 mod dates;
+pub mod decisions;
 mod declared;
-pub(super) mod rows;
+mod pairs;
+mod rows;
+#[cfg(test)]
+mod tests;
 mod unlinked;
 
-pub use super::rules::invoice_texts;
+pub use pairs::invoice_texts;
 pub use unlinked::LOOK_BACK;
 
-use super::decisions::{self, Decision};
-use super::rules::{Pair, Terms};
-use super::{
+use decisions::Decision;
+use pairs::{Pair, Terms};
+use rows::{compare_rows, free_order};
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use syndic_api_schema::duplicates::identities::is_period;
+use syndic_api_schema::duplicates::{
     ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason,
     PaymentCheckStatus as Status, PaymentChecksRequest,
 };
-use crate::families::idempotency::IdempotencyKeyText;
-use crate::payment_record::PaymentRecordKind;
-use crate::text::{DigestText, IdText, IdentityText};
-use rows::{compare_rows, free_order};
-use std::cmp::Reverse;
-use std::collections::{BTreeMap, HashMap, HashSet, VecDeque};
-use std::hash::Hash;
+use syndic_api_schema::families::idempotency::IdempotencyKeyText;
+use syndic_api_schema::payment_record::PaymentRecordKind;
+use syndic_api_schema::text::{DigestText, IdText, IdentityText};
 use syndic_types::families::idempotency::TASK_RUN;
 use syndic_types::identity::Identity;
 
@@ -46,21 +50,21 @@ pub struct Evidence {
     /// By the index of a row: when it may have been refused without reaching a block.
     pub refusals: BTreeMap<usize, u64>,
     /// The identities of the payments by hand that some decision names.
-    pub named: HashSet<String>,
+    pub named: BTreeSet<String>,
     /// Whether the ledger enforces payment identities.
     pub has_identities: bool,
 }
 
 /// The result for each payment of a request.
 pub fn check(request: &PaymentChecksRequest, evidence: &Evidence) -> Vec<PaymentCheck> {
-    let ignored: HashSet<&String> = request.ignore.iter().collect();
+    let ignored: BTreeSet<&String> = request.ignore.iter().collect();
     let is_ignored = |each: &ExistingPayment| {
         each.source.as_ref().is_some_and(|source| ignored.contains(source))
             || (request.paid_since.is_some() && !each.was_paid())
     };
     // A line that is being replaced also supersedes the cancelled lines before it.
     let replaced = evidence.payments.iter().filter(|each| each.is_pending() && is_ignored(each));
-    let replaced: HashSet<_> = replaced.map(|each| (each.payer.0, &each.run, &each.order)).collect();
+    let replaced: BTreeSet<_> = replaced.map(|each| (each.payer.0, &each.run, &each.order)).collect();
     let is_declared = request.payments.iter().any(|row| row.invoice.is_some() || row.identity.is_some());
     let mut existing: Vec<Existing<'_>> = (evidence.payments.iter())
         .filter(|each| !(each.is_pending() && is_ignored(each)))
@@ -83,7 +87,7 @@ pub fn check(request: &PaymentChecksRequest, evidence: &Evidence) -> Vec<Payment
     });
     let terms: Vec<Terms<'_>> = request.payments.iter().map(|row| Terms::of_row(row, request)).collect();
     let rows = terms.iter().map(Row::new).collect();
-    let mut matcher = Matcher { request, now: evidence.now, existing: &existing, rows, claimed: HashSet::new() };
+    let mut matcher = Matcher { request, now: evidence.now, existing: &existing, rows, claimed: BTreeSet::new() };
     matcher.answer_by_identities();
     matcher.answer_by_keys();
     matcher.answer_by_cancellations();
@@ -192,12 +196,27 @@ struct Matcher<'a> {
     existing: &'a [Existing<'a>],
     rows: Vec<Row<'a>>,
     /// The indexes of the payments that stand for a row.
-    claimed: HashSet<usize>,
+    claimed: BTreeSet<usize>,
+}
+
+/// Sets fields in an expression. Other crates than the API's cannot write its types as literals.
+trait With: Sized {
+    fn with(mut self, change: impl FnOnce(&mut Self)) -> Self {
+        change(&mut self);
+        self
+    }
+}
+
+impl With for PaymentCheck {}
+
+/// A result that names no other payment.
+fn bare(status: Status, reason: Reason) -> PaymentCheck {
+    PaymentCheck::default().with(|own| (own.status, own.reason) = (status, Some(reason)))
 }
 
 fn verdict(status: Status, reason: Reason, pair: &Pair<'_>) -> PaymentCheck {
     let payment = Some(Box::new(pair.payment.clone()));
-    PaymentCheck { status, reason: Some(reason), payment, differs: pair.differences(), ..PaymentCheck::default() }
+    bare(status, reason).with(|own| (own.payment, own.differs) = (payment, pair.differences()))
 }
 
 const fn status_of(payment: &ExistingPayment) -> Status {
@@ -218,11 +237,11 @@ impl<'a> Matcher<'a> {
     }
 
     /// The indexes of the unclaimed payments under each of their keys.
-    fn index<K: Hash + Eq, I: IntoIterator<Item = K>>(
+    fn index<K: Ord, I: IntoIterator<Item = K>>(
         &self,
         keys: impl Fn(&'a Existing<'a>) -> I,
-    ) -> HashMap<K, VecDeque<usize>> {
-        let mut index: HashMap<K, VecDeque<usize>> = HashMap::new();
+    ) -> BTreeMap<K, VecDeque<usize>> {
+        let mut index: BTreeMap<K, VecDeque<usize>> = BTreeMap::new();
         for (number, each) in self.existing.iter().enumerate().filter(|(number, _)| !self.claimed.contains(number)) {
             keys(each).into_iter().for_each(|key| index.entry(key).or_default().push_back(number));
         }
@@ -278,10 +297,8 @@ impl<'a> Matcher<'a> {
             {
                 self.claimed.insert(number);
                 let reason = if self.request.recorded_only { Reason::Decision } else { Reason::Key };
-                row.check = Some(PaymentCheck {
-                    free_order: Some(id.clone()),
-                    ..verdict(status_of(pair.payment), reason, &pair)
-                });
+                row.check =
+                    Some(verdict(status_of(pair.payment), reason, &pair).with(|own| own.free_order = Some(id.clone())));
             }
         }
         self.rows = rows;
@@ -319,7 +336,7 @@ impl<'a> Matcher<'a> {
             let check = match (if is_sum { found.last() } else { found.first() }).copied() {
                 Some((_, last)) if is_sum => {
                     self.claimed.extend(found.iter().map(|(number, _)| number));
-                    PaymentCheck { differs: Vec::new(), ..verdict(status_of(last.payment), Reason::Decision, &last) }
+                    verdict(status_of(last.payment), Reason::Decision, &last).with(|own| own.differs = Vec::new())
                 }
                 Some((_, pair)) if row.identity.is_some() && pair.payment.state == ExistingState::Returned => {
                     verdict(Status::Resembles, Reason::Returned, &pair)
@@ -336,19 +353,17 @@ impl<'a> Matcher<'a> {
                         &pair,
                     )
                 }
-                None if decision.was_paid && decision.target.is_none() => {
-                    PaymentCheck { status: Status::Paid, reason: Some(Reason::Decision), ..PaymentCheck::default() }
-                }
+                None if decision.was_paid && decision.target.is_none() => bare(Status::Paid, Reason::Decision),
                 None => continue,
             };
             if let Some(row) = self.rows.get_mut(*place) {
-                row.check = Some(PaymentCheck { transaction: Some(DigestText(decision.transaction.0)), ..check });
+                row.check = Some(check.with(|own| own.transaction = Some(DigestText(decision.transaction.0))));
             }
         }
     }
 
     /// Pairs each open row with the first unclaimed payment that shares one of its keys, and that `accepts`.
-    fn round<K: Hash + Eq, I: IntoIterator<Item = K>>(
+    fn round<K: Ord, I: IntoIterator<Item = K>>(
         &mut self,
         (reason, effect): (Reason, Effect),
         keys: impl Fn(&'a Terms<'a>) -> I,
@@ -460,7 +475,7 @@ impl<'a> Matcher<'a> {
                 || (has_other_id && pair.is_current())
                 || has_other_date
                 // A payment by hand cannot name a period.
-                || (is_line && pair.other.identity.is_some_and(super::identities::is_period))
+                || (is_line && pair.other.identity.is_some_and(is_period))
                 || ((pair.request.file || pair.has_same_run() || pair.has_same_id()) && is_copy(pair))
         });
     }
@@ -500,24 +515,19 @@ impl<'a> Matcher<'a> {
                     };
                     let decision_keys = keys.into_iter().flatten().map(IdempotencyKeyText).collect();
                     let since_layout = row.since_layout;
-                    PaymentCheck {
-                        free_order,
-                        decision_keys,
-                        since_layout,
-                        ..verdict(Status::Resembles, reason, &pair)
-                    }
+                    verdict(Status::Resembles, reason, &pair).with(|own| {
+                        own.free_order = free_order;
+                        own.decision_keys = decision_keys;
+                        own.since_layout = since_layout;
+                    })
                 }
                 (_, Some(pair)) if is_taken => {
-                    PaymentCheck { free_order, ..verdict(Status::KeyConflict, Reason::Key, &pair) }
+                    verdict(Status::KeyConflict, Reason::Key, &pair).with(|own| own.free_order = free_order)
                 }
                 (_, Some(draft)) => verdict(Status::Pending, Reason::Key, &draft),
                 // The payment that was to stand for the row has ended unpaid, or never existed.
-                _ if decision.is_some() => PaymentCheck {
-                    status: Status::Resembles,
-                    reason: Some(Reason::Decision),
-                    transaction: decision.map(|decision| DigestText(decision.transaction.0)),
-                    ..PaymentCheck::default()
-                },
+                _ if decision.is_some() => bare(Status::Resembles, Reason::Decision)
+                    .with(|own| own.transaction = decision.map(|decision| DigestText(decision.transaction.0))),
                 (Some((pair, reason, _)), None) => verdict(Status::New, reason, &pair),
                 (None, None) => PaymentCheck::default(),
             });

@@ -1,12 +1,12 @@
 //! Payments that may have paid a row's invoice or period without claiming its identity: those by hand, those from before the
 //! declaration, and those under another number. They give questions and warnings, never answers.
 
+use super::pairs::{Pair, Terms};
 use super::{Effect, Matcher, Reason, Row};
-use crate::duplicates::ExistingState;
-use crate::duplicates::identities::{DISTINCT_BYTES_MIN, Namespace, Party, is_period, source_and_period};
-use crate::duplicates::rules::{Pair, Terms};
-use crate::duplicates::spelling::names_month;
-use crate::payment_record::PaymentRecordKind;
+use syndic_api_schema::duplicates::ExistingState;
+use syndic_api_schema::duplicates::identities::{DISTINCT_BYTES_MIN, Namespace, Party, is_period, source_and_period};
+use syndic_api_schema::duplicates::spelling::names_month;
+use syndic_api_schema::payment_record::PaymentRecordKind;
 use syndic_types::calendar::DAY;
 
 /// How long before its period a payment can be made in advance, and before its file an invoice can be paid by hand.

@@ -1,12 +1,12 @@
 //! Rows that declare what they pay. Their identities give answers, and only payments without one can raise questions.
 
-use super::rows::derived_order;
-use super::{Effect, Matcher, PaymentCheck, Reason, Row, Status, status_of, verdict};
-use crate::duplicates::ExistingState;
-use crate::duplicates::identities::is_period;
-use crate::duplicates::rules::{Owner, Pair, Terms};
-use crate::text::IdText;
-use std::collections::{HashMap, HashSet, VecDeque};
+use super::pairs::{Owner, Pair, Terms};
+use super::{Effect, Matcher, Reason, Row, Status, With, status_of, verdict};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use syndic_api_schema::duplicates::ExistingState;
+use syndic_api_schema::duplicates::declared_rows::derived_order;
+use syndic_api_schema::duplicates::identities::is_period;
+use syndic_api_schema::text::IdText;
 use syndic_types::hash::{self, Context};
 use syndic_types::identity::Identity;
 
@@ -29,7 +29,7 @@ fn changes(pair: &Pair<'_>) -> Vec<String> {
 
 impl<'a> Matcher<'a> {
     /// The first attempts of the rows' identities.
-    pub(super) fn stated_identities(&self) -> HashSet<(Owner, Identity)> {
+    pub(super) fn stated_identities(&self) -> BTreeSet<(Owner, Identity)> {
         self.rows.iter().filter_map(|row| Some((row.terms.owner, row.identity?.with_attempt(0)))).collect()
     }
 
@@ -121,7 +121,7 @@ impl<'a> Matcher<'a> {
             }
         };
         self.claimed.insert(number);
-        row.check = Some(PaymentCheck { differs, ..verdict(status, reason, pair) });
+        row.check = Some(verdict(status, reason, pair).with(|own| own.differs = differs));
     }
 
     /// Finds the rows of a file whose last attempt a person has cancelled in another run.
@@ -145,7 +145,7 @@ impl<'a> Matcher<'a> {
         &self,
         row: &mut Row<'a>,
         own: Option<usize>,
-        by_key: &HashMap<(Owner, (&'a str, &'a str)), VecDeque<usize>>,
+        by_key: &BTreeMap<(Owner, (&'a str, &'a str)), VecDeque<usize>>,
     ) -> bool {
         let Some(pair) = own.and_then(|number| self.pair(row, number)) else { return false };
         let is_live = |pair: &Pair<'_>| pair.payment.was_paid() || pair.payment.is_pending();
@@ -162,9 +162,7 @@ impl<'a> Matcher<'a> {
         let key = row.terms.key.zip(id.as_ref()).map(|((run, _), id)| (row.terms.owner, (run, id.0.as_str())));
         let later = key.and_then(|key| self.pair(row, *by_key.get(&key)?.front()?)).filter(is_live);
         row.check = match later {
-            Some(later) => {
-                Some(PaymentCheck { free_order: id, ..verdict(status_of(later.payment), Reason::Key, &later) })
-            }
+            Some(later) => Some(verdict(status_of(later.payment), Reason::Key, &later).with(|own| own.free_order = id)),
             None => (!is_other_payment).then(|| verdict(Status::Resembles, Reason::Key, &pair)),
         };
         true

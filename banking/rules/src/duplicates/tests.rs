@@ -1,12 +1,20 @@
 //! The rules of the duplicate check, on small files.
 
 use super::decisions::{Decision, identities};
-use super::matching::{self, Evidence};
-use super::*;
+use super::{Evidence, With};
+use syndic_api_schema::duplicates::*;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::payment_record::PaymentRecordKind;
+use syndic_api_schema::text::*;
+use syndic_types::account::AccountId;
 use syndic_types::calendar::DAY;
+use syndic_types::identity::Identity;
 
 /// 1 January 2027.
 const TODAY: u64 = 20_819 * DAY;
+
+impl With for IntendedPayment {}
+impl With for PaymentChecksRequest {}
 
 fn account(number: &str) -> AccountId {
     AccountId { institution: "AB".parse().unwrap(), number: number.parse::<u64>().unwrap().into() }
@@ -17,19 +25,19 @@ fn row(text: &str) -> IntendedPayment {
     let (text, day) = text.split_once('@').unwrap_or((text, ""));
     let (run, cells) = text.split_once(':').unwrap_or(("Dec", text));
     let cell = |place| cells.split(',').nth(place).filter(|cell| !cell.is_empty());
-    IntendedPayment {
-        run: (!run.is_empty()).then(|| RunText(run.parse().unwrap())),
-        order: cell(0).map(|id| IdText(id.parse().unwrap())),
-        end_to_end_id: cell(3).map(Into::into),
-        remittance: cell(4).map(|text| RemittanceText(text.parse().unwrap())),
-        due: day.parse::<i64>().ok().map(|days| Whole(TODAY.wrapping_add_signed(days * DAY as i64))),
-        ..IntendedPayment::new(
-            account("100"),
-            cell(1).map(account),
-            "EUR".parse().unwrap(),
-            cell(2).map(|sum| sum.parse().unwrap()),
-        )
-    }
+    IntendedPayment::new(
+        account("100"),
+        cell(1).map(account),
+        "EUR".parse().unwrap(),
+        cell(2).map(|sum| sum.parse().unwrap()),
+    )
+    .with(|row| {
+        row.run = (!run.is_empty()).then(|| RunText(run.parse().unwrap()));
+        row.order = cell(0).map(|id| IdText(id.parse().unwrap()));
+        row.end_to_end_id = cell(3).map(Into::into);
+        row.remittance = cell(4).map(|text| RemittanceText(text.parse().unwrap()));
+        row.due = day.parse::<i64>().ok().map(|days| Whole(TODAY.wrapping_add_signed(days * DAY as i64)));
+    })
 }
 
 /// A row that was paid on its day, unless it begins with a state.
@@ -49,14 +57,16 @@ fn existing((number, text): (u8, &str)) -> ExistingPayment {
 
 /// Each row's status; `?` and the reason for a question, `warning`, and `+` if it needs another id.
 fn check_with(ledger: &str, file: &str, adjust: impl Fn(&mut PaymentChecksRequest, &mut Evidence)) -> String {
-    let mut request =
-        PaymentChecksRequest { payments: file.split(" | ").map(row).collect(), file: true, ..Default::default() };
+    let mut request = PaymentChecksRequest::default().with(|request| {
+        request.payments = file.split(" | ").map(row).collect();
+        request.file = true;
+    });
     let payments = (0..).zip(ledger.split(" | ").filter(|text| !text.is_empty())).map(existing).collect();
     let mut evidence = Evidence { now: TODAY + DAY / 2, payments, ..Evidence::default() };
     adjust(&mut request, &mut evidence);
-    let checks = matching::check(&request, &evidence);
+    let checks = super::check(&request, &evidence);
     evidence.payments.reverse();
-    assert_eq!(matching::check(&request, &evidence), checks, "the order of the evidence matters");
+    assert_eq!(super::check(&request, &evidence), checks, "the order of the evidence matters");
     let word = |check: &PaymentCheck| {
         let word = match (check.status, check.reason) {
             (PaymentCheckStatus::Resembles, Some(reason)) => format!("?{reason:?}"),
@@ -295,7 +305,7 @@ fn moved_and_corrected_rows_are_never_new_and_equal_rows_are_counted() {
         ("Nov:11,2,20 | Nov:12,3,30", "11,2,20,11 | 12,3,35,12", "?reference ?correction"),
     ]);
     let with_new_id = |request: &mut PaymentChecksRequest, evidence: &mut Evidence| {
-        let id = matching::check(request, evidence)[0].free_order.clone().unwrap().0;
+        let id = super::check(request, evidence)[0].free_order.clone().unwrap().0;
         evidence.payments.push(existing((9, &format!("{id},1,10"))));
     };
     assert_eq!(check_with("1,2,20", "1,1,10 | 2,2,20", with_new_id), "paid+ ?details");

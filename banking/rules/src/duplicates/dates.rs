@@ -1,8 +1,8 @@
 //! The declared rows whose dates contradict their periods or invoices. No date is part of an identity, so the ledger cannot tell.
 
-use crate::duplicates::ExistingState;
-use crate::duplicates::identities::is_period;
-use crate::duplicates::rules::Pair;
+use super::pairs::Pair;
+use syndic_api_schema::duplicates::ExistingState;
+use syndic_api_schema::duplicates::identities::is_period;
 use syndic_types::calendar::DAY;
 
 /// Machines in different time zones put the start of a day up to so many milliseconds apart.

@@ -2,18 +2,8 @@
 //! row, so only the run, the amount and the payee's bank connect the two.
 
 use super::{Effect, Existing, Matcher, Reason, Status, verdict};
-use crate::duplicates::IntendedPayment;
-
-/// How a blinded id begins.
-pub const BLINDED_ID: &str = "sealed-";
-/// How many hexadecimal digits follow that.
-pub const BLINDED_DIGITS: usize = 24;
-
-/// Whether an order id or an end-to-end id is blinded, or was derived from such an id because that was taken.
-pub fn is_blinded(id: &str) -> bool {
-    let is_hash = |rest: &str| rest.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'+');
-    id.strip_prefix(BLINDED_ID).is_some_and(|rest| rest.len() >= BLINDED_DIGITS && is_hash(rest))
-}
+use syndic_api_schema::duplicates::IntendedPayment;
+use syndic_api_schema::duplicates::blinded::is_blinded;
 
 /// Whether a row has an order key that is not blinded, and declares nothing by which a blinded payment could be recognised.
 pub fn has_only_plain_key(row: &IntendedPayment) -> bool {
