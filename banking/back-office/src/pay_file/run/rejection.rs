@@ -2,7 +2,8 @@
 //!
 //! A rejection is written only if nothing was sent, and never replaces a report of the same message's payments.
 
-use super::{PayFile, run_label};
+use super::PayFile;
+use super::written::run_label;
 use crate::clock::now;
 use crate::failure::{Exit, Failure};
 use crate::feedback;

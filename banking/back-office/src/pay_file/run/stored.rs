@@ -1,4 +1,4 @@
-//! The rows of a payment file that are not paid now: when each is due, and storing them for approval or for their date.
+//! The rows of a payment file that are not paid now: when each is due, and whether it waits for approval.
 
 use super::{PayFile, Purpose};
 use crate::calendar::{self, CalendarArguments, local_text};
@@ -6,24 +6,14 @@ use crate::clock::now;
 use crate::failure::Failure;
 use crate::failure::needs_protocol_4;
 use crate::feedback;
-use crate::pay_file::accounts::Accounts;
 use crate::pay_file::columns::Fault;
 use crate::pay_file::input::Input;
 use crate::pay_file::orders::{Execution, Order};
 use crate::pay_file::outcome::Outcome;
-use crate::pay_file::paid::Payments;
 use crate::pay_file::sending::Placed;
-use crate::pay_file::stored_files::comparing::{Row, Wanted};
-pub(super) use crate::pay_file::stored_files::storing::Stored;
-use crate::pay_file::stored_files::storing::Storer;
-use crate::signing_key::SigningKey;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
-use std::time::Duration;
-use syndic_client::api::families::payout::stored::{StoredFileStatus, StoredLineStatus};
-use syndic_client::api::text::RunText;
-use syndic_types::account::AccountId;
 use syndic_types::families::payout::Mode;
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Timestamp;
@@ -60,27 +50,25 @@ pub fn execution(text: &str) -> Result<Execution, &'static str> {
 
 /// When the rows of a file are paid.
 #[derive(Debug)]
-pub(super) struct Plan {
+pub(super) struct Timing {
     /// The time of each order that is due later, by its place.
-    later: BTreeMap<usize, Timestamp>,
-    zone: TimeZone,
-    is_for_approval: bool,
+    pub(super) later: BTreeMap<usize, Timestamp>,
+    pub(super) zone: TimeZone,
+    pub(super) is_for_approval: bool,
     is_scheduled: bool,
-    mode: Mode,
+    pub(super) mode: Mode,
+    /// The waiting files that this one replaces.
+    pub(super) replaced: Vec<PaymentId>,
     /// The rows that are due later although the command does not schedule, and its refusal of them.
     too_early: Option<(Vec<usize>, Failure)>,
 }
 
-impl Plan {
+impl Timing {
     /// Refuses rows that are due later, unless they are paid already.
     pub(super) fn check_dates(&self, outcomes: &BTreeMap<usize, Outcome>) -> Result<(), Failure> {
         let is_unpaid = |place: &usize| outcomes.get(place).and_then(Outcome::paid).is_none();
         let refused = self.too_early.as_ref().filter(|(places, _)| places.iter().any(is_unpaid));
         refused.map_or(Ok(()), |(_, failure)| Err(failure.clone()))
-    }
-
-    pub(super) const fn zone(&self) -> &TimeZone {
-        &self.zone
     }
 
     /// Whether the command looks for stored files, and may store rows.
@@ -89,8 +77,13 @@ impl Plan {
     }
 
     /// Whether the command itself pays the order at this place.
-    pub(super) fn is_due_now(&self, place: usize) -> bool {
+    fn is_due_now(&self, place: usize) -> bool {
         !self.is_for_approval && !self.is_later(place)
+    }
+
+    /// Those of some orders.
+    pub(super) fn due_now<'a>(&self, orders: &[Placed<'a>]) -> Vec<Placed<'a>> {
+        orders.iter().copied().filter(|(place, _)| self.is_due_now(*place)).collect()
     }
 
     /// The orders that are stored instead, each with the time from which it can be paid.
@@ -130,13 +123,13 @@ struct Dates {
 
 impl StoredArguments {
     /// The start of the business day that is stated for an order.
-    pub(super) fn day_of(&self, order: &Order, plan: &Plan) -> Option<Timestamp> {
+    pub(super) fn day_of(&self, order: &Order, timing: &Timing) -> Option<Timestamp> {
         let day = match self.date.or(order.execution)? {
             Execution::Date(day) => day,
             Execution::Local(time) => time.date(),
-            Execution::Instant(time) => plan.zone.to_datetime(time).date(),
+            Execution::Instant(time) => timing.zone.to_datetime(time).date(),
         };
-        calendar::instant(self.business_days.adjust(day).unwrap_or(day).into(), &plan.zone).ok()
+        calendar::instant(self.business_days.adjust(day).unwrap_or(day).into(), &timing.zone).ok()
     }
 
     /// When a requested date or time is, on a business day.
@@ -201,14 +194,14 @@ impl StoredArguments {
 
 impl PayFile {
     /// Decides when each order is paid. Refuses a later date, unless the command says what to do about it.
-    pub(super) fn plan(
+    pub(super) fn timing(
         &self,
         input: &Input<'_>,
         orders: &[Order],
         purpose: Purpose,
         protocol: u32,
         warnings: &mut Vec<String>,
-    ) -> Result<Plan, Failure> {
+    ) -> Result<Timing, Failure> {
         let options = &self.stored;
         let can_store = protocol >= if purpose == Purpose::Pay { STORED_FILES_SINCE } else { STORED_DEBITS_SINCE };
         // The approvers of a declared source see the date, so it needs no further option.
@@ -270,85 +263,15 @@ impl PayFile {
             Purpose::Pay if self.all_or_nothing => Mode::AllOrNothing,
             Purpose::Pay => Mode::LineByLine,
         };
-        Ok(Plan { later, zone, is_for_approval: options.for_approval, is_scheduled, mode, too_early })
-    }
-
-    /// For a command that would pay every row now: fails if a row waits in a stored file for a later date, or with other
-    /// details. A command that stores rows compares them as it does so.
-    pub(super) async fn check_waiting(
-        &self,
-        plan: &Plan,
-        payments: &Payments<'_>,
-        orders: &[Order],
-        outcomes: &BTreeMap<usize, Outcome>,
-    ) -> Result<(), Failure> {
-        // A plain dry run also accepts rows with later dates.
-        if plan.stores_any() || (self.dry_run && !self.early) {
-            return Ok(());
-        }
-        let mut pending: BTreeMap<AccountId, BTreeMap<&str, Row<'_>>> = BTreeMap::new();
-        for (&place, outcome) in outcomes {
-            if let (Outcome::Pending { .. }, Some(order)) = (outcome, orders.get(place)) {
-                let row = Row { place, order, due: Timestamp::ZERO, local_day: None };
-                pending.entry(order.payer).or_default().insert(order.id.as_str(), row);
-            }
-        }
-        let client = payments.client;
-        let run = payments.run;
-        let wanted = Wanted { run, mode: Mode::LineByLine, is_for_approval: false, now: now() };
-        for (payer, rows) in pending {
-            let mut files = client.directed_files(payer, Some(RunText(run.clone()))).await?;
-            files.retain(|file| file.collects == (plan.mode == Mode::Collect));
-            for file in files.iter().filter(|file| file.status.is_live() && file.status != StoredFileStatus::Preparing)
-            {
-                let lines = client.stored_lines(file.id()).await?;
-                for line in lines.iter().filter(|line| line.status == StoredLineStatus::Pending) {
-                    if let Some(row) = rows.get(line.line.order.0.as_str()) {
-                        wanted.check_row(file, line, row)?;
-                    }
-                }
-            }
-        }
-        Ok(())
-    }
-
-    /// Stores the rows that wait for approval or for their date, and leaves in `to_send` those that are to be paid now.
-    pub(super) async fn store(
-        &self,
-        plan: &Plan,
-        payments: &Payments<'_>,
-        (accounts, keys): (&Accounts, &[SigningKey]),
-        to_send: &mut Vec<Placed<'_>>,
-    ) -> Result<Stored, Failure> {
-        if !plan.stores_any() && self.stored.replace.is_empty() {
-            return Ok(Stored::default());
-        }
-        let mut rows: BTreeMap<AccountId, Vec<Row<'_>>> = BTreeMap::new();
-        for &(place, order) in to_send.iter() {
-            let due = plan.later.get(&place).copied().unwrap_or(Timestamp::ZERO);
-            let is_local_day = self.stored.timezone.is_none()
-                && matches!(self.stored.date.or(order.execution), Some(Execution::Date(_)));
-            let local_day = self.stored.day_of(order, plan).filter(|_| is_local_day);
-            rows.entry(order.payer).or_default().push(Row { place, order, due, local_day });
-        }
-        let storer = Storer {
-            client: payments.client,
-            book: payments.assets,
-            wanted: Wanted { run: payments.run, mode: plan.mode, is_for_approval: plan.is_for_approval, now: now() },
-            zone: &plan.zone,
-            keys,
-            payers: &accounts.known,
-            patience: Duration::from_secs(self.timeout),
-            replaced: &self.stored.replace,
-            is_dry_run: self.dry_run,
-        };
-        let stored = storer.store(&rows).await?;
-        to_send.retain(|(place, _)| !stored.outcomes.contains_key(place));
-        assert!(
-            to_send.is_empty() || self.dry_run || !plan.is_for_approval,
-            "a row that needs approval was not stored"
-        );
-        Ok(stored)
+        Ok(Timing {
+            later,
+            zone,
+            is_for_approval: options.for_approval,
+            is_scheduled,
+            mode,
+            replaced: options.replace.clone(),
+            too_early,
+        })
     }
 }
 

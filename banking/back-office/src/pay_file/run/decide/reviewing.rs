@@ -1,7 +1,5 @@
 //! The clerk's review of a file, from the duplicate check, the answers and the files that it replaces.
 
-use super::deciding::row_of;
-use super::{FAULTS_SHOWN, PayFile};
 use crate::duplicates::rows::Findings;
 use crate::failure::Failure;
 use crate::feedback;
@@ -11,52 +9,56 @@ use crate::pay_file::outcome::Outcome;
 use crate::pay_file::paid::Payments;
 use crate::pay_file::questions::{Answer, Question};
 use crate::pay_file::review::{Style, has_news};
-use jiff::tz::TimeZone;
+use crate::pay_file::run::PayFile;
+use crate::pay_file::run::notes::FAULTS_SHOWN;
+use crate::pay_file::run::rows::row_of;
+use crate::pay_file::run::stored::Timing;
 use std::collections::BTreeMap;
 use syndic_client::api::duplicates::IntendedPayment;
-use syndic_client::api::families::payout::stored::StoredLineStatus;
+use syndic_client::api::families::payout::stored::{StoredLine, StoredLineStatus};
 use syndic_client::api::file_review::{FileReview, RowState};
 use syndic_client::api::text::IdText;
-use syndic_rules::file_review::Reviewer;
+use syndic_client::client::Client;
+use syndic_rules::file_review::{Line, Reviewer};
 use syndic_types::families::payout::PayoutId;
 use syndic_types::intended::Intended;
 
-impl PayFile {
-    /// Begins a review with the lines of the files that the command replaces.
-    async fn reviewer(&self, payments: &Payments<'_>, orders: &[Order]) -> Result<Reviewer, Failure> {
-        let mut reviewer = Reviewer::default();
-        for &opened in &self.stored.replace {
-            for payer in payers_of(orders) {
-                let Some(file) = payments.client.stored_file(PayoutId { payer, opened }).await? else { continue };
-                let page = payments.client.identified_lines(file.id()).await?;
-                let identities = page.identities.into_iter().map(Some).chain(std::iter::repeat(None));
-                let mandates = page.mandates.iter().map(|own| Some(own.0.to_string())).chain(std::iter::repeat(None));
-                let open = page
-                    .lines
-                    .iter()
-                    .zip(identities.zip(mandates))
-                    .filter(|(each, _)| each.status != StoredLineStatus::Paid);
-                let lines = open.map(|(each, (identity, mandate))| {
-                    let mut row = IntendedPayment::from(&Intended::of_file_line(payer, &(&each.line).into()));
-                    row.identity = identity;
-                    (row, mandate)
-                });
-                reviewer.replace(file.payout.clone(), file.header.from, lines);
-                break;
-            }
-        }
-        Ok(reviewer)
-    }
+/// The unpaid lines of a stored file, each with the reference of its mandate.
+async fn unpaid_lines(client: &Client, file: PayoutId) -> Result<Vec<Line>, Failure> {
+    let page = client.identified_lines(file).await?;
+    let unpaid = page.lines.iter().enumerate().filter(|(_, each)| each.status != StoredLineStatus::Paid);
+    let line = |(place, each): (usize, &StoredLine)| {
+        let mut row = IntendedPayment::from(&Intended::of_file_line(file.payer, &(&each.line).into()));
+        row.identity = page.identities.get(place).cloned();
+        (row, page.mandates.get(place).map(|mandate| mandate.0.to_string()))
+    };
+    Ok(unpaid.map(line).collect())
+}
 
+/// Begins a review with the lines of the files that the command replaces.
+async fn reviewer(payments: &Payments<'_>, orders: &[Order], timing: &Timing) -> Result<Reviewer, Failure> {
+    let mut reviewer = Reviewer::default();
+    for &opened in &timing.replaced {
+        for payer in payers_of(orders) {
+            let Some(file) = payments.client.stored_file(PayoutId { payer, opened }).await? else { continue };
+            let lines = unpaid_lines(payments.client, file.id()).await?;
+            reviewer.replace(file.payout.clone(), file.header.from, lines.into_iter());
+            break;
+        }
+    }
+    Ok(reviewer)
+}
+
+impl PayFile {
     /// Reviews the rows as they stand after the answers, and shows that unless all are new.
     pub(super) async fn review(
         &self,
-        (payments, zone): (&Payments<'_>, &TimeZone),
+        (payments, timing): (&Payments<'_>, &Timing),
         (orders, outcomes): (&[Order], &BTreeMap<usize, Outcome>),
         findings: &Findings,
         asked: &[Question<'_>],
     ) -> Result<FileReview, Failure> {
-        let mut reviewer = self.reviewer(payments, orders).await?;
+        let mut reviewer = reviewer(payments, orders, timing).await?;
         let answers: BTreeMap<usize, Option<Answer>> = asked.iter().map(|each| (each.place, each.answer)).collect();
         for (index, (place, order)) in (0..u32::MAX).zip(orders.iter().enumerate()) {
             let check = findings.checks.get(&place).or(findings.shown.get(&place));
@@ -86,7 +88,7 @@ impl PayFile {
         }
         let review = reviewer.finish(None);
         if has_news(&review) {
-            let style = Style { assets: payments.assets, zone, rows_max: FAULTS_SHOWN, explains: false };
+            let style = Style { assets: payments.assets, zone: &timing.zone, rows_max: FAULTS_SHOWN, explains: false };
             style.text(&review).lines().for_each(feedback::note);
         }
         Ok(review)

@@ -1,12 +1,13 @@
 //! The checks of the direct debits that other banks' private ledgers make.
 
-use super::judging::EarlierRows;
-use super::{PayFile, Purpose, note_warnings};
 use crate::failure::Failure;
 use crate::pay_file::input::Input;
 use crate::pay_file::orders::Order;
 use crate::pay_file::outcome::Outcome;
 use crate::pay_file::pulls::{Pulls, paid_before};
+use crate::pay_file::run::notes::note_warnings;
+use crate::pay_file::run::rows::EarlierRows;
+use crate::pay_file::run::{PayFile, Purpose};
 use std::collections::BTreeMap;
 
 impl PayFile {
@@ -24,9 +25,9 @@ impl PayFile {
         let earlier = pulls.earlier().await?;
         let paid = earlier.iter().filter(|(_, (_, is_paid))| *is_paid);
         let outcomes = paid.map(|(place, (request, _))| (*place, paid_before(*request))).collect();
-        let plan = self.plan(input, orders, purpose, protocol, warnings)?;
-        plan.check_dates(&outcomes)?;
-        if plan.stores_any() {
+        let timing = self.timing(input, orders, purpose, protocol, warnings)?;
+        timing.check_dates(&outcomes)?;
+        if timing.stores_any() {
             return Err(self.input.fault(
                 "a direct debit from another ledger cannot wait for a date or an approval; nothing was collected",
             ));

@@ -1,12 +1,12 @@
 //! The questions about cancelled and edited rows. Their answers do for one row what `--revive` and `--accept-changes` do for all.
 
-use super::PayFile;
 use crate::duplicates::finding;
 use crate::duplicates::rows::Findings;
 use crate::failure::Failure;
 use crate::pay_file::orders::Order;
 use crate::pay_file::paid::Payments;
 use crate::pay_file::questions::{self, Answer, Question, Topic};
+use crate::pay_file::run::PayFile;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::duplicates::{PaymentCheck, PaymentCheckStatus as Status};
 use syndic_rules::duplicates::decisions::replacement_key;

@@ -1,7 +1,5 @@
 //! Reading a payment file, and checking it and its accounts before anything is sent.
 
-use super::rejection::{INVALID_FILE, SIGNING_KEY};
-use super::{PayFile, Purpose, Written, run_label};
 use crate::assets::AssetBook;
 use crate::calendar;
 use crate::clock::now;
@@ -20,6 +18,10 @@ use crate::pay_file::other_banks::credited;
 use crate::pay_file::outcome::Outcome;
 use crate::pay_file::paid::Payments;
 use crate::pay_file::report::beside;
+use crate::pay_file::run::rejection::{INVALID_FILE, SIGNING_KEY};
+use crate::pay_file::run::sealed;
+use crate::pay_file::run::written::{Written, run_label};
+use crate::pay_file::run::{PayFile, Purpose};
 use crate::pay_file::{declared, left_out, routes};
 use crate::review;
 use crate::signing_key::SigningKey;
@@ -36,7 +38,7 @@ use syndic_types::instruction::{Instruction, RUN_LABEL_BYTES_MAX};
 use syndic_types::protocol::ProtocolConfig;
 
 /// The first protocol version with payouts and direct debits.
-pub(super) const PAYOUTS_SINCE: u32 = 3;
+pub(crate) const PAYOUTS_SINCE: u32 = 3;
 
 /// A file that was read, checked, and compared with the ledger.
 pub(super) struct Checked {
@@ -57,10 +59,10 @@ pub(super) struct Checked {
 
 /// What the duplicate check has to know about a source.
 #[derive(Clone, Copy)]
-pub(super) struct Traits {
-    pub(super) may_have_generated_ids: bool,
-    pub(super) has_unread_invoices: bool,
-    pub(super) rules: Rules,
+pub(crate) struct Traits {
+    pub(crate) may_have_generated_ids: bool,
+    pub(crate) has_unread_invoices: bool,
+    pub(crate) rules: Rules,
 }
 
 /// The run of a declared source whose command names none. Identities protect its rows in any run.
@@ -183,7 +185,7 @@ impl PayFile {
             let is_enforced = ProtocolConfig::for_version(protocol).payments_have_identities;
             declared::identify(&mut orders, &mut faults, declaration, is_enforced);
         }
-        if orders.iter().any(super::sealed::has_public_ids) {
+        if orders.iter().any(sealed::has_public_ids) {
             warnings.push(review::text(&ids_are_public()));
             findings.push(ids_are_public());
         }
@@ -207,7 +209,7 @@ impl PayFile {
         let payments = Payments { client, run: &run, noted: &Noted::default(), assets: book };
         keep_used_ids(&payments, &mut orders, &shared).await?;
         if let Some(secret) = declaration.and_then(|own| own.secret.as_deref()) {
-            super::sealed::blind(&mut orders, secret, run.as_str());
+            sealed::blind(&mut orders, secret, run.as_str());
         }
         let able: BTreeSet<AccountId> = signers.into_keys().collect();
         orders.retain(|order| {

@@ -1,9 +1,5 @@
 //! Asking a node which rows of a file resemble other payments, by the rules of the file's layout version.
 
-use super::PayFile;
-use super::checking::Traits;
-use super::deciding::row_of;
-use super::stored::Plan;
 use crate::duplicates::rows::Findings;
 use crate::duplicates::{Checker, knows_identities};
 use crate::failure::Failure;
@@ -11,6 +7,11 @@ use crate::pay_file::input::Input;
 use crate::pay_file::orders::Order;
 use crate::pay_file::paid::Payments;
 use crate::pay_file::questions::{self, Answer, Question, Topic};
+use crate::pay_file::run::PayFile;
+use crate::pay_file::run::read::Traits;
+use crate::pay_file::run::rows::row_of;
+use crate::pay_file::run::sealed;
+use crate::pay_file::run::stored::Timing;
 use std::time::Duration;
 use syndic_client::api::duplicates::{
     IntendedPayment, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status, PaymentChecksRequest,
@@ -33,7 +34,7 @@ impl PayFile {
         &self,
         payments: &Payments<'_>,
         orders: &[Order],
-        context: (&Input<'_>, &Plan),
+        context: (&Input<'_>, &Timing),
         traits: Traits,
         revives: bool,
     ) -> Result<Findings, Failure> {
@@ -70,7 +71,7 @@ impl PayFile {
         &self,
         payments: &Payments<'_>,
         orders: &[Order],
-        (input, plan): (&Input<'_>, &Plan),
+        (input, timing): (&Input<'_>, &Timing),
         Traits { may_have_generated_ids, has_unread_invoices, .. }: Traits,
         revives: bool,
         layout_version: Option<u32>,
@@ -78,7 +79,7 @@ impl PayFile {
         let row = |place: usize| {
             let order = orders.get(place)?;
             let mut row = row_of(order, payments.run);
-            row.due = self.stored.day_of(order, plan).filter(|_| !self.early).map(|day| Whole(day.get()));
+            row.due = self.stored.day_of(order, timing).filter(|_| !self.early).map(|day| Whole(day.get()));
             Some(row)
         };
         let is_numbered = |(number, order): (usize, &Order)| {
@@ -95,7 +96,7 @@ impl PayFile {
             options.ids_may_be_generated = may_have_generated_ids && !options.unique_references;
             options.repeats_earlier = self.only_new;
         }
-        options.ignore = self.stored.replace.iter().map(ToString::to_string).collect();
+        options.ignore = timing.replaced.iter().map(ToString::to_string).collect();
         let checker = Checker {
             client: payments.client,
             patience: Duration::from_secs(self.timeout),
@@ -103,7 +104,7 @@ impl PayFile {
         };
         let mut findings = checker.check_reviving(options.clone(), &row, revives).await?;
         if orders.iter().any(Order::is_deposit) {
-            super::sealed::add_unsealed_payments(checker, orders, &mut findings).await?;
+            sealed::add_unsealed_payments(checker, orders, &mut findings).await?;
             let untagged = |place: usize| {
                 let mut row = row(place)?;
                 if let Some(order) = orders.get(place).filter(|order| order.is_deposit()) {
@@ -126,9 +127,9 @@ impl PayFile {
                     Some(row)
                 };
                 let found = checker.check(&options, &without_ids).await?;
-                super::sealed::add_blinded_payments(orders, &mut findings, found);
+                sealed::add_blinded_payments(orders, &mut findings, found);
             }
-            super::sealed::reconsider(orders, &mut findings, checker.check(&options, &untagged).await?);
+            sealed::reconsider(orders, &mut findings, checker.check(&options, &untagged).await?);
         }
         for (place, check) in &mut findings.checks {
             let is_asked = check.status == Status::Resembles && check.reason == Some(Reason::Reference);

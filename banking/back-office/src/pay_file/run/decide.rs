@@ -1,32 +1,35 @@
-//! Deciding, before anything is sent, which rows of a file were paid before, edited, moved or are new.
+//! The second stage of a run: deciding, before anything is sent, which rows were paid before, edited, moved or are new.
 
-use super::answering::{cancelled_among, claims_of, keep_cancelled};
-use super::checking::Traits;
-use super::deciding::Decided;
-use super::stored::Plan;
-use super::{FAULTS_SHOWN, PayFile};
+mod answering;
+mod comparing;
+mod identities;
+mod reviewing;
+mod verdicts;
+
+use super::PayFile;
+use super::notes::{FAULTS_SHOWN, note_warnings};
+use super::read::{Job, Traits, Work};
+use super::rows::EarlierRows;
+use super::stored::Timing;
 use crate::clock::now;
 use crate::failure::{Exit, Failure, NEW_ID_HINT};
 use crate::feedback;
-use crate::pay_file::accounts::Accounts;
 use crate::pay_file::columns::Fault;
 use crate::pay_file::input::Input;
 use crate::pay_file::orders::Order;
-use crate::pay_file::other_banks;
 use crate::pay_file::outcome::Outcome;
 use crate::pay_file::paid::{Found, Payments};
-use crate::pay_file::pulls::moved;
 use crate::pay_file::questions::{self, Answer, Topic};
-use crate::statuses::{self, Unreceived};
+use crate::statuses::Unreceived;
+use answering::{cancelled_among, claims_of, keep_cancelled};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use std::time::Duration;
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::duplicates::{PaymentCheck, PaymentCheckStatus};
 use syndic_client::api::file_review::FileReview;
-use syndic_client::api::payment_status::PaymentStatus;
 use syndic_client::time_text::utc;
 use syndic_types::instruction::PaymentId;
+use verdicts::Decided;
 
 /// The decisions about a file. Rows are named by their place in its orders.
 pub(super) struct Judged {
@@ -42,45 +45,29 @@ pub(super) struct Judged {
     pub(super) verdict: Result<(), Failure>,
 }
 
-/// The payments of the rows that were paid before, and their details for the result file.
-#[derive(Default)]
-pub(super) struct EarlierRows {
-    pub(super) payments: Vec<(usize, PaymentId)>,
-    pub(super) remarks: BTreeMap<usize, String>,
-    /// The rows whose payment was returned in full, each with that in words.
-    pub(super) undone: BTreeMap<usize, String>,
-    pub(super) returned: usize,
-    pub(super) recalled: usize,
-}
-
-impl EarlierRows {
-    /// Adds the rows that were pulled, and moves all rows to their places in the whole file.
-    pub(super) fn merge(&mut self, places: &[usize], pulled: Self, pull_places: &[usize]) {
-        self.remarks = moved(std::mem::take(&mut self.remarks), places);
-        self.remarks.extend(moved(pulled.remarks, pull_places));
-        self.undone = moved(std::mem::take(&mut self.undone), places);
-        self.undone.extend(moved(pulled.undone, pull_places));
-        self.returned += pulled.returned;
-        self.recalled += pulled.recalled;
-    }
+/// Sends nothing. Open questions are written to their file.
+pub(super) async fn decide(job: &Job<'_>, work: &mut Work) -> Result<Judged, Failure> {
+    job.command
+        .judge(&job.payments(), &mut work.orders, (&job.input, &work.timing, &job.written.questions), job.traits)
+        .await
 }
 
 impl PayFile {
     /// Compares the file with the ledger and the journal, and sends nothing. If the command stores rows, the pending ones get no
     /// outcome, because storing resumes them. Open questions are written to the file in `context`.
-    pub(super) async fn judge(
+    async fn judge(
         &self,
         payments: &Payments<'_>,
         orders: &mut [Order],
-        context @ (input, plan, file): (&Input<'_>, &Plan, &Path),
+        context @ (input, timing, file): (&Input<'_>, &Timing, &Path),
         traits: Traits,
     ) -> Result<Judged, Failure> {
-        let mut checked = self.find_duplicates(payments, orders, (input, plan), traits, self.revive).await;
+        let mut checked = self.find_duplicates(payments, orders, (input, timing), traits, self.revive).await;
         let (cancelled, no_finding) =
             (checked.as_ref().map(cancelled_among).unwrap_or_default(), PaymentCheck::default());
         let about_cancelled = self.ask_about_cancelled(payments, orders, &cancelled)?;
         if about_cancelled.iter().any(|question| question.answer == Some(Answer::Pay)) {
-            checked = self.find_duplicates(payments, orders, (input, plan), traits, true).await;
+            checked = self.find_duplicates(payments, orders, (input, timing), traits, true).await;
             checked.iter_mut().for_each(|findings| keep_cancelled(findings, &about_cancelled));
         }
         // A key says nothing about the invoice or period that it paid.
@@ -92,7 +79,7 @@ impl PayFile {
         let may_be_used = |place: &usize| match &checked {
             Ok(all) => {
                 let has_key = |(order, own): (&Order, &PaymentCheck)| {
-                    own.status != PaymentCheckStatus::New && !super::identities::ignores_own_key(order, own)
+                    own.status != PaymentCheckStatus::New && !identities::ignores_own_key(order, own)
                 };
                 all.used.contains(place) || orders.get(*place).zip(all.checks.get(place)).is_some_and(has_key)
             }
@@ -112,7 +99,7 @@ impl PayFile {
             found.outcomes.values().filter(|own| matches!(own, Outcome::PaidBefore { .. } | Outcome::Unknown { .. }));
         let gap = checked.as_ref().err().filter(|_| paid.count() < orders.len()).cloned();
         let findings = checked.unwrap_or_default();
-        if plan.stores_any() || !self.stored.replace.is_empty() {
+        if timing.stores_any() || !timing.replaced.is_empty() {
             found.outcomes.retain(|_, outcome| !matches!(outcome, Outcome::Pending { .. }));
         }
         let Found { mut outcomes, payments: paid, otherwise, pending_otherwise } = found;
@@ -123,6 +110,7 @@ impl PayFile {
         for (owner, claim) in claims_of(&asked) {
             decided.claims.entry(owner).or_default().push(claim);
         }
+        decided.claims.retain(|_, claims| !claims.is_empty());
         let mut edited = self.edited_rows(payments, orders, &decided.rows, &mut outcomes);
         let unreceived = Unreceived::among(payments.client, otherwise.values().copied().collect()).await;
         for (place, id) in otherwise {
@@ -141,8 +129,8 @@ impl PayFile {
             .filter_map(|(place, text)| Some((orders.get(*place)?.line, text)))
             .collect();
         self.show(input, rows.iter().map(|(line, reason)| Fault::on_line(*line, "", reason)));
-        super::note_warnings(&decided.warnings);
-        let review = self.review((payments, plan.zone()), (orders, &outcomes), &findings, &asked).await?;
+        note_warnings(&decided.warnings);
+        let review = self.review((payments, timing), (orders, &outcomes), &findings, &asked).await?;
         let mut verdict = gap.or(decided.stop.take()).map_or(Ok(()), Err);
         if verdict.is_ok() {
             let undecided = edited.iter().filter(|(place, _)| !decided.rows.contains(place));
@@ -246,71 +234,6 @@ impl PayFile {
              now specifies{each}; unless an order was returned, {NEW_ID_HINT}"
         );
         Err(Failure::usage(error).hint(hint).code("edited_rows"))
-    }
-
-    /// Waits for the rows that were paid to other banks; a dry run only looks. Those that are not settled no longer count
-    /// as paid before.
-    pub(super) async fn follow(
-        &self,
-        (payments, accounts): (&Payments<'_>, &Accounts),
-        (orders, result): (&[Order], &Path),
-        outcomes: &mut BTreeMap<usize, Outcome>,
-        earlier: &mut EarlierRows,
-    ) {
-        if accounts.gateway.is_none() && !orders.iter().any(Order::is_deposit) {
-            return;
-        }
-        let timeout = if self.dry_run { Duration::ZERO } else { Duration::from_secs(self.timeout) };
-        other_banks::follow((payments, accounts), (orders, earlier.payments.as_slice()), outcomes, timeout).await;
-        other_banks::keep_final(result, orders, outcomes);
-        earlier.payments.retain(|(place, _)| {
-            !matches!(outcomes.get(place), Some(Outcome::InTransit { .. } | Outcome::Returned { .. }))
-        });
-    }
-
-    /// Finds and shows the rows whose payment was returned or recalled since. Gives a warning if the node cannot tell.
-    pub(super) async fn track(
-        &self,
-        payments: &Payments<'_>,
-        orders: &[Order],
-        input: &Input<'_>,
-        earlier: &mut EarlierRows,
-    ) -> Option<String> {
-        if earlier.payments.is_empty() {
-            return None;
-        }
-        let undone = match statuses::undone(payments.client, earlier.payments.iter().map(|(_, payment)| *payment)).await
-        {
-            Ok(undone) => undone,
-            Err(failure) => {
-                let warning = format!("returns and recalls of the orders paid before are not shown: {}", failure.error);
-                feedback::note(format_args!("warning: {warning}"));
-                return Some(warning);
-            }
-        };
-        let mut lines = Vec::new();
-        for (place, payment) in &earlier.payments {
-            let (Some(tracked), Some(order)) = (undone.get(payment), orders.get(*place)) else { continue };
-            let state = statuses::describe(tracked, payments.assets);
-            if tracked.status != PaymentStatus::Recalled {
-                earlier.returned += 1;
-            } else {
-                earlier.recalled += 1;
-            }
-            lines.push(Fault::on_line(order.line, "", format!("order {} was paid before, and is {state}", order.id)));
-            if tracked.returned.is_some_and(|sum| sum.0 >= tracked.amount.0) {
-                earlier.undone.insert(*place, format!("the order was paid, and then {state}"));
-            }
-            earlier.remarks.insert(*place, state);
-        }
-        self.show(input, lines.into_iter());
-        if earlier.returned > 0 && orders.iter().all(|order| order.identity().is_none()) {
-            feedback::note(
-                "note:  a returned order is not paid again; to repay one that was returned in full, use a new order id, \
-                 unless its code is AM05 (paid before)",
-            );
-        }
-        None
     }
 }
 

@@ -1,64 +1,46 @@
-//! The duplicate check of a file: what its findings and the clerk's answers mean for each row, and recording those answers.
+//! What the duplicate check's findings and the clerk's answers mean for each row.
 
-use super::judging::EarlierRows;
-use super::stored::Plan;
-use super::{PayFile, identities};
-use crate::approvals::key_of;
-use crate::assets::AssetBook;
+use super::identities;
 use crate::clock::now;
 use crate::duplicates::rows::Findings;
-use crate::duplicates::{finding, payment_text, refusal, secret};
+use crate::duplicates::{finding, refusal};
 use crate::failure::Failure;
-use crate::ordering::Payment;
 use crate::pay_file::input::Input;
 use crate::pay_file::orders::Order;
 use crate::pay_file::outcome::{CANCELLED, Outcome};
 use crate::pay_file::paid::Payments;
 use crate::pay_file::questions::{self, Answer, Question, Topic};
-use crate::sending::{send_all, unless_done};
-use crate::signing_key::SigningKey;
-use futures::{StreamExt, TryStreamExt};
+use crate::pay_file::run::PayFile;
+use crate::pay_file::run::notes::FAULTS_SHOWN;
+use crate::pay_file::run::rows::{EarlierRows, has_other_money, outcome_of};
+use crate::pay_file::run::stored::Timing;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::Path;
-use std::time::Duration;
 use syndic_client::api::duplicates::identities::is_period;
 use syndic_client::api::duplicates::{
-    ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason,
-    PaymentCheckStatus as Status,
+    ExistingPayment, ExistingState, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status,
 };
-use syndic_client::api::families::idempotency::REPEATED;
-use syndic_client::api::text::{AccountText, IdentityText};
-use syndic_client::client::Client;
-use syndic_rules::duplicates::decisions::refusal_key;
 use syndic_types::account::AccountId;
-use syndic_types::codec::Text;
 use syndic_types::families::idempotency;
-use syndic_types::instruction::{Actor, Instruction, RUN_LABEL_BYTES_MAX};
-use syndic_types::intended::Intended;
-use syndic_types::numbers::Amount;
-use syndic_types::protocol::ProtocolConfig;
+use syndic_types::instruction::{Actor, Instruction};
 
-/// How many keys one transaction claims. It is even, because a decision has two.
-const KEYS_AT_ONCE: usize = 32;
-/// How many such transactions are on their way at once.
-const TRANSACTIONS_AT_ONCE: usize = 64;
 /// How many rows get a warning of their own in the summary.
 const WARNINGS_MAX: usize = 10_000;
 
 /// What the check and the answers have settled. Rows are named by their places.
 #[derive(Default)]
-pub(super) struct Decided {
+pub(crate) struct Decided {
     /// The question about each row.
-    pub(super) questions: BTreeMap<usize, String>,
+    pub(crate) questions: BTreeMap<usize, String>,
     /// The rows that a person has decided, now or earlier.
-    pub(super) rows: BTreeSet<usize>,
+    pub(crate) rows: BTreeSet<usize>,
     /// The claims that record the new decisions, by their owner.
-    pub(super) claims: BTreeMap<AccountId, Vec<Instruction>>,
-    pub(super) warnings: Vec<String>,
+    pub(crate) claims: BTreeMap<AccountId, Vec<Instruction>>,
+    pub(crate) warnings: Vec<String>,
     /// For the result file: the warning about each row that is paid although it has something in common with another payment.
-    pub(super) resemblances: BTreeMap<usize, String>,
+    pub(crate) resemblances: BTreeMap<usize, String>,
     /// Why nothing may be paid.
-    pub(super) stop: Option<Failure>,
+    pub(crate) stop: Option<Failure>,
 }
 
 impl Decided {
@@ -69,44 +51,6 @@ impl Decided {
         }
         self.resemblances.insert(place, text);
     }
-}
-
-/// A row as the duplicate check takes it, without its date.
-pub(super) fn row_of(order: &Order, run: &Text<RUN_LABEL_BYTES_MAX>) -> IntendedPayment {
-    let mut row = IntendedPayment::from(&Intended::of_line(&order.public_line(run)));
-    row.creditor = order.debit.as_ref().map(|_| AccountText(order.payer));
-    if let Some(own) = order.declared.as_ref().filter(|own| own.identity.is_some()) {
-        row.identity = own.identity.map(IdentityText);
-        row.period = own.invoice().is_none().then(|| own.paid.subject.to_string());
-        // The node must not learn what is sealed.
-        row.invoice = own.invoice().filter(|_| !order.is_deposit()).map(str::to_owned);
-    }
-    row
-}
-
-/// The outcome of a row for which another payment stands. It counts as paid only if the parties and the amount are the same.
-pub(super) fn outcome_of(order: &Order, check: &PaymentCheck, assets: &AssetBook) -> (Outcome, String) {
-    let Some(other) = &check.payment else {
-        return (Outcome::PaidBefore { transaction: "".into(), height: None }, finding("it", check, "", assets));
-    };
-    let text = payment_text(other, assets);
-    let outcome = match other.payment.as_ref().map(|id| id.0.transaction.to_string().into()) {
-        None => Outcome::Pending { detail: format!("matches {text}") },
-        Some(transaction) if !has_other_money(check) && check.status != Status::KeyConflict => {
-            Outcome::PaidBefore { transaction, height: None }
-        }
-        Some(transaction) => {
-            let payee = other.payee.as_ref().filter(|_| order.debit.is_none()).unwrap_or(&other.payer).0;
-            let payment = Box::new(Payment {
-                payee,
-                asset: other.asset.0,
-                amount: Amount::new(other.amount.unwrap_or_default().0),
-            });
-            let detail = format!("not paid as the file specifies, because it may be a correction of {text}");
-            Outcome::PaidOtherwise { transaction, height: None, payment, detail }
-        }
-    };
-    (outcome, format!("matches {text}"))
 }
 
 /// Whether there is too little evidence to call a row paid unseen: only the amount agrees, or the texts disagree.
@@ -124,14 +68,10 @@ fn is_other_period(check: &PaymentCheck) -> bool {
     check.reason == Some(Reason::Correction) && check.payment.as_deref().is_some_and(is_declared)
 }
 
-fn has_other_money(check: &PaymentCheck) -> bool {
-    check.differs.iter().any(|name| !matches!(name.as_str(), "remittance" | "due"))
-}
-
 /// The advice for rows that resemble lines of waiting files.
 fn replacing<'a>(checks: impl Iterator<Item = &'a PaymentCheck>) -> Option<String> {
     let files: BTreeSet<&str> = checks.filter_map(|check| check.payment.as_ref()?.file()).collect();
-    let options: Vec<String> = files.iter().take(super::FAULTS_SHOWN).map(|file| format!("--replace {file}")).collect();
+    let options: Vec<String> = files.iter().take(FAULTS_SHOWN).map(|file| format!("--replace {file}")).collect();
     (!files.is_empty()).then(|| {
         format!(
             "only if this file corrects the waiting one as a whole, so that all of its orders can be cancelled, add {}",
@@ -163,7 +103,7 @@ impl PayFile {
         (payments, findings): (&Payments<'_>, &'a Findings),
         all: &mut Vec<Question<'a>>,
         orders: &mut [Order],
-        (input, plan, file): (&Input<'_>, &Plan, &Path),
+        (input, timing, file): (&Input<'_>, &Timing, &Path),
         (outcomes, earlier): (&mut BTreeMap<usize, Outcome>, &mut EarlierRows),
     ) -> Result<Decided, Failure> {
         let assets = payments.assets;
@@ -244,7 +184,9 @@ impl PayFile {
         all.extend(asked);
         for (&place, check) in &findings.checks {
             let (Some(order), answer) = (orders.get_mut(place), answers.get(&place).copied()) else { continue };
-            if check.reason == Some(Reason::Identity) && plan.stores_any() && identities::adopt_line(order, check, run)
+            if check.reason == Some(Reason::Identity)
+                && timing.stores_any()
+                && identities::adopt_line(order, check, run)
             {
                 continue;
             }
@@ -283,7 +225,7 @@ impl PayFile {
             };
             let is_renamed = is_paid_anew || matches!(check.status, Status::Paid | Status::Pending);
             let is_own_key = line.is_some() || !is_decided;
-            let resumes = is_line && plan.stores_any() && check.reason != Some(Reason::Identity);
+            let resumes = is_line && timing.stores_any() && check.reason != Some(Reason::Identity);
             if let Some(id) = line.or(check.free_order.clone().filter(|_| is_renamed).map(|id| id.0)) {
                 outcomes.remove(&place);
                 order.rename(id, is_paid_anew);
@@ -394,76 +336,5 @@ impl PayFile {
         ];
         let hint = hints.into_iter().flatten().collect::<Vec<_>>().join("; ");
         Ok(Some(refusal(&format!("{}: {} order(s) {found}", self.input.file.display(), open.len()), &hint)))
-    }
-
-    /// Records the use of a secret and the decisions, before anything is paid. Gives a warning if the protocol does not let
-    /// these keys do that.
-    pub(super) async fn record(
-        &self,
-        client: &Client,
-        [secrets, decisions]: [&BTreeMap<AccountId, Vec<Instruction>>; 2],
-        (signers, keys): (&BTreeMap<AccountId, Vec<SigningKey>>, &[SigningKey]),
-        protocol: u32,
-    ) -> Result<Option<String>, Failure> {
-        let mut jobs = Vec::new();
-        let mut warning = None;
-        let keys_of = async |owner: AccountId| {
-            let mut own = signers.get(&owner).filter(|_| protocol >= super::checking::PAYOUTS_SINCE).cloned();
-            if own.is_none() && ProtocolConfig::for_version(protocol).one_key_can_record_decisions {
-                own = key_of(client, Actor::Account(owner), keys).await?.map(|key| vec![key]);
-            }
-            Ok::<_, Failure>(own)
-        };
-        for (&payer, claims) in secrets.iter().filter(|(_, claims)| !claims.is_empty()) {
-            // Without a key of the payer, none of its rows can be paid or stored.
-            let Some(own) = keys_of(payer).await? else { continue };
-            secret::claim(client, (payer, &own), claims.clone(), Duration::from_secs(self.timeout)).await?;
-        }
-        for (owner, claims) in decisions {
-            match keys_of(*owner).await? {
-                Some(own) => jobs.extend(claims.chunks(KEYS_AT_ONCE).map(|some| (own.clone(), some))),
-                None => {
-                    warning = Some(format!(
-                        "protocol {protocol} does not let these keys record which rows were skipped: delete those rows before you use the file again"
-                    ))
-                }
-            }
-        }
-        let send = async |(own, some): &(Vec<SigningKey>, &[Instruction])| {
-            unless_done(
-                send_all(client, own, some.to_vec(), Duration::from_secs(self.timeout)).await.map(drop),
-                REPEATED,
-            )
-        };
-        let sent =
-            futures::stream::iter(&jobs).map(send).buffer_unordered(TRANSACTIONS_AT_ONCE).try_collect::<()>().await;
-        sent.map(|()| warning).map_err(|failure| {
-            let error = format!("the decisions could not be recorded, so nothing was paid: {}", failure.error);
-            Failure { error, ..failure }.hint("run the same command again")
-        })
-    }
-
-    /// Records that rows of the run were refused, so that a later payment in their place stops them. Gives a warning if that fails.
-    pub(super) async fn record_refusals(
-        &self,
-        Payments { client, run, .. }: &Payments<'_>,
-        (orders, sent): (&[Order], &BTreeMap<usize, Outcome>),
-        signers: &BTreeMap<AccountId, Vec<SigningKey>>,
-    ) -> Option<String> {
-        let refused = sent.iter().filter(|(_, outcome)| matches!(outcome, Outcome::Refused { .. }));
-        let payers: BTreeSet<AccountId> = refused.filter_map(|(place, _)| Some(orders.get(*place)?.payer)).collect();
-        let send = async |payer: AccountId| {
-            let claim = idempotency::Instruction::Claim { by: Actor::Account(payer), key: refusal_key(run.as_str()) };
-            let failure = send_all(client, signers.get(&payer)?, vec![claim.into()], Duration::from_secs(self.timeout))
-                .await
-                .err()?;
-            (!failure.has_code(REPEATED)).then_some(failure.error)
-        };
-        let errors: Vec<_> =
-            futures::stream::iter(payers).map(send).buffer_unordered(TRANSACTIONS_AT_ONCE).collect().await;
-        let error = errors.into_iter().flatten().next()?;
-        Some(format!(
-            "the refusals could not be recorded, so delete any refused row that you pay in another way: {error}"
-        ))
     }
 }
