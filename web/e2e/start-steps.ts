@@ -4,7 +4,7 @@ import type { Frame, Locator, Page } from 'playwright-core';
 import { type DevNode, startDevNode } from './harness/dev-node.ts';
 import { browserTest, eventually, network, type Open } from './harness/index.ts';
 
-/** Two files can run at the same time, so each needs its own `portOffset`. */
+/** Several files can run at the same time, so each needs its own `portOffset`. */
 export function startTest(
   name: string,
   body: (open: Open, start: (...options: string[]) => Promise<DevNode>) => Promise<void>,

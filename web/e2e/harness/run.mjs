@@ -73,15 +73,16 @@ try {
   const filter = process.env.SYNDIC_TEST ? [`--test-name-pattern=${process.env.SYNDIC_TEST}`] : [];
   // Tests import modules of the pages, which must find neither the user's language nor a `localStorage` in Node.js.
   const globals = ['--no-experimental-global-navigator', '--no-experimental-webstorage'];
-  const options = ['--enable-source-maps', '--test', '--test-reporter=spec', '--test-concurrency=2', ...filter];
+  // Tests wait for blocks and for the pages' refreshes, so two files at a time leave two cores idle for a third of the run.
+  const options = ['--enable-source-maps', '--test', '--test-reporter=spec', '--test-concurrency=3', ...filter];
   const runTests = async (some) => {
     const code = await runNode([...globals, ...options, ...some], { SYNDIC_NETWORK: JSON.stringify(network) });
     if (code !== 0) process.exitCode = code;
   };
-  // The story starts from the empty network, so it runs before the others.
-  const story = files.find((file) => basename(file) === 'story.test.js');
-  const others = files.filter((file) => file !== story);
-  if (story) await runTests([story]);
+  // The story starts from the empty network, so it runs first, beside a file whose tests have their own nodes.
+  const first = files.filter((file) => ['story.test.js', 'market-story.test.js'].includes(basename(file)));
+  const others = files.filter((file) => !first.includes(file));
+  if (first.length > 0) await runTests(first);
   if (others.length > 0) {
     await openCashAccount(network);
     await runTests(others);
