@@ -32,6 +32,10 @@ pub const PAYMENT_CHECKS_MAX: usize = 5_000;
 /// The status of the answer of a node that lacks the history which a check needs.
 pub const LACKS_HISTORY_STATUS: u16 = 409;
 
+/// The layout version from which the rest of a row can put its identity in doubt. Internal to Syndic's crates.
+#[doc(hidden)]
+pub const DOUBTS_SINCE: u32 = 3;
+
 /// A payment that is about to be made or scheduled.
 #[json]
 #[serde(deny_unknown_fields)]
@@ -71,6 +75,13 @@ pub struct IntendedPayment {
     pub identity: Option<IdentityText>,
     /// With the `identity` of a period: that period, such as `2027-01`. The node compares it with the payment's date.
     pub period: Option<String>,
+    /// With `period`: the name of its source. The node then finds the employee's payments for periods that overlap it.
+    pub source: Option<String>,
+    /// With `source`: the number of the employee or contract. Without it, the account stands for the employee.
+    pub employee: Option<String>,
+    /// The date that its row states: the invoice's own date, or else the execution date. Write it as `2027-01-25`, or with the
+    /// offset at which that day begins, as `2027-01-25+01:00`.
+    pub date: Option<String>,
 }
 
 impl IntendedPayment {
@@ -94,6 +105,9 @@ impl IntendedPayment {
             part: None,
             identity: None,
             period: None,
+            source: None,
+            employee: None,
+            date: None,
         }
     }
 
@@ -137,11 +151,20 @@ impl IntendedPayment {
         declared_rows::period_start(self.period.as_deref()?)
     }
 
+    /// When the day of its `date` begins.
+    #[doc(hidden)]
+    pub fn date_start(&self) -> Option<u64> {
+        let (day, offset) = self.date.as_deref()?.split_at_checked(10)?;
+        let start: jiff::Timestamp =
+            format!("{day}T00:00{}", if offset.is_empty() { "Z" } else { offset }).parse().ok()?;
+        Some(u64::try_from(start.as_millisecond()).unwrap_or(0))
+    }
+
     /// The invoices that it may pay although it does not declare them.
     #[doc(hidden)]
     pub fn undeclared_invoices(&self) -> Vec<String> {
         match &self.invoice {
-            Some(invoice) => identities::other_spellings(invoice),
+            Some(invoice) => [identities::other_spellings(invoice), identities::contained_invoices(invoice)].concat(),
             None if self.identity.is_some() => Vec::new(),
             None => self.mentions(),
         }
@@ -149,7 +172,19 @@ impl IntendedPayment {
 
     /// The field of its declaration that is invalid, and why.
     #[doc(hidden)]
-    pub fn declaration_fault(&self) -> Option<(&'static str, &'static str)> {
+    pub fn declaration_fault(&self, request: &PaymentChecksRequest) -> Option<(&'static str, &'static str)> {
+        let is_too_long = |text: &Option<String>, most: usize| text.as_ref().is_some_and(|own| own.len() > most);
+        if self.date.is_some() && (is_too_long(&self.date, 16) || self.date_start().is_none()) {
+            return Some(("date", "expected a date such as 2027-01-25 or 2027-01-25+01:00"));
+        }
+        if self.source.is_some() && (self.period.is_none() || is_too_long(&self.source, 256)) {
+            return Some(("source", "expected at most 256 bytes, and a `period`"));
+        }
+        if self.employee.is_some()
+            && (self.source.is_none() || is_too_long(&self.employee, identities::NUMBER_BYTES_MAX))
+        {
+            return Some(("employee", "expected at most 64 bytes, and a `source`"));
+        }
         if self
             .period
             .as_deref()
@@ -163,7 +198,8 @@ impl IntendedPayment {
         };
         let supplier = || identities::check_number(self.supplier.as_deref()?).err().map(|reason| ("supplier", reason));
         let part = || (self.part == Some(0)).then_some(("part", "parts are numbered from 1"));
-        identities::check_invoice(invoice).err().map(|reason| ("invoice", reason)).or_else(supplier).or_else(part)
+        let check = if request.has_doubts() { identities::check_number } else { identities::check_invoice };
+        check(invoice).err().map(|reason| ("invoice", reason)).or_else(supplier).or_else(part)
     }
 
     /// The account that owns its order key, and the kind of that key.
@@ -227,7 +263,8 @@ pub struct PaymentChecksRequest {
     /// Whether the caller says that the file repeats an earlier one. Dates then tell no row from a recent payment.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub repeats_earlier: bool,
-    /// The version of the file's saved layout, or 0 if it states none. The rules of later versions are then left out.
+    /// The version of the file's saved layout, or 0 if it states none. The rules of later versions are then left out. Those of
+    /// version 3 apply only if the request states it.
     pub layout_version: Option<u32>,
     /// Up to 5000 stored files or approval requests, by their `source`, that are being replaced or revived.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -237,6 +274,12 @@ pub struct PaymentChecksRequest {
 }
 
 impl PaymentChecksRequest {
+    /// Whether it asks for the rules of layout version 3.
+    #[doc(hidden)]
+    pub fn has_doubts(&self) -> bool {
+        self.layout_version >= Some(DOUBTS_SINCE)
+    }
+
     /// The end-to-end id of one of its payments, unless that is a row number, or the generated run label and a number.
     #[doc(hidden)]
     pub fn stated_id<'a>(&self, row: &'a IntendedPayment) -> Option<&'a str> {
@@ -470,7 +513,7 @@ pub struct PaymentCheck {
     pub settles_another_row: Option<bool>,
     /// The layout version that introduced the rule behind a question. Absent for the rules of every layout.
     pub since_layout: Option<u32>,
-    /// The index of the payment in the request that it repeats.
+    /// The index of the payment in the request that it repeats, or that has its identity too.
     pub row: Option<u32>,
     /// The transaction that recorded the decision, or that used a key whose payment is not shown.
     pub transaction: Option<DigestText>,
@@ -482,6 +525,27 @@ pub struct PaymentCheck {
     /// To record that the two are the same, the owner of its order key claims these idempotency keys in one transaction.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub decision_keys: Vec<IdempotencyKeyText>,
+    /// From layout version 3, if the row's identity is used or cannot be read: how to pay it once a person has said that it is an
+    /// additional payment.
+    pub additional: Option<AdditionalPayment>,
+}
+
+/// The keys of an additional payment. They follow from the row, so the ledger pays it once, from whichever machine.
+#[json]
+#[non_exhaustive]
+pub struct AdditionalPayment {
+    /// The identity to claim.
+    pub identity: IdentityText,
+    /// The order id to pay under, if the row has an order key.
+    pub order: Option<IdText>,
+}
+
+impl AdditionalPayment {
+    /// Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub const fn new(identity: Identity, order: Option<IdText>) -> Self {
+        Self { identity: IdentityText(identity), order }
+    }
 }
 
 /// The result for each payment, in request order.

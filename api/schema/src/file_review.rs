@@ -88,13 +88,17 @@ pub struct RowValues {
     pub payee: Option<AccountText>,
     /// For a direct debit: the reference of its mandate. Absent for a payment.
     pub mandate: Option<String>,
+    /// The number of its invoice, employee or contract, if that is known.
+    pub number: Option<String>,
+    /// The name of the other party. Only the clerk's file has it, because names are not stored on the ledger.
+    pub name: Option<String>,
 }
 
 impl RowValues {
     /// Those that every payment has. Internal to Syndic's crates.
     #[doc(hidden)]
     pub const fn new(order: String, account: AccountText, asset: AssetText, amount: Whole) -> Self {
-        Self { order, account, asset, amount, remittance: None, payee: None, mandate: None }
+        Self { order, account, asset, amount, remittance: None, payee: None, mandate: None, number: None, name: None }
     }
 }
 
@@ -195,6 +199,9 @@ pub struct FileReview {
     /// Up to 5000 rows of each state. Unchanged rows are left out, and so are new ones unless a file is replaced or the duplicate
     /// check has a warning.
     pub rows: Vec<ReviewedRow>,
+    /// Up to 5000 of the new rows that `rows` leaves out.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub new_rows: Vec<ReviewedRow>,
     /// Pass it as `after` for the next page. Absent on the last page.
     pub next: Option<String>,
 }
@@ -206,6 +213,7 @@ impl FileReview {
             *self.counts.of(state) += count;
         }
         self.rows.extend(following.rows);
+        self.new_rows.extend(following.new_rows);
         self.next = following.next;
     }
 }

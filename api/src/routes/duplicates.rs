@@ -54,7 +54,7 @@ pub(crate) async fn check_payments(
                 ("idempotency_key", "name a collection by its order key; for the task `collect`, `run` is `tasks`")
             } else if payment.end_to_end_id.as_ref().is_some_and(|id| id.len() > REFERENCE_BYTES_MAX) {
                 ("end_to_end_id", "it is longer than 256 bytes")
-            } else if let Some(fault) = payment.declaration_fault() {
+            } else if let Some(fault) = payment.declaration_fault(&request) {
                 fault
             } else {
                 continue;

@@ -33,6 +33,7 @@ use syndic_client::api::order::{OrderQuery, OrderState};
 use syndic_client::api::outstanding::{OUTSTANDING_PAYMENTS, OutstandingPage, OutstandingQuery};
 use syndic_client::api::payment_check::{PayerQuery, PayerState};
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
+use syndic_client::api::payment_status::TrackedPayment;
 use syndic_client::api::payment_status::{PAYMENT_STATUSES, PaymentStatusRequest, TrackedPaymentPage};
 use syndic_client::api::payment_status::{REFUSED_PAYMENTS, RETURNED_PAYMENTS};
 use syndic_client::api::prepare::PrepareRequest;
@@ -43,6 +44,7 @@ use syndic_client::api::voucher::Voucher;
 use syndic_client::client::{Client, ClientError};
 use syndic_client::tasks::keys::{first_use, order_states};
 use syndic_rules::assets::Decimals;
+use syndic_rules::source::Claimed;
 use syndic_rules::source::{Error, Head, Result, Source};
 use syndic_rules::stakes::StakeChange;
 use syndic_types::account::AccountId;
@@ -168,6 +170,10 @@ impl Source for Download<'_> {
     async fn is_in_books(&self, account: AccountId) -> Result<bool> {
         let location: AccountLocation = self.get(&path(LOCATION, &account.to_string()), &()).await?;
         Ok(location.is_in_books)
+    }
+
+    async fn identities(&self, payments: &[TrackedPayment]) -> Result<Vec<Option<Claimed>>> {
+        Ok(vec![None; payments.len()])
     }
 
     async fn mandates(&self, query: MandatesQuery) -> Result<MandatePage> {

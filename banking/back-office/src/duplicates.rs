@@ -15,8 +15,8 @@ use std::time::{Duration, Instant};
 use syndic_client::api::coverage::{MISSING_HISTORY_HINT, NO_INDEXES_STATUS};
 use syndic_client::api::duplicates::identities::is_period;
 use syndic_client::api::duplicates::{
-    ExistingPayment, ExistingState, IntendedPayment, LACKS_HISTORY_STATUS, PAYMENT_CHECKS_MAX, PaymentCheck,
-    PaymentCheckReason as Reason, PaymentCheckStatus as Status, PaymentChecksRequest,
+    DOUBTS_SINCE, ExistingPayment, ExistingState, IntendedPayment, LACKS_HISTORY_STATUS, PAYMENT_CHECKS_MAX,
+    PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status, PaymentChecksRequest,
 };
 use syndic_client::api::families::idempotency::IdempotencyKeyText;
 use syndic_client::api::payment_record::PaymentRecordKind;
@@ -35,6 +35,9 @@ const PAUSE: Duration = Duration::from_millis(250);
 /// A key counts as expired this many milliseconds early, or after half of a shorter retention: sending takes time.
 const EXPIRY_MARGIN: u64 = 60 * 60 * 1000;
 
+/// The code of a refusal by the duplicate check.
+pub const SIMILAR_ORDER: &str = "similar_order";
+
 /// How a command asks.
 #[derive(Clone, Copy)]
 pub struct Checker<'a> {
@@ -46,7 +49,7 @@ pub struct Checker<'a> {
 }
 
 pub fn refusal(finding: &str, hint: &str) -> Failure {
-    Failure::usage(format!("{finding}; no new payment was made")).hint(hint).code("similar_order")
+    Failure::usage(format!("{finding}; no new payment was made")).hint(hint).code(SIMILAR_ORDER)
 }
 
 fn incomplete(gap: &str, remedy: Option<&str>) -> Failure {
@@ -114,6 +117,11 @@ impl Checker<'_> {
 /// Whether the node's release has the parts of the check that came with protocol 6.
 pub async fn knows_identities(client: &Client) -> Result<bool, Failure> {
     Ok(ProtocolConfig::for_version(client.status().await?.protocol.known).payments_have_identities)
+}
+
+/// Whether the node's release has the rules of layout version 3. They came with protocol 7, but do not need it to be in force.
+pub async fn knows_doubts(client: &Client) -> Result<bool, Failure> {
+    Ok(client.status().await?.protocol.known >= 7)
 }
 
 /// Whether an account has used each of some idempotency keys. `asset` is any that exists.
@@ -191,8 +199,40 @@ pub fn through_bank(text: String, settlement: Option<AccountId>) -> String {
     text.replace(&format!(" {account},"), &format!(" bank {} or one of its customers,", account.institution))
 }
 
+/// The same for the questions of layout version 3.
+fn doubt(name: &str, check: &PaymentCheck, other: &str, assets: &AssetBook) -> Option<String> {
+    let payment = check.payment.as_ref().map(|payment| payment_text(payment, assets));
+    let is_doubt = check.since_layout == Some(DOUBTS_SINCE);
+    let is_paid = check.payment.as_ref().is_some_and(|payment| payment.was_paid());
+    Some(match (check.reason?, payment) {
+        (Reason::Identity, None) if is_doubt => format!("{name} is also {other}"),
+        (Reason::Identity, Some(text)) if is_doubt && check.row.is_some() => {
+            format!("{name} is also {other}; compare {text}")
+        }
+        (Reason::Identity, Some(text)) if is_paid && check.additional.is_some() && check.differs == ["due"] => {
+            format!("{name} was already paid as {text}, but the row is due or dated later")
+        }
+        (Reason::Identity, Some(text)) if check.additional.is_some() && check.differs == ["remittance"] => {
+            format!("{name} has the period and the employee or contract of {text}, but another text")
+        }
+        (Reason::MangledId, None) if is_doubt => format!("{name} cannot be compared with earlier payments"),
+        (Reason::MangledId, Some(text)) if is_doubt => format!("{name} looks like {text}"),
+        (Reason::Correction, Some(text)) if is_doubt => {
+            format!("{name} has the employee, contract or id of {text}, which is for the same or an overlapping period")
+        }
+        (Reason::Details, Some(text)) if is_doubt => {
+            format!("{name} has the account, amount and text of {text}, which was made on or after the row's date")
+        }
+        (Reason::Reference, Some(text)) if is_doubt => format!("{name} contains the invoice number of {text}"),
+        _ => return None,
+    })
+}
+
 /// What a check found about the payment `name`. `other` names the row that it repeats.
 pub fn finding(name: &str, check: &PaymentCheck, other: &str, assets: &AssetBook) -> String {
+    if let Some(doubt) = doubt(name, check, other, assets) {
+        return doubt;
+    }
     let Some(payment) = &check.payment else {
         return match (check.status, check.reason) {
             (Status::New, _) => format!("the same payee, amount and texts as {other}"),

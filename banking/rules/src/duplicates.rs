@@ -5,17 +5,21 @@
 //! - pairs are made from the strongest evidence to the weakest;
 //! - a new question about files goes through `since_layout`, so that files with older layouts do not get it.
 
+mod additional;
 pub mod blinded;
 mod copies;
 mod dates;
 pub mod decisions;
 mod declared;
+mod doubts;
 mod pairs;
+pub mod periods;
 mod rows;
 #[cfg(test)]
 mod tests;
 mod unlinked;
 
+pub use doubts::stated_day;
 pub use pairs::invoice_texts;
 pub use unlinked::LOOK_BACK;
 
@@ -24,7 +28,7 @@ use pairs::{Pair, Terms};
 use rows::{compare_rows, free_order};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use syndic_api_schema::duplicates::identities::is_period;
+use syndic_api_schema::duplicates::identities::{is_period, is_unnamed};
 use syndic_api_schema::duplicates::{
     ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason,
     PaymentCheckStatus as Status, PaymentChecksRequest,
@@ -66,13 +70,20 @@ pub fn check(request: &PaymentChecksRequest, evidence: &Evidence) -> Vec<Payment
     let replaced = evidence.payments.iter().filter(|each| each.is_pending() && is_ignored(each));
     let replaced: BTreeSet<_> = replaced.map(|each| (each.payer.0, &each.run, &each.order)).collect();
     let is_declared = request.payments.iter().any(|row| row.invoice.is_some() || row.identity.is_some());
+    let mut terms: Vec<Terms<'_>> = request.payments.iter().map(|row| Terms::of_row(row, request)).collect();
+    let identities = additional::adopt(request, evidence, |each| !is_ignored(each), &mut terms);
+    let stated: BTreeSet<Identity> =
+        terms.iter().filter_map(|row| row.identity.filter(|own| is_unnamed(*own))).collect();
+    let terms_of = |payment| {
+        let mut terms = Terms::of_existing(payment);
+        // To every row but its own, a payment that names nothing is like a payment by hand.
+        terms.identity.take_if(|own| is_unnamed(*own) && !stated.contains(&own.with_attempt(0)));
+        if is_declared { terms.with_invoices(payment) } else { terms }
+    };
     let mut existing: Vec<Existing<'_>> = (evidence.payments.iter())
         .filter(|each| !(each.is_pending() && is_ignored(each)))
         .map(|payment| Existing {
-            terms: match is_declared {
-                true => Terms::of_existing(payment).with_invoices(payment),
-                false => Terms::of_existing(payment),
-            },
+            terms: terms_of(payment),
             payment,
             is_decided: is_declared
                 && !evidence.named.is_empty()
@@ -85,8 +96,11 @@ pub fn check(request: &PaymentChecksRequest, evidence: &Evidence) -> Vec<Payment
         let instruction = payment.payment.as_ref().map(|id| id.0);
         (!payment.was_paid(), !payment.is_pending(), Reverse(payment.time.map(|time| time.0)), terms.key, instruction)
     });
-    let terms: Vec<Terms<'_>> = request.payments.iter().map(|row| Terms::of_row(row, request)).collect();
-    let rows = terms.iter().map(Row::new).collect();
+    let row = |(terms, claims): (_, &Option<additional::Claims>)| Row {
+        needs_free_order: claims.is_some_and(additional::Claims::is_additional),
+        ..Row::new(terms)
+    };
+    let rows = terms.iter().zip(&identities).map(row).collect();
     let mut matcher = Matcher { request, now: evidence.now, existing: &existing, rows, claimed: BTreeSet::new() };
     matcher.answer_by_identities();
     matcher.answer_by_keys();
@@ -117,6 +131,13 @@ pub fn check(request: &PaymentChecksRequest, evidence: &Evidence) -> Vec<Payment
         if needs_free_order && matches!(check.status, Status::New | Status::Resembles) {
             check.free_order = declared::free_order(terms, identity);
         }
+    }
+    matcher.claimed.clear();
+    if request.has_doubts() && !request.recorded_only {
+        matcher.raise_doubts(&terms, &identities, &mut checks);
+    }
+    if identities.iter().any(Option::is_some) {
+        matcher.offer_additional(&terms, &identities, &mut checks);
     }
     checks
 }
@@ -480,7 +501,7 @@ impl<'a> Matcher<'a> {
         });
     }
 
-    fn finish(mut self, decided: &BTreeMap<usize, Decision>) -> Vec<PaymentCheck> {
+    fn finish(&mut self, decided: &BTreeMap<usize, Decision>) -> Vec<PaymentCheck> {
         let (runs, rows) = (self.runs(), std::mem::take(&mut self.rows));
         let has_moved = |row: &&Row<'_>| row.found.is_some_and(|(_, _, effect)| effect == Effect::Claims);
         let is_copy = rows.iter().filter(has_moved).count() >= COPY_ROWS_MIN && self.claimed.len() * 2 > rows.len();

@@ -11,12 +11,26 @@ use syndic_types::identity::Identity;
 /// A row with the reference of its mandate.
 pub type Line = (IntendedPayment, Option<String>);
 
+/// The invoice or staff number of a row. A stored line has it at most in its texts, or as the beginning of a derived order id.
+fn number_of(row: &IntendedPayment) -> Option<String> {
+    let (order, invoice) = (row.order.as_ref().filter(|_| row.identity.is_some())?.0.as_str(), row.invoice.clone());
+    let is_invoice = |text: &&str| row.identity.as_ref().is_some_and(|own| own.0.subject == row.subject_of(text));
+    let is_digest = |end: &str| end.len() == 12 && end.bytes().all(|byte| byte.is_ascii_hexdigit());
+    let start = order
+        .split_once('+')
+        .filter(|(start, rest)| *start != "id" && rest.split('+').next_back().is_some_and(is_digest));
+    let words = row.remittance.iter().flat_map(|text| text.0.as_str().split_whitespace());
+    let in_texts = || row.end_to_end_id.as_deref().into_iter().chain([order]).chain(words).find(is_invoice);
+    invoice.or_else(|| row.employee.clone()).or_else(|| in_texts().or(start.map(|(start, _)| start)).map(str::to_owned))
+}
+
 fn values_of((row, mandate): &Line) -> RowValues {
     let order = row.order.as_ref().map(|id| id.0.to_string()).unwrap_or_default();
     let account = row.payee.as_ref().filter(|_| row.creditor.is_none()).unwrap_or(&row.payer);
     let mut values = RowValues::new(order, account.clone(), row.asset.clone(), row.amount.unwrap_or_default());
     values.payee = row.creditor.as_ref().and(row.payee.clone());
     values.mandate.clone_from(mandate);
+    values.number = number_of(row).filter(|number| *number != values.order);
     values.remittance = Some(row.remittance.as_ref().map(|text| text.0.to_string()).unwrap_or_default());
     values
 }
@@ -51,6 +65,8 @@ fn name_of(row: &IntendedPayment) -> (AccountId, Name) {
 #[derive(Default)]
 pub struct Reviewer {
     review: FileReview,
+    /// How many rows of each state the review's `rows` has.
+    listed: BTreeMap<RowState, u32>,
     /// The lines of the replaced files that no row has been compared with.
     earlier: BTreeMap<(AccountId, Name), RowValues>,
 }
@@ -63,8 +79,12 @@ impl Reviewer {
     }
 
     /// Whether a row in this state would only be counted.
-    pub fn only_counts(&mut self, state: RowState, has_check: bool) -> bool {
-        self.review.replaces.is_empty() && (!has_check || *self.review.counts.of(state) >= LISTED_MAX)
+    pub fn only_counts(&self, state: RowState, has_check: bool) -> bool {
+        let is_listed = match (has_check, state) {
+            (true, _) => self.listed.get(&state).is_none_or(|count| *count < LISTED_MAX),
+            (false, _) => state == RowState::New && self.review.new_rows.len() < LISTED_MAX as usize,
+        };
+        self.review.replaces.is_empty() && !is_listed
     }
 
     /// Counts a row without listing it.
@@ -78,8 +98,15 @@ impl Reviewer {
     }
 
     /// Adds a row in the state that it has if no file is replaced.
-    pub fn add(&mut self, index: u32, row: &Line, state: RowState, check: Option<&PaymentCheck>) {
-        let (values, earlier) = (values_of(row), self.earlier.remove(&name_of(&row.0)));
+    pub fn add(
+        &mut self,
+        index: u32,
+        (row, name): (&Line, Option<&str>),
+        state: RowState,
+        check: Option<&PaymentCheck>,
+    ) {
+        let (mut values, earlier) = (values_of(row), self.earlier.remove(&name_of(&row.0)));
+        values.name = name.map(str::to_owned);
         let check = check.filter(|check| check.reason.is_some());
         let (state, before) = match (state, earlier) {
             (RowState::New, Some(line)) if is_same_payment(&line, &values) => (RowState::Unchanged, None),
@@ -91,17 +118,22 @@ impl Reviewer {
             _ => (state, None),
         };
         let is_plain = state == RowState::Unchanged || (state == RowState::New && self.review.replaces.is_empty());
-        if is_plain && check.is_none() {
-            return self.count(state);
-        }
         let mut row = ReviewedRow::new(state, values);
         (row.index, row.before, row.check) = (Some(index), before, check.cloned());
-        self.list(row);
+        if !is_plain || check.is_some() {
+            return self.list(row);
+        }
+        self.count(state);
+        if state == RowState::New && self.review.new_rows.len() < LISTED_MAX as usize {
+            self.review.new_rows.push(row);
+        }
     }
 
     fn list(&mut self, row: ReviewedRow) {
         self.count(row.state);
-        if *self.review.counts.of(row.state) <= LISTED_MAX {
+        let listed = self.listed.entry(row.state).or_default();
+        if *listed < LISTED_MAX {
+            *listed += 1;
             self.review.rows.push(row);
         }
     }

@@ -28,12 +28,14 @@ use syndic_api_schema::order::{OrderQuery, OrderState};
 use syndic_api_schema::outstanding::{OutstandingPage, OutstandingQuery};
 use syndic_api_schema::payment_check::{PayerQuery, PayerState};
 use syndic_api_schema::payment_record::PaymentPage;
+use syndic_api_schema::payment_status::TrackedPayment;
 use syndic_api_schema::payment_status::{PaymentStatusRequest, TrackedPaymentPage};
 use syndic_api_schema::problem::{Problem, ProblemKind};
 use syndic_api_schema::voucher::Voucher;
 use syndic_types::account::AccountId;
 use syndic_types::families::{direct, idempotency};
 use syndic_types::genesis::ChainId;
+use syndic_types::identity::Identity;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::signature::PublicKey;
 use syndic_types::transaction::TransactionId;
@@ -129,6 +131,8 @@ pub trait Source: Send + Sync {
     async fn stake_change(&self, instruction: &Instruction) -> Result<Option<StakeChange>>;
     /// On the shared ledger, whether an id can only be in its bank's own books.
     async fn is_in_books(&self, account: AccountId) -> Result<bool>;
+    /// The identity of each payment, where it has one and the source knows it.
+    async fn identities(&self, payments: &[TrackedPayment]) -> Result<Vec<Option<Claimed>>>;
     async fn mandates(&self, query: MandatesQuery) -> Result<MandatePage>;
     async fn restricted_keys(&self, query: RestrictedKeysQuery) -> Result<RestrictedKeyPage>;
     async fn vouchers(&self) -> Result<Vec<Voucher>>;
@@ -178,3 +182,13 @@ macro_rules! all_pages {
     };
 }
 pub(crate) use all_pages;
+
+/// The identity that a payment has claimed, or was to claim.
+#[derive(Debug, Clone, Copy)]
+pub struct Claimed {
+    pub identity: Identity,
+    /// Whether another payment has claimed it; after a debit, its next attempt.
+    pub is_paid_again: bool,
+    /// Whether such a payment waits.
+    pub waits_again: bool,
+}

@@ -1,6 +1,7 @@
 //! The duplicate check, and the keys under which payments were made.
 
 pub mod checks;
+pub(crate) mod claimed;
 mod claims;
 pub(crate) mod debtors;
 mod former_payees;

@@ -4,7 +4,7 @@ use crate::Service;
 use crate::access::caller::Caller;
 use crate::banks::{deposits, locations, outbound, profile, settlement};
 use crate::cases::listing as cases;
-use crate::duplicates::checks;
+use crate::duplicates::{checks, claimed};
 use crate::failure::Failure;
 use crate::history::missing::missing_history;
 use crate::objects::{account_keys, accounts, approval_requests, entitlements, mandates, orders, vouchers};
@@ -44,6 +44,7 @@ use syndic_api_schema::outstanding::{OutstandingPage, OutstandingQuery};
 use syndic_api_schema::payment_check::PayersRequest;
 use syndic_api_schema::payment_check::{PayerQuery, PayerState};
 use syndic_api_schema::payment_record::PaymentPage;
+use syndic_api_schema::payment_status::TrackedPayment;
 use syndic_api_schema::payment_status::{PaymentStatusRequest, TrackedPaymentPage};
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::text::AccountText;
@@ -51,6 +52,7 @@ use syndic_api_schema::voucher::Voucher;
 use syndic_node_core::context::freshness::Stale;
 use syndic_node_core::process::clock;
 use syndic_rules::assets::Decimals;
+use syndic_rules::source::Claimed;
 use syndic_rules::source::{Error, Head, Result, Source};
 use syndic_rules::stakes::StakeChange;
 use syndic_types::account::AccountId;
@@ -242,6 +244,11 @@ impl Source for NodeSource {
 
     async fn is_in_books(&self, account: AccountId) -> Result<bool> {
         Ok(locations::is_in_books(&self.service, account)?)
+    }
+
+    async fn identities(&self, payments: &[TrackedPayment]) -> Result<Vec<Option<Claimed>>> {
+        let (scope, payments) = (self.caller.scope.clone(), payments.to_vec());
+        Ok(self.service()?.long_read(move |service| claimed::identities(service, &scope, &payments)).await?)
     }
 
     async fn mandates(&self, query: MandatesQuery) -> Result<MandatePage> {

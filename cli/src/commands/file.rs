@@ -18,7 +18,7 @@ use syndic_back_office::naming::{check_spelling, is_rounded};
 use syndic_back_office::pay_file::columns::{CONTROL_TOTALS_DIFFER, Columns, Doubts, Fault};
 use syndic_back_office::pay_file::declared::Declared;
 use syndic_back_office::pay_file::input::{self, Declaration};
-use syndic_back_office::pay_file::layout::{LAYOUT_VERSION, Layout};
+use syndic_back_office::pay_file::layout::Layout;
 use syndic_back_office::tables::excerpt;
 use syndic_back_office::tables::rows::Row;
 use syndic_back_office::tables::unused::is_same_account;
@@ -147,7 +147,8 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
     let input = arguments.open()?;
     let (mut reading, message) = (input.reading()?, input.message());
     let is_declared_now = declaring.declare(global, arguments, &mut reading, save_layout.is_some())?;
-    let is_upgraded = save_layout.is_some() && reading.rules().can_be_upgraded();
+    let upgrade = reading.rules().upgrade(reading.layout.pays.is_some()).filter(|_| save_layout.is_some());
+    let is_upgraded = upgrade.is_some();
     if save_layout.is_some() && arguments.layout.is_some() && !is_declared_now && !is_upgraded {
         return Err(Failure::usage(
             "the layout needs no upgrade, so --save-layout with --layout needs --pays, which adds a declaration to it",
@@ -158,7 +159,7 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
     let (mut tally, progress) = (Tally::default(), Progress::start(0, "rows read"));
     // Only pay-file can resolve aliases.
     let is_same = |cell: &str, _: &str, own: &str| is_same_account(cell, own).or(Some(true));
-    let mut doubts = Doubts::default();
+    let (mut doubts, mut unread) = (Doubts::default(), Vec::new());
     let total_row = columns.each_order(&is_same, |row, accepted| {
         progress.advance(1);
         let amount = accepted.map(|accepted| {
@@ -169,6 +170,11 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
         let is_left = |own: &Declaration| own.invoice.is_none() && own.period.is_none();
         let period = |own: &Declaration| arguments.period.as_deref().or(is_left(own).then_some(""));
         let declared = reading.layout.identities().map(|own| Declared::of(&columns, row, own, period(own)));
+        if let Some(reason) =
+            declared.iter().flatten().find_map(|own| own.paid.unread.as_ref()).filter(|_| unread.len() < FAULTS_SHOWN)
+        {
+            unread.push(format!("{}: {reason}, so pay-file asks about this row", input.place(row.line)));
+        }
         let amount = amount.and_then(|amount| declared.transpose().map(|_| amount));
         tally.add(&columns, row, amount, message.is_some());
     });
@@ -184,7 +190,7 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
     totalled.doubt.into_iter().for_each(|(_, doubt)| doubts.add_for_all(doubt, std::iter::empty()));
     let mut found = Inspection {
         format: input.format(&reading).to_owned(),
-        warnings: input.warnings.iter().cloned().chain(doubts.warnings()).collect(),
+        warnings: input.warnings.iter().cloned().chain(doubts.warnings()).chain(unread).collect(),
         ..Inspection::default()
     };
     match tally.rounded.take() {
@@ -235,24 +241,23 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
         ..found
     };
     if let Some(path) = save_layout.as_deref().filter(|_| reading.is_proposed || is_declared_now || is_upgraded) {
-        let only_declaration =
-            Layout { version: reading.layout.version, pays: reading.layout.pays.clone(), ..Layout::default() };
+        // The file is judged by the old layout, so that the one which drew the advice to upgrade can serve for it.
+        let version = upgrade.or(reading.layout.version);
+        let only_declaration = Layout { version, pays: reading.layout.pays.clone(), ..Layout::default() };
         reading
             .layout
             .check()
             .map_err(|error| arguments.fault(error).hint("--payer, --payee and --asset give what no column has"))?;
-        // The file is judged by the old layout, so that the one which drew the advice to upgrade can serve for it.
-        let version = if is_upgraded { Some(LAYOUT_VERSION) } else { reading.layout.version };
         let layout = if message.is_some() { only_declaration } else { Layout { version, ..reading.layout.clone() } };
-        if !input::save_layout(&layout, path, reading.is_proposed)? {
+        if !input::save_layout(&layout, path, reading.is_proposed || is_declared_now)? {
             return Err(Failure::usage(format!(
                 "{} has another layout: delete it, or choose another name",
                 path.display()
             )));
         }
-        if is_upgraded {
+        if let Some(version) = upgrade {
             output::note(format_args!(
-                "note:  {} has version {LAYOUT_VERSION}: pass it as --layout from now on",
+                "note:  {} has version {version}: pass it as --layout from now on",
                 path.display()
             ));
         }

@@ -189,13 +189,20 @@ impl Clerk for Terminal {
             return;
         }
         let mut for_all = None;
-        for Question { order, text, topic, answer, .. } in questions.iter_mut().filter(|each| each.answer.is_none()) {
-            if for_all.is_some() {
-                *answer = for_all;
+        for Question { order, text, topic, answer, check, .. } in
+            questions.iter_mut().filter(|each| each.answer.is_none())
+        {
+            let kind = (*topic, check.additional.is_some());
+            *answer = for_all.filter(|(own, _)| *own == kind).map(|(_, given)| given);
+            let (mut line, amount) = (String::new(), assets.text(order.amount.get(), order.asset.as_str()));
+            // The clerk sees each payment beside its row before it is made a second time.
+            if answer.is_none() || check.additional.is_some() {
+                let place = if order.line == 0 { String::new() } else { format!("line {}, ", order.line) };
+                output::note(format_args!("{place}{amount}, {}: {text}", order.payee));
+            }
+            if answer.is_some() {
                 continue;
             }
-            let (mut line, amount) = (String::new(), assets.text(order.amount.get(), order.asset.as_str()));
-            output::note(format_args!("line {}, {amount}, {}: {text}", order.line, order.payee));
             output::note(format_args!(
                 "Type {}, or nothing to stop. Add `all` for the remaining rows too:",
                 topic.choices()
@@ -203,7 +210,7 @@ impl Clerk for Terminal {
             let is_read = std::io::stdin().read_line(&mut line).is_ok();
             let word = line.trim().strip_suffix(" all");
             *answer = topic.answer_of(word.unwrap_or(&line)).filter(|_| is_read);
-            for_all = word.and(*answer);
+            for_all = word.and(*answer).map(|given| (kind, given));
             if answer.is_none() {
                 return;
             }

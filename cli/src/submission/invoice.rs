@@ -91,7 +91,7 @@ impl InvoiceArguments {
 fn declared(signing: &SigningArguments, mut row: IntendedPayment) -> Result<IntendedPayment, Failure> {
     let own = &signing.invoice;
     (row.invoice, row.supplier, row.part) = (own.invoice.clone(), own.supplier.clone(), own.part);
-    if let Some((option, reason)) = row.declaration_fault() {
+    if let Some((option, reason)) = row.declaration_fault(&Default::default()) {
         return Err(Failure::usage(format!("--{option}: {reason}; nothing was sent")));
     }
     let Some(payee) = signing.sealed_payee else { return Ok(row) };

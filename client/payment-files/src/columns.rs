@@ -11,7 +11,9 @@ use super::layout::{ColumnLayout, Layout, Party};
 use super::stated::Stated;
 use crate::tables::dates::{DateOrder, order_of};
 use crate::tables::denomination::scaled;
+use crate::tables::dictionary::INVOICE_DATE;
 use crate::tables::execution::{self, Execution};
+use crate::tables::headings::place_among;
 use crate::tables::headings::{Headed, SKIPPED_HEADINGS, Totals, place_of};
 use crate::tables::numbers::{NumberFormat, currency_code};
 use crate::tables::rows::Row;
@@ -57,6 +59,8 @@ pub struct Columns<'a> {
     refusal: OnceCell<Fault>,
     today: Option<Date>,
     date_order: Option<DateOrder>,
+    /// The column that is headed as the invoice's date.
+    invoice_date: Option<usize>,
 }
 
 impl<'a> Columns<'a> {
@@ -91,6 +95,7 @@ impl<'a> Columns<'a> {
             refusal: OnceCell::new(),
             today: reading.today,
             date_order: None,
+            invoice_date: place_among(&headed.headings, INVOICE_DATE),
         };
         for column in [&layout.execution, &layout.execution_time].into_iter().flatten() {
             columns.place(&column.column).into_iter().for_each(|place| headed.table.keep_times(place));

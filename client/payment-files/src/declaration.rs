@@ -3,8 +3,11 @@
 mod periods;
 pub mod proposing;
 
-pub use periods::period_of;
+pub use periods::{Length, period_of};
 
+use crate::message::STRUCTURED;
+use crate::tables::dictionary::{CREDITOR_REFERENCE, INVOICE};
+use crate::tables::headings::is_among;
 use serde::{Deserialize, Serialize};
 
 /// Stands for the wanted part in a pattern.
@@ -32,11 +35,17 @@ pub struct Declaration {
     /// For periods: whether an employee's rows for different accounts are the shares of a split salary.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub split_by_account: bool,
+    /// For periods: their length.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub length: Option<Length>,
     /// Keeps the identities of payments to sealed payees from being guessed.
     pub secret: Option<String>,
     pub invoice: Option<Field>,
     /// Without it, the account stands for the supplier.
     pub supplier: Option<Field>,
+    /// The invoice's own date. Without it, a column with a heading such as `Invoice date`. It is no part of the identity.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub date: Option<Field>,
     /// Without it, each command names the period.
     pub period: Option<Field>,
     /// Without it, the account stands for the employee.
@@ -52,6 +61,9 @@ pub struct Field {
     pub column: String,
     /// The whole text, with `{}` for the wanted part, and optionally `*` at its start or end for any text.
     pub pattern: Option<String>,
+    /// Whether the text before `{}` may recur, and its last occurrence counts.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub last: bool,
 }
 
 impl Declaration {
@@ -61,9 +73,11 @@ impl Declaration {
             kind,
             source: None,
             split_by_account: false,
+            length: None,
             secret: None,
             invoice: None,
             supplier: None,
+            date: None,
             period: None,
             employee: None,
             part: None,
@@ -75,11 +89,19 @@ impl Declaration {
         self.kind != Pays::Ids
     }
 
+    /// Whether its invoice numbers are the whole cells of a column that is headed as such.
+    pub fn has_whole_cells(&self) -> bool {
+        let is_headed =
+            |column: &str| column == STRUCTURED || is_among(column, INVOICE) || is_among(column, CREDITOR_REFERENCE);
+        self.invoice.as_ref().is_some_and(|field| field.pattern.is_none() && is_headed(&field.column))
+    }
+
     /// Each field that it names.
     pub fn fields(&self) -> impl Iterator<Item = (&'static str, &Field)> {
         let all = [
             ("invoice", &self.invoice),
             ("supplier", &self.supplier),
+            ("date", &self.date),
             ("period", &self.period),
             ("employee", &self.employee),
             ("part", &self.part),
@@ -90,11 +112,15 @@ impl Declaration {
     /// Refuses a declaration that lacks something, or has what its kind would ignore.
     pub fn check(&self) -> Result<(), String> {
         let (kind, allowed): (_, &[&str]) = match self.kind {
-            Pays::Invoices => ("invoices", &["invoice", "supplier", "part"]),
-            Pays::Periods => ("periods", &["source", "split_by_account", "period", "employee", "part"]),
+            Pays::Invoices => ("invoices", &["invoice", "supplier", "date", "part"]),
+            Pays::Periods => ("periods", &["source", "split_by_account", "length", "period", "employee", "part"]),
             Pays::Ids => ("ids", &[]),
         };
-        let settings = [("source", self.source.is_some()), ("split_by_account", self.split_by_account)];
+        let settings = [
+            ("source", self.source.is_some()),
+            ("split_by_account", self.split_by_account),
+            ("length", self.length.is_some()),
+        ];
         let settings = settings.into_iter().filter_map(|(name, is_set)| is_set.then_some(name));
         if let Some(name) = self.fields().map(|(name, _)| name).chain(settings).find(|name| !allowed.contains(name)) {
             return Err(format!("`{name}` does not apply to {kind}"));
@@ -155,7 +181,11 @@ pub const SECRET_BYTES_MIN: usize = 16;
 
 impl Field {
     pub(crate) fn whole(column: &str) -> Self {
-        Self { column: column.to_owned(), pattern: None }
+        Self { column: column.to_owned(), pattern: None, last: false }
+    }
+
+    pub(crate) fn within(column: &str, pattern: String) -> Self {
+        Self { pattern: Some(pattern), ..Self::whole(column) }
     }
 
     fn description(&self) -> String {
@@ -184,7 +214,8 @@ impl Field {
         let Some([(before, has_start), (after, has_end)]) = self.parts() else { return Ok(cell) };
         let [text, before, after] = [cell, before, after].map(str::to_ascii_lowercase);
         let find = || {
-            let start = text.find(&before).filter(|at| has_start || *at == 0)? + before.len();
+            let start = if self.last { text.rfind(&before) } else { text.find(&before) };
+            let start = start.filter(|at| has_start || *at == 0)? + before.len();
             let rest = text.get(start..).filter(|rest| before.trim().is_empty() || !rest.contains(&before))?;
             let length = match has_end {
                 true if after.trim().is_empty() => rest.find(&after).unwrap_or(rest.len()),
@@ -205,8 +236,7 @@ mod tests {
 
     #[test]
     fn a_pattern_finds_its_part_once_or_not_at_all() {
-        let read =
-            |pattern: &str, cell| Field { column: String::new(), pattern: Some(pattern.to_owned()) }.read(cell).ok();
+        let read = |pattern: &str, cell| Field::within("", pattern.to_owned()).read(cell).ok();
         assert_eq!(read("Invoice {}", "INVOICE RE 2027 15"), Some("RE 2027 15"));
         assert_eq!(read("*Invoice {} *", "Müller invoice INV-7 of May"), Some("INV-7"));
         assert_eq!(read("*Invoice {} *", "Invoice INV-7"), Some("INV-7"));

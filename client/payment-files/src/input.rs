@@ -5,7 +5,7 @@ use super::declaration::{Declaration, Pays};
 use super::fault::Fault;
 use super::inferring;
 use super::layout::Layout;
-use super::message::Message;
+use super::message::{Message, STRUCTURED};
 use crate::tables::Table;
 use crate::tables::decoding::{decode, detect, may_be_utf_8};
 use crate::tables::dictionary::INVOICE;
@@ -167,7 +167,11 @@ impl Input {
                 let headed = Headed { table: Box::new(&**message), headings: Message::headings(), titles: 0 };
                 return Ok(Reading {
                     headed,
-                    layout: Layout { pays: layout.pays, ..message.layout() },
+                    layout: Layout {
+                        version: layout.pays.as_ref().and(layout.version),
+                        pays: layout.pays,
+                        ..message.layout()
+                    },
                     numbers: NumberFormat::PLAIN,
                     is_proposed: false,
                     today: None,
@@ -222,7 +226,7 @@ impl<'a> Reading<'a> {
 
     /// The layout version whose checks apply.
     pub fn rules(&self) -> Rules {
-        match self.is_proposed || self.is_message() {
+        match (self.is_proposed || self.is_message()) && self.layout.pays.is_none() {
             true => Rules::WITHOUT_LAYOUT,
             false => Rules::of_layout(self.layout.version, self.layout.pays.is_some()),
         }
@@ -260,7 +264,10 @@ impl<'a> Reading<'a> {
         let [text, end_to_end_id, mandate] =
             [&layout.remittance, &layout.end_to_end_id, &layout.mandate].map(|own| Some(own.as_ref()?.column.as_str()));
         let account = if mandate.is_some() { &layout.payer } else { &layout.payee }.account_column.as_deref();
-        propose(&self.headed, Known { text, end_to_end_id, mandate, account }, kind, source)
+        let is_message = self.is_message();
+        let reference =
+            layout.creditor_reference.as_ref().map(|own| own.column.as_str()).or(is_message.then_some(STRUCTURED));
+        propose(&self.headed, Known { text, end_to_end_id, mandate, account, reference, is_message }, kind, source)
     }
 
     /// Whether an exporter may have made up the end-to-end ids, and no column has invoice numbers.

@@ -37,6 +37,8 @@ struct Request {
     rows_max: Option<usize>,
     /// What the source pays, as it was saved or confirmed.
     pays: Option<Declaration>,
+    /// The layout version with which that was saved; 2 by default.
+    version: Option<u32>,
     /// The period, if the declaration names no column for it.
     period: Option<String>,
     /// The name that a proposal for periods gets.
@@ -59,6 +61,8 @@ struct Answer {
     asset: Option<String>,
     unique_references: bool,
     ids_may_be_generated: bool,
+    /// Whether the declared invoice numbers are whole cells under an invoice heading.
+    whole_cells: bool,
     /// The declaration of each kind that the content allows, the likeliest first. Empty once the request has one.
     proposals: Vec<Declaration>,
     /// Whether the content suggests the first of them.
@@ -162,7 +166,9 @@ impl Answer {
             return Ok(None);
         };
         declaration.check().map_err(|reason| Fault::of_file("declaration", reason))?;
-        (reading.layout.pays, reading.layout.version) = (Some(declaration.clone()), Some(DECLARED_VERSION));
+        (reading.layout.pays, reading.layout.version) =
+            (Some(declaration.clone()), Some(request.version.unwrap_or(DECLARED_VERSION)));
+        self.whole_cells = declaration.has_whole_cells();
         let named = request.period.as_deref().filter(|text| declaration.kind == Pays::Periods && !text.is_empty());
         if declaration.kind == Pays::Periods && declaration.period.is_none() && named.is_none() {
             return Err(Fault::of_file("period_missing", "the source pays periods, but no period is named"));
@@ -233,9 +239,11 @@ fn entry_of(columns: &Columns<'_>, row: &Row, amount: String, period: Option<&st
     if let Some(declaration) = layout.identities() {
         // The node checks the numbers when it derives the identities.
         let checks = Checks { invoice: |_| Ok(()), party: |_| Ok(()) };
-        let Paid { subject, party, part } = declaration.read(columns, row, period, checks)?;
+        let Paid { subject, party, part, date, unread } = declaration.read(columns, row, period, checks)?;
         texts.extend([("subject", subject.into()), ("part", part.to_string())]);
         texts.extend(party.map(|number| ("party", number.into())));
+        texts.extend(date.map(|date| ("invoiceDate", date.to_string())));
+        texts.extend(unread.map(|reason| ("unread", reason.into())));
     }
     Ok((row.line, texts))
 }

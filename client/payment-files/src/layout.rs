@@ -6,7 +6,7 @@ use crate::tables::excerpt;
 use crate::tables::numbers::NumberFormat;
 use serde::{Deserialize, Serialize};
 
-pub use crate::versions::{DECLARED_VERSION, LAYOUT_VERSION};
+pub use crate::versions::{DECLARED_VERSION, DOUBTING_VERSION, LAYOUT_VERSION};
 
 /// The layout of a file of orders.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -121,7 +121,7 @@ pub enum LayoutError {
     #[error("{0}")]
     Toml(String),
     #[error(
-        "the layout has version {0}, but this release knows versions up to {DECLARED_VERSION}: use the release that saved it"
+        "the layout has version {0}, but this release knows versions up to {DOUBTING_VERSION}: use the release that saved it"
     )]
     Version(u32),
     #[error("{field} is {found:?}: it must be {expected}")]
@@ -152,7 +152,7 @@ impl Layout {
         }
         // First, because a later version may have keys that this one refuses.
         if let Ok(Versioned { version }) = toml::from_str(&text.replace(['\u{a0}', '\u{202f}'], " "))
-            && !(1..=DECLARED_VERSION).contains(&version)
+            && !(1..=DOUBTING_VERSION).contains(&version)
         {
             return Err(LayoutError::Version(version));
         }

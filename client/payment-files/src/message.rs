@@ -9,7 +9,10 @@ use crate::tables::{Table, excerpt};
 use std::cell::RefCell;
 use syndic_iso20022::initiation::{self, Details, Initiation, Transaction};
 
-const HEADINGS: [&str; 12] = [
+/// The column with the creditor's references, or else the numbers of the documents. `RmtInf` has them too, so only a declaration
+/// reads it.
+pub const STRUCTURED: &str = "Strd";
+const HEADINGS: [&str; 13] = [
     "OrderId",
     "DbtrAcct",
     "DbtrAgt",
@@ -22,6 +25,7 @@ const HEADINGS: [&str; 12] = [
     "MndtId",
     "ReqdExctnDt",
     "Nm",
+    STRUCTURED,
 ];
 const REMITTANCE_CHARACTERS_MAX: usize = 140;
 /// A longer id is hashed. This never changes, because a file must keep its ids in every release.
@@ -173,6 +177,7 @@ impl Message {
             mandate,
             execution,
             name,
+            structured,
         ] = HEADINGS.map(str::to_owned);
         let party =
             |account, bank| Party { account_column: Some(account), institution_column: Some(bank), ..Party::default() };
@@ -187,6 +192,7 @@ impl Message {
             mandate: column(mandate).filter(|_| self.is_debit()),
             execution: column(execution),
             payee_name: column(name),
+            ignore: vec![structured],
             ..Layout::default()
         }
     }
@@ -223,6 +229,7 @@ impl Table for &Message {
                 mandate,
                 details.execution,
                 if is_debit { details.debtor_name } else { details.creditor_name },
+                if details.references.is_empty() { details.documents } else { details.references },
             ];
             each(Row { line: found.lines.len(), cells, numbers: 1 << AMOUNT })
         };

@@ -6,10 +6,12 @@
 
 /// The version of a layout that states none. Its checks are those that stop a file in both release 0.4.0 and 0.5.0.
 pub const UNVERSIONED: u32 = 0;
-/// The version that a new layout gets. A change in how a saved layout reads or stops a file needs the next one.
+/// The version that a new layout without a declaration gets. A change in how a saved layout reads or stops a file needs the next one.
 pub const LAYOUT_VERSION: u32 = 1;
-/// The version of a layout with a declaration, which earlier releases would not enforce.
+/// The first version with a declaration, which earlier releases would not enforce.
 pub const DECLARED_VERSION: u32 = 2;
+/// The version that a new declaration gets. It asks where the rest of a row contradicts its identity, or where that cannot be read.
+pub const DOUBTING_VERSION: u32 = 3;
 
 /// The layout version whose checks apply to a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -34,9 +36,13 @@ impl Rules {
         (self.0 < since).then_some(Upgrade(since))
     }
 
-    /// Whether a newly saved layout would have further checks.
-    pub const fn can_be_upgraded(self) -> bool {
-        self.0 < LAYOUT_VERSION
+    pub const fn has_doubts(self) -> bool {
+        self.0 >= DOUBTING_VERSION
+    }
+
+    /// The version that a newly saved layout would get, if that has further checks.
+    pub fn upgrade(self, is_declared: bool) -> Option<u32> {
+        Some(if is_declared { DOUBTING_VERSION } else { LAYOUT_VERSION }).filter(|newest| self.0 < *newest)
     }
 }
 

@@ -78,7 +78,7 @@ impl Client {
             (row.part, row.idempotency_key) =
                 (request.part, Some(IdempotencyKeyText(required("idempotency_key", call.idempotency_key)?)));
             row.key_date = call.key_date.map(KeyDateText);
-            if let Some((argument, reason)) = row.declaration_fault() {
+            if let Some((argument, reason)) = row.declaration_fault(&Default::default()) {
                 return Err(TaskError::input(argument, reason));
             }
             checks.payments.push(row);

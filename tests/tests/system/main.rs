@@ -60,6 +60,8 @@ mod dev {
     mod declared;
     mod declared_back_office;
     mod declared_doubts;
+    mod declared_exports;
+    mod declared_questions;
     mod dev_network;
     mod earlier_nodes;
     mod events;

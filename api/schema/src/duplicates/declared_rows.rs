@@ -1,5 +1,6 @@
 //! The identities and order ids of all rows of a declared source. The command line calls [`identify`], and pages ask a node.
 
+use super::DOUBTS_SINCE;
 use super::identities::{Namespace, Party, check_invoice, check_number};
 use crate::text::{AccountText, IdText, IdentityText};
 use jiff::civil::{Date, ISOWeekDate, Weekday};
@@ -45,6 +46,11 @@ pub struct IdentitiesRequest {
     /// Whether the rows are direct debits.
     #[serde(default)]
     pub collections: bool,
+    /// The version of the source's layout. From 3, an invalid row gets an identity too, for which the duplicate check asks.
+    pub layout_version: Option<u32>,
+    /// Whether each `subject` is a whole cell under an invoice heading. From layout version 3, any such text is a number.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub whole_cells: bool,
     /// Up to 100000 rows.
     pub rows: Vec<DeclaredRow>,
 }
@@ -54,7 +60,7 @@ pub struct IdentitiesRequest {
 #[derive(Default)]
 #[non_exhaustive]
 pub struct IdentifiedRow {
-    /// Its identity, unless it is invalid.
+    /// Its identity. Below layout version 3, an invalid row has none.
     pub identity: Option<IdentityText>,
     /// The order id to use instead of a missing or repeated one.
     pub order: Option<IdText>,
@@ -62,7 +68,7 @@ pub struct IdentifiedRow {
     pub invalid: Option<String>,
     /// The reason for that.
     pub reason: Option<String>,
-    /// The index of an earlier row that has the same identity. Only one of them can be paid.
+    /// The index of an earlier row that has the same identity. Below layout version 3, only one of them can be paid.
     pub repeats: Option<u32>,
 }
 
@@ -83,6 +89,9 @@ pub struct Source<'a> {
     pub name: Option<&'a str>,
     pub split_by_account: bool,
     pub kind: OrderKind,
+    /// Whether its layout has version 3 or later.
+    pub has_doubts: bool,
+    pub has_whole_cells: bool,
 }
 
 /// A row, as far as its identity depends on it. Internal to Syndic's crates.
@@ -112,17 +121,20 @@ impl Row<'_> {
                 Ok(if source.split_by_account { names.share(whole, self.account) } else { whole })
             }
             Some(_) => Err(("subject", "expected a period such as 2027-01 or 2027-W05")),
-            None => match check_invoice(self.subject) {
-                Ok(()) => Ok(names.invoice(party, self.subject, part)),
-                Err(reason) => Err(("subject", reason)),
-            },
+            None => {
+                // The node does not learn a sealed invoice, so it could not look for the numbers within the cell.
+                let is_whole = source.has_doubts && source.has_whole_cells && self.secret.is_empty();
+                let checked = if is_whole { check_number(self.subject) } else { check_invoice(self.subject) };
+                checked.map(|()| names.invoice(party, self.subject, part)).map_err(|reason| ("subject", reason))
+            }
         }
     }
 }
 
 /// When a period begins, in milliseconds since 1970; none unless it is in its ISO 8601 form. Another spelling would be another
 /// identity.
-pub(super) fn period_start(text: &str) -> Option<u64> {
+#[doc(hidden)]
+pub fn period_start(text: &str) -> Option<u64> {
     let shape: String = text.chars().map(|each| if each.is_ascii_digit() { '0' } else { each }).collect();
     let (year, last) = (text.get(..4)?.parse().ok()?, text.rsplit(['-', 'W', 'Q']).next()?.parse::<i8>().ok());
     let first_day = match shape.as_str() {
@@ -154,22 +166,30 @@ pub fn identify(source: Source<'_>, rows: &[Row<'_>]) -> Vec<IdentifiedRow> {
     let mut uses = HashMap::<&str, usize>::with_capacity(rows.len());
     rows.iter().for_each(|row| *uses.entry(row.order).or_default() += 1);
     let mut firsts = HashMap::with_capacity(rows.len());
-    let identified = |(place, row): (u32, &Row<'_>)| match row.identity(source) {
-        Err((field, reason)) => IdentifiedRow {
-            invalid: Some(field.to_owned()),
-            reason: Some(reason.to_owned()),
-            ..IdentifiedRow::default()
-        },
-        Ok(identity) => {
-            let is_usable = !row.order.is_empty() && uses.get(row.order) == Some(&1);
-            let start = if row.order.is_empty() { "id" } else { row.order };
-            IdentifiedRow {
-                identity: Some(IdentityText(identity)),
-                order: (!is_usable).then(|| derived_order(start, hash::hash_of(Context::Name, &identity))).flatten(),
-                repeats: Some(*firsts.entry(identity).or_insert(place)).filter(|first| *first != place),
-                ..IdentifiedRow::default()
+    let identified = |(place, row): (u32, &Row<'_>)| {
+        let mut result = IdentifiedRow::default();
+        let identity = match row.identity(source) {
+            Ok(identity) => {
+                result.repeats = Some(*firsts.entry(identity).or_insert(place)).filter(|first| *first != place);
+                identity
             }
-        }
+            Err((field, reason)) => {
+                (result.invalid, result.reason) = (Some(field.to_owned()), Some(reason.to_owned()));
+                if !source.has_doubts {
+                    return result;
+                }
+                Namespace { kind: source.kind, secret: row.secret }.unnamed(row.account)
+            }
+        };
+        let is_usable = !row.order.is_empty() && uses.get(row.order) == Some(&1);
+        // Approvers see only the stored lines, so the id tells them the staff or invoice number.
+        let number = if source.name.is_some() { row.party } else { Some(row.subject) };
+        let number =
+            number.filter(|own| source.has_doubts && result.invalid.is_none() && !own.contains(char::is_control));
+        let start = if row.order.is_empty() { number.unwrap_or("id") } else { row.order };
+        result.order = (!is_usable).then(|| derived_order(start, hash::hash_of(Context::Name, &identity))).flatten();
+        result.identity = Some(IdentityText(identity));
+        result
     };
     (0..u32::MAX).zip(rows).map(identified).collect()
 }
@@ -178,7 +198,13 @@ impl IdentitiesRequest {
     /// Its answer.
     pub fn answer(&self) -> IdentitiesAnswer {
         let kind = if self.collections { OrderKind::Collection } else { OrderKind::Payment };
-        let source = Source { name: self.source.as_deref(), split_by_account: self.split_by_account, kind };
+        let source = Source {
+            name: self.source.as_deref(),
+            split_by_account: self.split_by_account,
+            kind,
+            has_doubts: self.layout_version >= Some(DOUBTS_SINCE),
+            has_whole_cells: self.whole_cells,
+        };
         let rows = self.rows.iter().map(|row| Row {
             account: row.account.0,
             subject: &row.subject,

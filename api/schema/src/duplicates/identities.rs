@@ -14,6 +14,9 @@ pub const NUMBER_BYTES_MAX: usize = 64;
 /// In the first byte of `party`, it tells an invoice from a period.
 const INVOICE_BIT: u8 = 0x80;
 
+/// How `party` begins for a row that does not say what it pays.
+const UNNAMED: [u8; 4] = [0xff; 4];
+
 /// The supplier, customer or employee.
 #[derive(Debug, Clone, Copy)]
 pub enum Party<'a> {
@@ -53,7 +56,11 @@ impl Namespace<'_> {
 
     /// The identity of a part of an invoice.
     pub fn invoice(self, supplier: Party<'_>, invoice: &str, part: u16) -> Identity {
-        let subject = self.subject(invoice);
+        self.of_subject(supplier, self.subject(invoice), part)
+    }
+
+    /// The same for an invoice of which only the [`Self::subject`] is known.
+    pub fn of_subject(self, supplier: Party<'_>, subject: [u8; 12], part: u16) -> Identity {
         let (is_number, name) = supplier.name();
         let mut party: [u8; 8] = start(("supplier", subject, self.secret, is_number, name.as_str()));
         party[0] |= INVOICE_BIT;
@@ -62,14 +69,32 @@ impl Namespace<'_> {
 
     /// The identity of a part of what a source pays somebody for a period, which must be in its ISO 8601 form.
     pub fn period(self, source: &str, period: &str, employee: Party<'_>, part: u16) -> Identity {
-        let (is_number, name) = employee.name();
-        let names = (canonical(source), period, is_number, name);
-        let names = (names.0.as_str(), names.1, names.2, names.3.as_str());
+        self.periods(source, employee, part)(period, self.mark(period))
+    }
+
+    /// The two bytes that stand for a period in its identities.
+    pub fn mark(self, period: &str) -> [u8; 2] {
+        start(("payday", self.secret, period))
+    }
+
+    /// [`Self::period`] for many periods, each given with its mark.
+    pub fn periods(self, source: &str, employee: Party<'_>, part: u16) -> impl Fn(&str, [u8; 2]) -> Identity {
+        let (source, (is_number, name)) = (canonical(source), employee.name());
         let is_collection = self.kind == OrderKind::Collection;
-        let [first, second] = start(("source", is_collection, self.secret, names.0));
-        let [third, fourth] = start(("payday", self.secret, period));
-        let party = [first & !INVOICE_BIT, second, third, fourth, 0, 0, 0, 0];
-        Identity::new(start(("period", is_collection, self.secret, names)), party, part)
+        let [first, second] = start(("source", is_collection, self.secret, source.as_str()));
+        move |period, [third, fourth]| {
+            let names = (source.as_str(), period, is_number, name.as_str());
+            let party = [first & !INVOICE_BIT, second, third, fourth, 0, 0, 0, 0];
+            Identity::new(start(("period", is_collection, self.secret, names)), party, part)
+        }
+    }
+
+    /// What a row states in place of an identity that cannot be read. Only its [`additional`] identities are claimed.
+    pub fn unnamed(self, account: AccountId) -> Identity {
+        let subject = start(("unnamed", self.kind == OrderKind::Collection, self.secret, account.to_string().as_str()));
+        let mut party = [0; 8];
+        party[..4].copy_from_slice(&UNNAMED);
+        Identity::new(subject, party, 1)
     }
 
     /// The identity of the share of a split salary that goes to one account.
@@ -79,6 +104,18 @@ impl Namespace<'_> {
         party[4..].copy_from_slice(&share);
         Identity::new(salary.subject, party, salary.part)
     }
+}
+
+/// The identity of an additional payment that a person makes although `used` is taken. `content` is what its row says.
+pub fn additional(used: Identity, content: impl Encode) -> Identity {
+    let mut party = used.party;
+    party[4..].copy_from_slice(&start::<4>(("additional", used.with_attempt(0), content)));
+    Identity::new(used.subject, party, used.part)
+}
+
+/// Whether an identity says nothing about what it pays.
+pub fn is_unnamed(identity: Identity) -> bool {
+    identity.party.starts_with(&UNNAMED)
 }
 
 /// Whether an identity is that of a period, or of a share of one.
@@ -182,6 +219,17 @@ pub fn check_invoice(invoice: &str) -> Result<(), &'static str> {
     } else {
         Ok(())
     }
+}
+
+/// The numbers in a cell that [`check_invoice`] would refuse, in their canonical forms; none for any other.
+pub fn contained_invoices(cell: &str) -> Vec<String> {
+    if check_invoice(cell).is_ok() {
+        return Vec::new();
+    }
+    mentions(&cell.replace(['+', '&', '、', '，'], " "))
+        .into_iter()
+        .filter(|own| *own != canonical_invoice(cell))
+        .collect()
 }
 
 /// The canonical forms of the words of a text that may be invoice numbers, and of the whole text.

@@ -8,6 +8,7 @@ use syndic_client::api::duplicates::declared_rows::{self, IdentifiedRow, Source}
 use syndic_client::api::duplicates::identities::{canonical, check_invoice, check_number};
 use syndic_payment_files::columns::{Checks, Paid};
 use syndic_payment_files::declaration::{Declaration, Pays};
+use syndic_payment_files::versions::Rules;
 use syndic_types::account::AccountId;
 use syndic_types::families::payment_order::OrderKind;
 use syndic_types::identity::Identity;
@@ -23,6 +24,8 @@ pub struct Declared {
     pub unsealed_identity: Option<Identity>,
     /// Whether the ledger's protocol enforces it.
     pub is_enforced: bool,
+    /// Whether an earlier row has its identity.
+    pub is_repeat: bool,
 }
 
 impl Declared {
@@ -40,17 +43,26 @@ impl Declared {
             identity: None,
             unsealed_identity: None,
             is_enforced: false,
+            is_repeat: false,
         })
     }
 
     /// Its invoice number, if it pays one.
     pub fn invoice(&self) -> Option<&str> {
-        self.is_invoice.then_some(&self.paid.subject)
+        (self.is_invoice && self.paid.unread.is_none()).then_some(&self.paid.subject)
+    }
+
+    /// Its period, if it pays one.
+    pub fn period(&self) -> Option<&str> {
+        (!self.is_invoice && self.paid.unread.is_none()).then_some(&self.paid.subject)
     }
 
     /// Its invoice or period in words.
     pub fn name(&self) -> String {
-        let Paid { subject, party, part } = &self.paid;
+        let Paid { subject, party, part, unread, .. } = &self.paid;
+        if let Some(reason) = unread {
+            return format!("the row without an identity ({reason})");
+        }
         let (what, whose) = if self.is_invoice { ("invoice", "of supplier") } else { ("period", "for") };
         let party = party.as_ref().map(|number| format!(" {whose} {number}")).unwrap_or_default();
         let part = if *part == 1 { String::new() } else { format!(", part {part}") };
@@ -82,14 +94,24 @@ fn obstacle(order: &Order, declaration: &Declaration) -> Option<&'static str> {
 }
 
 /// The result for each order, with the line of the row that it repeats. Each payer has identities of its own.
-fn results(orders: &[Order], declaration: &Declaration, secret: &str) -> Vec<(IdentifiedRow, Option<usize>)> {
+fn results(
+    orders: &[Order],
+    (declaration, rules): (&Declaration, Rules),
+    secret: &str,
+) -> Vec<(IdentifiedRow, Option<usize>)> {
     let mut by_payer = BTreeMap::<AccountId, Vec<(usize, &Order, &Paid)>>::new();
     for (place, order) in orders.iter().enumerate() {
         by_payer.entry(order.payer).or_default().extend(order.declared.as_ref().map(|own| (place, order, &own.paid)));
     }
     let kind =
         if orders.iter().any(|order| order.debit.is_some()) { OrderKind::Collection } else { OrderKind::Payment };
-    let source = Source { name: declaration.source.as_deref(), split_by_account: declaration.split_by_account, kind };
+    let source = Source {
+        name: declaration.source.as_deref(),
+        split_by_account: declaration.split_by_account,
+        kind,
+        has_doubts: rules.has_doubts(),
+        has_whole_cells: declaration.has_whole_cells(),
+    };
     let mut all = vec![Default::default(); orders.len()];
     for own in by_payer.values() {
         let rows = own.iter().map(|(_, order, paid)| declared_rows::Row {
@@ -111,21 +133,30 @@ fn results(orders: &[Order], declaration: &Declaration, secret: &str) -> Vec<(Id
 }
 
 /// Gives each order its identity, and an id of its own if the source's is missing or repeated. The routes must be known.
-pub fn identify(orders: &mut Vec<Order>, faults: &mut Vec<Fault>, declaration: &Declaration, is_enforced: bool) {
+pub fn identify(
+    orders: &mut Vec<Order>,
+    faults: &mut Vec<Fault>,
+    (declaration, rules): (&Declaration, Rules),
+    is_enforced: bool,
+) {
     if orders.iter().any(Order::is_deposit) {
-        let unsealed = results(orders, declaration, "");
+        let unsealed = results(orders, (declaration, rules), "");
         for (order, (result, _)) in orders.iter_mut().zip(unsealed).filter(|(order, _)| order.is_deposit()) {
-            order.declared.iter_mut().for_each(|own| own.unsealed_identity = result.identity.as_ref().map(|own| own.0));
+            order.declared.iter_mut().for_each(|own| {
+                own.unsealed_identity = result.identity.as_ref().filter(|_| result.invalid.is_none()).map(|own| own.0)
+            });
         }
     }
-    let mut results = results(orders, declaration, declaration.secret.as_deref().unwrap_or_default()).into_iter();
+    let mut results =
+        results(orders, (declaration, rules), declaration.secret.as_deref().unwrap_or_default()).into_iter();
     let mut apply = |order: &mut Order| -> Result<(), String> {
         let (result, first) = results.next().unwrap_or_default();
         obstacle(order, declaration).map_or(Ok(()), Err)?;
         let Some(own) = order.declared.as_deref_mut() else { return Ok(()) };
-        let identity = result.identity.ok_or(result.reason.unwrap_or_default())?.0;
-        (own.identity, own.is_enforced) = (Some(identity), is_enforced);
-        if let Some(first) = first {
+        let identity = result.identity.ok_or_else(|| result.reason.clone().unwrap_or_default())?.0;
+        (own.identity, own.is_enforced, own.is_repeat) = (Some(identity), is_enforced, first.is_some());
+        own.paid.unread = own.paid.unread.take().or(result.reason.map(Into::into));
+        if let Some(first) = first.filter(|_| !rules.has_doubts()) {
             return Err(format!(
                 "row {first} pays {} too: delete one only if it is a copy; otherwise {}number the parts under [pays.part]",
                 own.name(),

@@ -1,6 +1,6 @@
 //! The options that say how to read a payment file, and the files of layouts.
 
-use super::layout::{Layout, Party};
+use super::layout::{DECLARED_VERSION, Layout, Party};
 use crate::failure::Failure;
 use crate::reading::{self, SMALL_BYTES_MAX};
 use crate::tables::decoding::{decode, detect};
@@ -139,7 +139,22 @@ pub fn save_layout(layout: &Layout, path: &Path, is_proposed: bool) -> Result<bo
     // Releases up to 0.4.0 saved the same proposal without a version.
     let unversioned =
         toml::to_string(&Layout { version: None, ..layout.clone() }).map_err(|error| named(path, error))?;
+    // A job that saves its declaration before each run keeps the one that release 0.5.0 saved, and with it its identities.
+    let outline = |own: &Layout| {
+        let declared = own.pays.as_ref().map(|pays| (pays.kind, pays.source.clone()));
+        (declared, toml::to_string(&Layout { version: None, pays: None, ..own.clone() }).ok())
+    };
+    let is_released = |found: Layout| {
+        found.version == Some(DECLARED_VERSION) && found.pays.is_some() && outline(&found) == outline(layout)
+    };
     match reading::bytes(path, SMALL_BYTES_MAX) {
+        Ok(_) if is_proposed && read_layout(path).is_ok_and(is_released) => {
+            crate::feedback::note(format_args!(
+                "note:  {} keeps its declaration of version {DECLARED_VERSION}",
+                path.display()
+            ));
+            Ok(true)
+        }
         Ok(found) => Ok(found == text.as_bytes() || (is_proposed && found == unversioned.as_bytes())),
         Err(error) if error.kind() == std::io::ErrorKind::FileTooLarge => Ok(false),
         Err(_) => std::fs::write(path, text).map(|()| true).map_err(|error| named(path, error)),

@@ -3,6 +3,7 @@
 
 use super::columns::Fault;
 use super::input::Reading;
+use super::message::STRUCTURED;
 use crate::failure::Failure;
 use crate::tables::decoding::encode;
 use crate::tables::formulas::guard;
@@ -23,6 +24,8 @@ fn text(Reading { headed, layout, numbers, .. }: &Reading<'_>, faults: &[Fault])
         // A corrected file may be given again, and have such columns itself.
         let others =
             row.cells.iter().enumerate().filter(|(place, _)| !SKIPPED_HEADINGS.contains(&headed.headings.cell(*place)));
+        // The remittance text of a message has its structured references too.
+        let others = others.filter(|(place, _)| headed.headings.line > 0 || headed.headings.cell(*place) != STRUCTURED);
         let others = others.map(|(place, cell)| match numbers.decimal {
             Some(',') if row.is_number(place) => guard(&cell.replace('.', ",")),
             _ => guard(cell),

@@ -1,4 +1,4 @@
-//! A clerk's answers about rows that resemble other payments, were cancelled or were edited: at a terminal, or in a file.
+//! A clerk's answers about rows that resemble other payments, or were cancelled, edited or dropped: at a terminal, or in a file.
 
 use crate::assets::AssetBook;
 use crate::failure::Failure;
@@ -16,6 +16,8 @@ pub enum Answer {
     Same,
     /// It is an additional payment, or is paid although it was cancelled.
     Pay,
+    /// It is not paid, and nothing is recorded.
+    Skip,
 }
 
 /// What a question is about.
@@ -27,13 +29,16 @@ pub enum Topic {
     Cancelled,
     /// The row was edited after it was sent.
     Edited,
+    /// A waiting file pays the row, but a new export of it does not have the row.
+    Dropped,
 }
 
 impl Topic {
     /// The answers, for people.
     pub const fn choices(self) -> &'static str {
         match self {
-            Self::Similar => "`same` if it is that payment, `pay` if it is an additional one",
+            Self::Similar => "`same` if it is that payment, `pay` if it is an additional one, `skip` to leave it out",
+            Self::Dropped => "`pay` to let the waiting file pay it, `skip` to replace that file by this one",
             Self::Cancelled => "`pay` to pay it after all, `skip` to leave it cancelled",
             Self::Edited => "`accept` to leave a completed payment as it is, and otherwise to pay the row as it is now",
         }
@@ -42,7 +47,8 @@ impl Topic {
     /// The answer that a word gives. A word of another topic gives none: `skip` must not accept an edited row.
     pub fn answer_of(self, word: &str) -> Option<Answer> {
         match (self, word.trim().to_lowercase().as_str()) {
-            (Self::Similar | Self::Cancelled, "pay" | "p") => Some(Answer::Pay),
+            (Self::Similar | Self::Cancelled | Self::Dropped, "pay" | "p") => Some(Answer::Pay),
+            (Self::Similar | Self::Dropped, "skip") => Some(Answer::Skip),
             (Self::Similar, "same" | "s") | (Self::Cancelled, "skip") | (Self::Edited, "accept") => Some(Answer::Same),
             _ => None,
         }
@@ -52,7 +58,7 @@ impl Topic {
         match (answer, self) {
             (Answer::Pay, _) => "pay",
             (Answer::Same, Self::Similar) => "same",
-            (Answer::Same, Self::Cancelled) => "skip",
+            (Answer::Skip, _) | (Answer::Same, Self::Cancelled | Self::Dropped) => "skip",
             (Answer::Same, Self::Edited) => "accept",
         }
     }
@@ -74,12 +80,16 @@ impl Question<'_> {
     fn id(&self, run: &str) -> String {
         let keys: Vec<&str> = self.check.decision_keys.iter().map(|key| key.0.as_str()).collect();
         // The default run of a declared source changes with the day.
-        let run = if self.order.declared.is_some() { "" } else { run };
+        let run = if self.order.declared.is_some() || self.topic == Topic::Dropped { "" } else { run };
         let mut digest = hash::hash_of(Context::Name, &(run, self.order.digest(), keys));
         // These are not recorded, and recur with the same row on a later payday or after another return.
         if matches!(self.check.reason, Some(Reason::Key | Reason::Returned)) || self.order.declared.is_some() {
             let identity = self.order.declared.as_ref().and_then(|own| own.identity);
             digest = hash::hash_of(Context::Name, &(digest, identity, self.check.free_order.as_ref().map(|id| &id.0)));
+        }
+        // Two equal rows are two questions, and so is the same row with a later date.
+        if let Some(additional) = &self.check.additional {
+            digest = hash::hash_of(Context::Name, &(digest, additional.identity.0));
         }
         // A row that is cancelled once more is a new question.
         if self.topic != Topic::Similar {
@@ -130,7 +140,7 @@ fn write(path: &Path, run: &str, questions: &[Question<'_>], assets: &AssetBook)
     writer.write_record(["decision", "line", "order", "counterparty", "amount", "finding", "question"])?;
     for question @ Question { order, text, topic, answer, .. } in questions {
         let word = answer.map_or("", |answer| topic.word(answer));
-        let line = order.line.to_string();
+        let line = if *topic == Topic::Dropped { String::new() } else { order.line.to_string() };
         let other = order.payee.to_string();
         let amount = assets.text(order.amount.get(), order.asset.as_str());
         let id = question.id(run);

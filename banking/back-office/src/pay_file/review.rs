@@ -66,23 +66,30 @@ impl Style<'_> {
 
     fn detail(&self, row: &ReviewedRow) -> String {
         let mut parts = row.before.as_ref().map(|old| self.changes(old, &row.values)).unwrap_or_default();
-        let Some(check) = &row.check else { return parts.join("; ") };
+        let Some(check) = &row.check else {
+            parts.extend(
+                row.values
+                    .remittance
+                    .iter()
+                    .filter(|text| row.state == RowState::New && !text.is_empty())
+                    .map(|text| format!("{text:?}")),
+            );
+            return parts.join("; ");
+        };
         let other = check.payment.as_deref();
         let paid = other.filter(|own| own.was_paid()).and_then(|own| own.time).map(|time| self.time(time.0));
         parts.extend(match row.state {
-            RowState::Paid | RowState::Changed if paid.is_some() => paid.map(|time| format!("paid at {time}")),
-            RowState::Waiting | RowState::Changed => {
-                other.and_then(|own| own.source.as_ref()).map(|source| format!("waits in {source}"))
-            }
+            RowState::Changed if paid.is_some() => paid.map(|time| format!("paid at {time}")),
+            RowState::Changed => other.and_then(|own| own.source.as_ref()).map(|source| format!("waits in {source}")),
             _ => {
-                let twin = check.row.map(|index| format!("line {}", index + 1)).unwrap_or_default();
+                let twin = check.row.map(|index| format!("in row {}", index + 1)).unwrap_or_default();
                 self.explains.then(|| finding("it", check, &twin, self.assets))
             }
         });
         parts.join("; ")
     }
 
-    /// The counts, and a table of the rows that are not simply new or unchanged.
+    /// The counts, and a table of the rows that will be paid or have changed.
     pub fn text(&self, review: &FileReview) -> String {
         let counts = review.counts.all().into_iter().filter(|(_, count)| *count > 0);
         let counts: Vec<String> = counts.map(|(state, count)| format!("{count} {}", word(state))).collect();
@@ -91,14 +98,19 @@ impl Style<'_> {
             let due = if old.due.0 == 0 { "on approval".to_owned() } else { self.time(old.due.0) };
             lines.push(format!("  compared with stored file {}, due {due}", old.payout.0));
         }
-        let (mut rows, mut listed, mut left_out) = (table(["state", "order", "account", "amount", "detail"]), 0, 0);
+        let all = || review.rows.iter().chain(&review.new_rows);
+        let heading =
+            if all().any(|row| row.values.number.is_some() || row.values.name.is_some()) { "for" } else { "order" };
+        let (mut rows, mut listed, mut left_out) = (table(["state", heading, "account", "amount", "detail"]), 0, 0);
+        let is_listed = |row: &&ReviewedRow| !matches!(row.state, RowState::Paid | RowState::Waiting);
         for (state, _) in review.counts.all() {
-            let mut own = review.rows.iter().filter(|row| row.state == state);
+            let mut own = all().filter(|row| row.state == state).filter(is_listed);
             for row in own.by_ref().take(self.rows_max) {
-                let RowValues { order, account, .. } = &row.values;
+                let RowValues { order, account, number, name, .. } = &row.values;
+                let number = number.as_ref().unwrap_or(order);
                 rows.add_row([
                     word(state).to_owned(),
-                    order.clone(),
+                    name.as_ref().map_or_else(|| number.clone(), |name| format!("{number} {name}")),
                     account.0.to_string(),
                     self.money(&row.values),
                     self.detail(row),

@@ -21,7 +21,7 @@ pub(super) fn free_order(row: &Terms<'_>, identity: Option<Identity>) -> Option<
 }
 
 /// Only a difference in these makes a declared row another payment than the one with its identity.
-fn changes(pair: &Pair<'_>) -> Vec<String> {
+pub(super) fn changes(pair: &Pair<'_>) -> Vec<String> {
     let mut differs = pair.differences();
     differs.retain(|name| !matches!(name.as_str(), "end_to_end_id" | "remittance" | "due"));
     differs
@@ -150,7 +150,7 @@ impl<'a> Matcher<'a> {
         let Some(pair) = own.and_then(|number| self.pair(row, number)) else { return false };
         let is_live = |pair: &Pair<'_>| pair.payment.was_paid() || pair.payment.is_pending();
         if row.check.is_some() || (pair.are_declared() && pair.other.identity != row.identity) {
-            row.needs_free_order = is_live(&pair);
+            row.needs_free_order |= is_live(&pair);
             return true;
         }
         let is_other_payment = row.identity.is_some() && is_live(&pair) && pair.row.parties != pair.other.parties;

@@ -8,12 +8,13 @@ use syndic_api_schema::duplicates::identities::{DISTINCT_BYTES_MIN, Namespace, P
 use syndic_api_schema::duplicates::spelling::names_month;
 use syndic_api_schema::payment_record::PaymentRecordKind;
 use syndic_types::calendar::DAY;
+use syndic_types::identity::Identity;
 
 /// How long before its period a payment can be made in advance, and before its file an invoice can be paid by hand.
 pub const LOOK_BACK: u64 = 35 * DAY;
 
 /// An approver is asked only about what the clerk could not know.
-fn may_stand_for_row(pair: &Pair<'_>) -> bool {
+pub(super) fn may_stand_for_row(pair: &Pair<'_>) -> bool {
     (pair.payment.state == ExistingState::Paid || pair.payment.is_pending())
         && (pair.request.paid_since.is_none() || pair.is_current())
 }
@@ -139,11 +140,15 @@ impl<'a> Matcher<'a> {
         });
         let mut rows = std::mem::take(&mut self.rows);
         for (row, intended) in rows.iter_mut().zip(&self.request.payments).filter(|(row, _)| row.is_open()) {
-            let Some((own, invoice)) = row.identity.zip(intended.invoice.as_deref()) else { continue };
+            // A stored line has an identity, but no invoice number.
+            let is_invoice =
+                |own: &Identity| intended.invoice.is_some() || (self.request.has_doubts() && !is_period(*own));
+            let Some(own) = row.identity.filter(is_invoice) else { continue };
             let names = Namespace { kind: intended.owner().1, secret: "" };
             let is_by_account = |terms: &Terms<'_>| {
                 let account = if terms.owner.1 { Some(terms.parties.0) } else { terms.parties.1 };
-                let derived = account.map(|account| names.invoice(Party::Account(account), invoice, own.part).party);
+                let derived =
+                    account.map(|account| names.of_subject(Party::Account(account), own.subject, own.part).party);
                 derived == terms.identity.map(|identity| identity.party)
             };
             let is_alike =

@@ -1,13 +1,16 @@
 //! A later payment with the same parties and reference settles an exception, by whatever means it was made, unless it was
 //! returned. So does one that is waiting to be made, which has exceptions of its own.
+//!
+//! If both payments have identities, only those count: the same one settles the exception, and another one never does.
 
 use super::Inquiry;
 use crate::direct::is_direct_credit;
 use crate::outstanding::tracked;
-use crate::source::{Result, all_pages, found};
+use crate::source::{Claimed, Result, all_pages, found};
 use crate::statuses;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_api_schema::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
+use syndic_api_schema::duplicates::identities::is_unnamed;
 use syndic_api_schema::duplicates::spelling::invoice_reference;
 use syndic_api_schema::outstanding::OutstandingPayment;
 use syndic_api_schema::payment_details::SEALED_TEXT;
@@ -21,6 +24,13 @@ const SEARCHED_MAX: usize = 50;
 
 /// The payer, the payee and the reference.
 type Invoice = (AccountId, AccountId, String);
+
+/// Later payments, each with whether it is known to have an identity.
+type Later = BTreeMap<Invoice, Vec<(TrackedPayment, bool)>>;
+
+fn names_something(claimed: Option<Claimed>) -> bool {
+    claimed.is_some_and(|own| !is_unnamed(own.identity))
+}
 
 fn invoice(payment: &TrackedPayment, reference: Option<&String>) -> Option<Invoice> {
     let reference = reference.filter(|id| invoice_reference(Some(id), "").is_some())?;
@@ -46,34 +56,51 @@ impl Inquiry<'_> {
     /// Those of some failed payments that nothing has settled since.
     pub(super) async fn unsettled(
         &self,
-        mut failed: Vec<TrackedPayment>,
+        failed: Vec<TrackedPayment>,
         outstanding: &[OutstandingPayment],
     ) -> Result<Vec<TrackedPayment>> {
+        let is_replaced = |own: Claimed| own.is_paid_again || (own.waits_again && !outstanding.is_empty());
+        let open = self.identified(failed).await?.into_iter().filter(|(_, own)| !own.is_some_and(is_replaced));
+        let (mut failed, declared): (Vec<_>, Vec<_>) =
+            open.map(|(payment, own)| (payment, names_something(own))).unzip();
         let is_coming = |each: &&OutstandingPayment| each.is_live && each.state != "draft";
         let coming: Vec<TrackedPayment> = outstanding.iter().filter(is_coming).filter_map(tracked).collect();
-        let keys: BTreeSet<_> = coming.iter().filter_map(order_key).collect();
-        let mut later: BTreeMap<Invoice, Vec<TrackedPayment>> = BTreeMap::new();
-        for payment in self.paid_since(&failed).await?.into_iter().chain(coming) {
+        let others = [self.paid_since(&failed).await?, coming].concat();
+        let others = match declared.contains(&true) {
+            true => self.identified(others).await?,
+            false => others.into_iter().map(|payment| (payment, None)).collect(),
+        };
+        let (mut keys, mut later) = (BTreeSet::new(), Later::new());
+        for (payment, own) in others {
+            let is_declared = names_something(own);
+            keys.extend(
+                order_key(&payment).filter(|_| payment.status == PaymentStatus::Pending).map(|key| (key, is_declared)),
+            );
             if let Some(key) = invoice(&payment, payment.end_to_end_id.as_ref()) {
-                later.entry(key).or_default().push(payment);
+                later.entry(key).or_default().push((payment, is_declared));
             }
         }
         let credits = self.direct_credits(&failed, &later).await?;
         let is_customers = |payment: &TrackedPayment| payment.id.as_ref().is_some_and(|id| credits.contains(id));
+        let mut declared = declared.into_iter();
         failed.retain(|payment| {
-            if payment.status != PaymentStatus::Returned && order_key(payment).is_some_and(|key| keys.contains(&key)) {
+            let is_declared = declared.next() == Some(true);
+            let is_sent_again = |key: (Invoice, String)| {
+                keys.contains(&(key.clone(), false)) || (!is_declared && keys.contains(&(key, true)))
+            };
+            if payment.status != PaymentStatus::Returned && order_key(payment).is_some_and(is_sent_again) {
                 return false;
             }
             let Some(others) = owed(payment).and_then(|key| later.get_mut(&key)) else { return true };
             // Every date of a standing order has the same reference, and is owed by itself.
             let is_series = payment.kind == PaymentRecordKind::StandingOrder;
-            let settles = |other: &TrackedPayment| {
+            let settles = |(other, has_identity): &(TrackedPayment, bool)| {
                 // The next run may use the reference again: as a row number, or with the text of another month.
                 let is_number = other.end_to_end_id.as_ref().is_some_and(|id| id.parse::<u8>().is_ok());
                 let texts_differ =
                     other.remittance.as_ref().zip(payment.remittance.as_ref()).is_some_and(|(one, two)| one != two);
                 let is_of_next_run = other.run.is_some() && other.run != payment.run && (is_number || texts_differ);
-                !is_of_next_run
+                !(is_of_next_run || (is_declared && *has_identity))
                     && !may_have_other_payees(payment, other)
                     && is_customers(payment) == is_customers(other)
                     && other.amount >= payment.returned.unwrap_or(payment.amount)
@@ -90,16 +117,17 @@ impl Inquiry<'_> {
         Ok(failed)
     }
 
+    async fn identified(&self, payments: Vec<TrackedPayment>) -> Result<Vec<(TrackedPayment, Option<Claimed>)>> {
+        let identities = if payments.is_empty() { Vec::new() } else { self.source.identities(&payments).await? };
+        Ok(payments.into_iter().zip(identities).collect())
+    }
+
     /// Of the payments that could settle each other, the ids of those that a settlement account made for its bank's customers.
-    async fn direct_credits(
-        &self,
-        failed: &[TrackedPayment],
-        later: &BTreeMap<Invoice, Vec<TrackedPayment>>,
-    ) -> Result<BTreeSet<String>> {
+    async fn direct_credits(&self, failed: &[TrackedPayment], later: &Later) -> Result<BTreeSet<String>> {
         let mut compared = Vec::new();
         for payment in failed {
             if let Some(others) = owed(payment).and_then(|key| later.get(&key)) {
-                compared.extend(others.iter().chain([payment]));
+                compared.extend(others.iter().map(|(other, _)| other).chain([payment]));
             }
         }
         // A credit has no order key, which spares the rows of files a request each.

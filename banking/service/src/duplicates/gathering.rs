@@ -7,6 +7,7 @@ mod history;
 mod identities;
 pub(crate) mod terms;
 
+use super::claimed::Pending;
 use super::former_payees::ask_about_moved_payees;
 use super::order_keys::{UsedKey, paid_order};
 use crate::Service;
@@ -340,7 +341,8 @@ impl<'a> Gathering<'a> {
     /// Adds the payments of one state entry. `waiting` has the order keys that the account will still pay.
     fn add_unpaid(&mut self, all: &[Outstanding], waiting: &BTreeSet<&Order>) -> Result<(), Failure> {
         let is_cancelled = |each: &&Outstanding| matches!(each.state, Stage::Cancelled | Stage::Rejected);
-        let identities = all.first().map(|first| self.identities_of(first.entry)).transpose()?.unwrap_or_default();
+        let identities =
+            all.first().map(|first| Pending::of_entry(self.snapshot, first.entry)).transpose()?.unwrap_or_default();
         let mut lines = None;
         let mut replaced_by = None;
         if let Some(Outstanding { source: Source::File, id: Some(file), payment, .. }) = all.iter().find(is_cancelled) {

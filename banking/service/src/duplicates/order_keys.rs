@@ -67,6 +67,16 @@ pub fn paid_order(
     }
 }
 
+/// The payment that has claimed an identity, if the ledger remembers one.
+pub fn paid_identity(
+    snapshot: &StateSnapshot<'_>,
+    owner: AccountId,
+    identity: Identity,
+) -> Result<Option<UsedKey>, Failure> {
+    let stored = snapshot.get(&used_keys::paid(owner, identity.slot()))?;
+    Ok(stored.and_then(|value| UsedKey::of(value, snapshot.head().timestamp)))
+}
+
 /// The details that an order key would keep of a payment; none for a mint or a burn.
 pub fn details_of(payment: &Payment, kind: OrderKind) -> Option<Details> {
     let (payer, payee) = payment.originator.zip(payment.beneficiary)?;

@@ -11,18 +11,21 @@ use crate::statuses::outstanding::Filter;
 use crate::statuses::stored_files;
 use std::collections::BTreeSet;
 use syndic_api_schema::duplicates::{
-    IntendedPayment, PAYMENT_CHECKS_MAX, PaymentCheckReason as Reason, PaymentChecksRequest,
+    DOUBTS_SINCE, IntendedPayment, PAYMENT_CHECKS_MAX, PaymentCheckReason as Reason, PaymentChecksAnswer,
+    PaymentChecksRequest,
 };
 use syndic_api_schema::file_review::{FileReview, FileReviewQuery, RowState};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::text::{IdentityText, PaymentText};
 use syndic_ledger::outstanding::Stage;
+use syndic_rules::duplicates::periods::Marks;
 use syndic_rules::file_review::{Line, Reviewer};
 use syndic_storage::StateSnapshot;
 use syndic_types::families::approvals::{self, Reference};
 use syndic_types::families::payout::{CHUNK_LINES, File, FileStatus, Instruction, PayoutId, Progress};
 use syndic_types::instruction::Actor;
 use syndic_types::intended::Intended;
+use syndic_types::numbers::Timestamp;
 use syndic_types::state::{StateKey, StateValue};
 
 type Files = Vec<(PayoutId, File)>;
@@ -76,6 +79,21 @@ impl Service {
         Ok(lines)
     }
 
+    /// Checks stored lines by all the rules that their clerk had. `due` tells which periods their identities name.
+    fn check_as_clerk(
+        &self,
+        scope: &Scope,
+        lines: &PaymentChecksRequest,
+        due: Timestamp,
+    ) -> Result<PaymentChecksAnswer, Failure> {
+        let (mut request, marks) = (lines.clone(), Marks::around(due.get()));
+        request.layout_version = Some(DOUBTS_SINCE);
+        for row in &mut request.payments {
+            row.period = row.identity.as_ref().and_then(|own| marks.period_of(own.0)).cloned();
+        }
+        self.check_payments(scope, &request, None)
+    }
+
     /// Reviews a page of a file's lines. `stale` is the refusal of a node that is not current.
     pub fn review_file(
         &self,
@@ -113,12 +131,16 @@ impl Service {
         let (before, rest) = lines.split_at(lines.partition_point(|(position, _)| *position < first));
         before.iter().for_each(|(_, (row, _))| reviewer.skip(row));
         request.payments = rest.iter().take(PAYMENT_CHECKS_MAX).map(|(_, (row, _))| row.clone()).collect();
-        for ((position, line), mut check) in rest.iter().zip(self.check_payments(scope, &request, stale)?.checks) {
+        // The clerk's rules need more of the history than some nodes have.
+        let due = file.header.from.max(file.prepared);
+        let answer = stale.is_none().then(|| self.check_as_clerk(scope, &request, due).ok()).flatten();
+        let answer = answer.map_or_else(|| self.check_payments(scope, &request, stale), Ok)?;
+        for ((position, line), mut check) in rest.iter().zip(answer.checks) {
             check.row = check.row.and_then(|index| Some(rest.get(index as usize)?.0));
             // The ledger does not enforce a decision, so it would pay such a line.
             let state =
                 if check.reason == Some(Reason::Decision) { RowState::InQuestion } else { RowState::of(&check) };
-            reviewer.add(*position, line, state, Some(&check));
+            reviewer.add(*position, (line, None), state, Some(&check));
         }
         Ok(reviewer.finish(rest.get(PAYMENT_CHECKS_MAX).map(|(position, _)| position.to_string())))
     }

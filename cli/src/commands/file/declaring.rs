@@ -6,7 +6,7 @@ use clap::{Args, ValueEnum};
 use std::io::IsTerminal;
 use syndic_back_office::failure::Failure;
 use syndic_back_office::pay_file::input::{FileArguments, Pays, Reading};
-use syndic_back_office::pay_file::layout::DECLARED_VERSION;
+use syndic_back_office::pay_file::layout::DOUBTING_VERSION;
 
 /// The name of a source of periods that is given none.
 const SOURCE_DEFAULT: &str = "wages";
@@ -60,7 +60,7 @@ fn note_likeliest(reading: &Reading<'_>) -> Result<(), String> {
 
 fn add(reading: &mut Reading<'_>, kind: Kind, source: &str) -> Result<bool, String> {
     let Some(declaration) = reading.proposed_declaration(Some(kind.pays()), source)? else { return Ok(false) };
-    (reading.layout.pays, reading.layout.version) = (Some(declaration), Some(DECLARED_VERSION));
+    (reading.layout.pays, reading.layout.version) = (Some(declaration), Some(DOUBTING_VERSION));
     Ok(true)
 }
 

@@ -2,7 +2,9 @@
 
 use super::{Columns, Fault};
 use crate::declaration::{Declaration, Field, Pays, period_of};
+use crate::tables::dates::{self, DateOrder};
 use crate::tables::rows::Row;
+use jiff::civil::Date;
 
 /// The invoice or period of a row.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -12,6 +14,10 @@ pub struct Paid {
     /// The number of the supplier or employee, if the source has one.
     pub party: Option<Box<str>>,
     pub part: u16,
+    /// The invoice's own date.
+    pub date: Option<Date>,
+    /// From layout version 3: why the row's identity cannot be read. Its subject is then empty.
+    pub unread: Option<Box<str>>,
 }
 
 /// The rules for numbers, which are those of the ledger's identities.
@@ -67,21 +73,51 @@ fn value<T>(
     parse(text).map(Some).map_err(|reason| fault(format!("cannot read the {name} in {text:?}: {reason}")))
 }
 
+/// The invoice or period, the party and the part, as far as a row has them.
+type Named = (Option<String>, Option<Box<str>>, u16);
+
 impl Declaration {
-    /// Reads a row. `period` is the one that the user names, in its one form.
-    pub fn read(&self, columns: &Columns<'_>, row: &Row, period: Option<&str>, checks: Checks) -> Result<Paid, Fault> {
-        let cells = (columns, row);
+    fn named(&self, cells: (&Columns<'_>, &Row), checks: Checks) -> Result<Named, Fault> {
+        let (columns, row) = cells;
         let number = |text: &str| (checks.party)(text).map(|()| text.into());
         let (subject, party) = if self.kind == Pays::Invoices {
             let cell = self.invoice.as_ref().map_or("", |field| columns.cell(row, &field.column));
+            let plain = |text: &str| (checks.invoice)(text).and_then(|()| check_rest(text, cell));
+            let is_whole = || columns.rules.has_doubts() && self.has_whole_cells();
             let invoice =
-                |text: &str| (checks.invoice)(text).and_then(|()| check_rest(text, cell)).map(|()| text.to_owned());
+                |text: &str| plain(text).or_else(|reason| if is_whole() { (checks.party)(text) } else { Err(reason) });
             (
-                value(cells, ("invoice number", &self.invoice), invoice)?,
+                value(cells, ("invoice number", &self.invoice), |text| invoice(text).map(|()| text.to_owned()))?,
                 value(cells, ("supplier", &self.supplier), number)?,
             )
         } else {
-            (value(cells, ("period", &self.period), period_of)?, value(cells, ("employee", &self.employee), number)?)
+            let period = |text: &str| self.length.map_or_else(|| period_of(text), |length| length.read(text));
+            (value(cells, ("period", &self.period), period)?, value(cells, ("employee", &self.employee), number)?)
+        };
+        Ok((subject, party, value(cells, ("part", &self.part), part_of)?.unwrap_or(1)))
+    }
+
+    /// The date of a row's invoice. If its day and month can be swapped, the later reading that has come, which raises a doubt sooner.
+    fn invoice_date(&self, columns: &Columns<'_>, row: &Row) -> Option<Date> {
+        let cell = match &self.date {
+            Some(field) => field.read(columns.cell(row, &field.column)).ok()?,
+            None => row.cell(columns.invoice_date.filter(|_| self.kind == Pays::Invoices)?),
+        };
+        let orders =
+            [DateOrder::Dmy, DateOrder::Mdy].map(|order| columns.date_order.or(dates::order_of(cell)).unwrap_or(order));
+        let readings = orders.into_iter().filter_map(|order| dates::read(cell, Some(order)).ok());
+        let readings = readings.filter(|date| (1970..3000).contains(&date.year()));
+        readings.clone().filter(|date| columns.today.is_none_or(|today| *date <= today)).max().or(readings.min())
+    }
+
+    /// Reads a row. `period` is the one that the user names, in its one form.
+    pub fn read(&self, columns: &Columns<'_>, row: &Row, period: Option<&str>, checks: Checks) -> Result<Paid, Fault> {
+        let date = self.invoice_date(columns, row);
+        let (subject, party, part) = match self.named((columns, row), checks) {
+            Err(fault) if columns.rules.has_doubts() => {
+                return Ok(Paid { subject: "".into(), party: None, part: 1, date, unread: Some(fault.reason.into()) });
+            }
+            named => named?,
         };
         let subject = match (subject, period) {
             (Some(own), Some(named)) if own != named => {
@@ -91,7 +127,7 @@ impl Declaration {
                 own.or(named.map(str::to_owned)).ok_or_else(|| Fault::at(row, "", "the period is missing"))?
             }
         };
-        Ok(Paid { subject: subject.into(), party, part: value(cells, ("part", &self.part), part_of)?.unwrap_or(1) })
+        Ok(Paid { subject: subject.into(), party, part, date, unread: None })
     }
 }
 

@@ -1,6 +1,7 @@
 //! Pay periods in their one form. A text that could mean two periods is not read.
 
 use jiff::civil::{Date, ISOWeekDate, Weekday};
+use serde::{Deserialize, Serialize};
 
 /// The English and German names of each month.
 const MONTHS: [&str; 12] = [
@@ -85,9 +86,57 @@ pub fn period_of(text: &str) -> Result<String, &'static str> {
     read().ok_or("expected a period with its year, such as 2027-01, January 2027, 2027-W05, 2027-Q1 or 2027-01-29")
 }
 
+/// The length of a source's periods.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Length {
+    Year,
+    Quarter,
+    Month,
+    Week,
+    Day,
+}
+
+impl Length {
+    /// That of a period in its one form.
+    pub fn of(period: &str) -> Self {
+        match period.len() {
+            4 => Self::Year,
+            7 if period.contains('Q') => Self::Quarter,
+            7 => Self::Month,
+            8 => Self::Week,
+            _ => Self::Day,
+        }
+    }
+
+    /// [`period_of`] for a source of this length. A spreadsheet saves a month as its first day, with the day or the month first.
+    pub fn read(self, text: &str) -> Result<String, &'static str> {
+        use Token::{Month, Number, Year};
+        let month = || match tokens(text).filter(|_| self == Self::Month)?[..] {
+            [Year(year), Number(month), Number(1)] | [Number(1), Number(month) | Month(month), Year(year)] => {
+                Some((year, month))
+            }
+            // With dots, the day comes first.
+            [Number(month), Number(1), Year(year)] if !text.contains('.') => Some((year, month)),
+            _ => None,
+        };
+        month().map_or_else(|| period_of(text), |(year, month)| period_of(&format!("{year}-{month}")))
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_month_that_a_spreadsheet_saved_as_a_date_is_that_month() {
+        for text in ["Feb 2027", "2027/02/01", "2027-02-01", "01.02.2027", "01/02/2027", "2/1/2027", "1-Feb-2027"] {
+            assert_eq!(Length::Month.read(text).as_deref(), Ok("2027-02"), "{text}");
+        }
+        assert_eq!(Length::Month.read("02.01.2027").as_deref(), Ok("2027-01-02"));
+        assert_eq!(Length::Day.read("2027-02-01").as_deref(), Ok("2027-02-01"));
+        assert!(Length::Month.read("1/13/2027").is_err());
+    }
 
     #[test]
     fn the_spellings_of_a_period_have_one_form() {

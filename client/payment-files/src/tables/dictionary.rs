@@ -52,6 +52,8 @@ pub const EMPLOYEE: &str = "employeeid employeeno employeenumber staffno staffnu
      personalnummer personalnr vertragsnummer mitgliedsnummer mitgliedsnr 学号 会员号 工号 员工编号 合同编号";
 pub const PERIOD: &str =
     "period payperiod payrollperiod month paymonth abrechnungsmonat monat zeitraum 月份 工资月份 所属期";
+pub const INVOICE_DATE: &str = "invoicedate dateofinvoice billdate documentdate rechnungsdatum belegdatum datedefacture \
+     datefacture fechadefactura 发票日期 开票日期";
 pub const PART: &str = "part partno instalment instalmentno installment installmentno teilzahlung 期数";
 /// Staff and row numbers, which recur in every file and are no references.
 pub const ROW_NUMBER: &str = "employeeid staffno no number serialno seq 工号 序号";
@@ -64,7 +66,10 @@ pub const PREFERRED_ID: &str = "orderid order orderno ordernumber paymentid inst
 pub const BOOKED_ID: &str = "orderid order orderno ordernumber paymentid id invoice invoiceno";
 pub const BOOKED_TEXT: &str = "remittance remittanceinformation description narrative details memo text purpose \
      verwendungszweck";
-/// In books, the last choices for the amount, the reference and the text. No payment file is read by them.
+/// In books, the last choices for the direction, the currency, the amount, the reference and the text. No payment file is read by
+/// them.
+pub const OTHER_BOOKED_DIRECTION: &str = "creditdebet debetcredit";
+pub const OTHER_BOOKED_CURRENCY: &str = "waehrung";
 pub const OTHER_BOOKED_AMOUNT: &str = "brutto netto";
 pub const OTHER_BOOKED_REFERENCE: &str = "endtoendreference endtoendref endtoendreferenz endezuendereferenz \
      kundenreferenz";

@@ -3694,6 +3694,13 @@ export interface components {
          * @description An account id or an institution code.
          */
         ActorText: string;
+        /** @description The keys of an additional payment. They follow from the row, so the ledger pays it once, from whichever machine. */
+        AdditionalPayment: {
+            /** @description The identity to claim. */
+            identity: components["schemas"]["IdentityText"];
+            /** @description The order id to pay under, if the row has an order key. */
+            order?: components["schemas"]["IdText"];
+        };
         /** @description An agreement. */
         Agreement: {
             /** @description Who has agreed to end it early. */
@@ -7620,6 +7627,8 @@ export interface components {
         FileReview: {
             /** @description How many rows have each state. */
             counts: components["schemas"]["ReviewCounts"];
+            /** @description Up to 5000 of the new rows that `rows` leaves out. */
+            new_rows?: components["schemas"]["ReviewedRow"][];
             /** @description Pass it as `after` for the next page. Absent on the last page. */
             next?: string;
             /** @description The files with which the rows are compared. */
@@ -8553,7 +8562,7 @@ export interface components {
         IdempotencyKeyText: string;
         /** @description The result for one row. */
         IdentifiedRow: {
-            /** @description Its identity, unless it is invalid. */
+            /** @description Its identity. Below layout version 3, an invalid row has none. */
             identity?: components["schemas"]["IdentityText"];
             /** @description The field that is invalid: `subject`, `party` or `part`. */
             invalid?: string;
@@ -8563,7 +8572,7 @@ export interface components {
             reason?: string;
             /**
              * Format: int32
-             * @description The index of an earlier row that has the same identity. Only one of them can be paid.
+             * @description The index of an earlier row that has the same identity. Below layout version 3, only one of them can be paid.
              */
             repeats?: number;
         };
@@ -8576,12 +8585,19 @@ export interface components {
         IdentitiesRequest: {
             /** @description Whether the rows are direct debits. */
             collections?: boolean;
+            /**
+             * Format: int32
+             * @description The version of the source's layout. From 3, an invalid row gets an identity too, for which the duplicate check asks.
+             */
+            layout_version?: number;
             /** @description Up to 100000 rows. */
             rows: components["schemas"]["DeclaredRow"][];
             /** @description The name of a source that pays periods. Absent if it pays invoices. */
             source?: string;
             /** @description Whether an employee's rows for different accounts are the shares of a split salary. Each then has its own identity. */
             split_by_account?: boolean;
+            /** @description Whether each `subject` is a whole cell under an invoice heading. From layout version 3, any such text is a number. */
+            whole_cells?: boolean;
         };
         /**
          * Format: payment-identity
@@ -8884,8 +8900,15 @@ export interface components {
             asset: components["schemas"]["AssetText"];
             /** @description For a direct debit: the account that collects, and owns the order key. */
             creditor?: components["schemas"]["AccountText"];
+            /**
+             * @description The date that its row states: the invoice's own date, or else the execution date. Write it as `2027-01-25`, or with the
+             *     offset at which that day begins, as `2027-01-25+01:00`.
+             */
+            date?: string;
             /** @description The start of the day for which it is requested, in milliseconds since 1970. Absent if no date is stated. */
             due?: components["schemas"]["Whole"];
+            /** @description With `source`: the number of the employee or contract. Without it, the account stands for the employee. */
+            employee?: string;
             /** @description The invoice reference: its end-to-end id, or the reference of a hold, request or standing order. At most 256 bytes. */
             end_to_end_id?: string;
             /** @description The payer's idempotency key, for a plain transfer such as the task `pay` makes. */
@@ -8913,6 +8936,8 @@ export interface components {
             remittance?: components["schemas"]["RemittanceText"];
             /** @description The run label of its order key. */
             run?: components["schemas"]["RunText"];
+            /** @description With `period`: the name of its source. The node then finds the employee's payments for periods that overlap it. */
+            source?: string;
             /** @description With `invoice`: the supplier's number in the payer's books. Without it, the account stands for the supplier. */
             supplier?: string;
         };
@@ -10918,6 +10943,11 @@ export interface components {
         };
         /** @description The result for one intended payment. */
         PaymentCheck: {
+            /**
+             * @description From layout version 3, if the row's identity is used or cannot be read: how to pay it once a person has said that it is an
+             *     additional payment.
+             */
+            additional?: components["schemas"]["AdditionalPayment"];
             /** @description To record that the two are the same, the owner of its order key claims these idempotency keys in one transaction. */
             decision_keys?: components["schemas"]["IdempotencyKeyText"][];
             /** @description The details in which the two differ: `payer`, `payee`, `asset`, `amount`, `end_to_end_id`, `remittance` or `due`. */
@@ -10935,7 +10965,7 @@ export interface components {
             reason?: components["schemas"]["PaymentCheckReason"];
             /**
              * Format: int32
-             * @description The index of the payment in the request that it repeats.
+             * @description The index of the payment in the request that it repeats, or that has its identity too.
              */
             row?: number;
             /** @description True if the other payment was decided to be another row already, and has no text to tell which of the two it is. */
@@ -10979,7 +11009,8 @@ export interface components {
             ignore?: string[];
             /**
              * Format: int32
-             * @description The version of the file's saved layout, or 0 if it states none. The rules of later versions are then left out.
+             * @description The version of the file's saved layout, or 0 if it states none. The rules of later versions are then left out. Those of
+             *     version 3 apply only if the request states it.
              */
             layout_version?: number;
             /** @description For payments that await approval: when they were submitted. Only payments that were made since then count. */
@@ -13703,6 +13734,10 @@ export interface components {
             asset: components["schemas"]["AssetText"];
             /** @description For a direct debit: the reference of its mandate. Absent for a payment. */
             mandate?: string;
+            /** @description The name of the other party. Only the clerk's file has it, because names are not stored on the ledger. */
+            name?: string;
+            /** @description The number of its invoice, employee or contract, if that is known. */
+            number?: string;
             /** @description The order id. */
             order: string;
             /** @description For a direct debit: the account that is credited. */

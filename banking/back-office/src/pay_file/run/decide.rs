@@ -2,6 +2,7 @@
 
 mod answering;
 mod comparing;
+mod dropped;
 mod identities;
 mod reviewing;
 mod verdicts;
@@ -25,7 +26,7 @@ use answering::{cancelled_among, claims_of, keep_cancelled};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
-use syndic_client::api::duplicates::{PaymentCheck, PaymentCheckStatus};
+use syndic_client::api::duplicates::{DOUBTS_SINCE, PaymentCheck, PaymentCheckStatus};
 use syndic_client::api::file_review::FileReview;
 use syndic_client::time_text::utc;
 use syndic_types::instruction::PaymentId;
@@ -48,7 +49,7 @@ pub(super) struct Judged {
 /// Sends nothing. Open questions are written to their file.
 pub(super) async fn decide(job: &Job<'_>, work: &mut Work) -> Result<Judged, Failure> {
     job.command
-        .judge(&job.payments(), &mut work.orders, (&job.input, &work.timing, &job.written.questions), job.traits)
+        .judge(&job.payments(), &mut work.orders, (&job.input, &mut work.timing, &job.written.questions), &job.traits)
         .await
 }
 
@@ -59,10 +60,28 @@ impl PayFile {
         &self,
         payments: &Payments<'_>,
         orders: &mut [Order],
-        context @ (input, timing, file): (&Input<'_>, &Timing, &Path),
-        traits: Traits,
+        (input, timing, file): (&Input<'_>, &mut Timing, &Path),
+        traits: &Traits,
     ) -> Result<Judged, Failure> {
         let mut checked = self.find_duplicates(payments, orders, (input, timing), traits, self.revive).await;
+        let dropped = match &checked {
+            Ok(findings) => dropped::find(payments, orders, findings, timing).await?,
+            Err(_) => Vec::new(),
+        };
+        let mut about_dropped: Vec<_> = dropped.iter().map(|line| line.question(payments)).collect();
+        let still_paid = match traits.rules.waiver(DOUBTS_SINCE) {
+            Some(upgrade) => {
+                about_dropped.drain(..).map(|each| format!("{}, which is still paid; {upgrade}", each.text)).collect()
+            }
+            None => Vec::new(),
+        };
+        if !about_dropped.is_empty() {
+            self.answer(payments, &mut about_dropped, true)?;
+            if dropped::apply(&dropped, &about_dropped, timing)? {
+                checked = self.find_duplicates(payments, orders, (input, timing), traits, self.revive).await;
+            }
+        }
+        let context @ (_, timing, _) = (input, &*timing, file);
         let (cancelled, no_finding) =
             (checked.as_ref().map(cancelled_among).unwrap_or_default(), PaymentCheck::default());
         let about_cancelled = self.ask_about_cancelled(payments, orders, &cancelled)?;
@@ -104,9 +123,13 @@ impl PayFile {
         }
         let Found { mut outcomes, payments: paid, otherwise, pending_otherwise } = found;
         let mut earlier = EarlierRows { payments: paid, ..EarlierRows::default() };
-        let mut asked = about_cancelled;
+        let open = about_dropped.iter().filter(|each| each.answer.is_none());
+        open.take(FAULTS_SHOWN)
+            .for_each(|each| feedback::note(format_args!("{}: {}", self.input.file.display(), each.text)));
+        let mut asked = [about_cancelled, about_dropped].concat();
         let mut decided =
             self.decide((payments, &findings), &mut asked, orders, context, (&mut outcomes, &mut earlier))?;
+        decided.warnings.extend(still_paid);
         for (owner, claim) in claims_of(&asked) {
             decided.claims.entry(owner).or_default().push(claim);
         }
@@ -204,7 +227,7 @@ impl PayFile {
         edited
     }
 
-    /// Saves the open questions about cancelled and edited rows, and fails if an edited row is not accepted.
+    /// Saves the open questions about cancelled, edited and dropped rows. Only one about a cancelled row may stay open.
     fn check_answered(
         &self,
         payments: &Payments<'_>,
@@ -214,12 +237,24 @@ impl PayFile {
         let edited =
             asked.iter().filter(|each| each.topic == Topic::Edited && each.answer != Some(Answer::Same)).count();
         let has_cancelled = asked.iter().any(|each| each.topic == Topic::Cancelled && each.answer.is_none());
-        let is_saved =
-            (edited > 0 || has_cancelled) && questions::save(file, payments.run.as_str(), asked, payments.assets);
+        let dropped = asked.iter().filter(|each| each.topic == Topic::Dropped && each.answer.is_none()).count();
+        let is_saved = (edited + dropped > 0 || has_cancelled)
+            && questions::save(file, payments.run.as_str(), asked, payments.assets);
         let answering =
             |word: &str| format!("write `{word}` in the first column of {0}, and add --decisions {0}", file.display());
         if has_cancelled && is_saved {
             feedback::note(format_args!("note:  to pay a cancelled row after all, {}", answering("pay")));
+        }
+        if dropped > 0 {
+            let error = format!(
+                "{}: a waiting file would still pay {dropped} row(s) that this export lacks",
+                self.input.file.display()
+            );
+            let hint = format!(
+                "if this export replaces that file, {}; write `pay` if the rows are still owed",
+                answering("skip")
+            );
+            return Err(crate::duplicates::refusal(&error, &hint));
         }
         if edited == 0 {
             return Ok(());

@@ -114,7 +114,7 @@ impl PayFile {
         }
         let client = payments.client;
         let run = payments.run;
-        let wanted = Wanted { run, mode: Mode::LineByLine, is_for_approval: false, now: now() };
+        let wanted = Wanted { run, mode: Mode::LineByLine, is_for_approval: false, kept: &timing.kept, now: now() };
         for (payer, rows) in pending {
             let mut files = client.directed_files(payer, Some(RunText(run.clone()))).await?;
             files.retain(|file| file.collects == (timing.mode == Mode::Collect));

@@ -100,6 +100,7 @@ pub(super) async fn report(
     let (written, orders, Judged { outcomes, earlier, decided, .. }) = (&job.written, &work.orders, &mut judged);
     let (remarks, resemblances) = (take(&mut earlier.remarks), take(&mut decided.resemblances));
     let file = ResultFile { columns, remarks, resemblances, doubts: take(&mut work.doubts) };
+    let is_declared = job.traits.rules.has_doubts() && orders.iter().any(|order| order.identity().is_some());
     let result = report::write_result(&written.result, orders, outcomes, &file, &decimals_of);
     let results = Results { run: job.run.as_str(), orders, outcomes, returned: &earlier.undone, faults: &job.faults };
     let reported = written.status_report.as_deref().map_or(Ok(()), |path| results.write(path, job.input.message()));
@@ -114,7 +115,17 @@ pub(super) async fn report(
         stored_files,
         ..sum_up(job, work, judged, planned.opened)
     };
-    let verdict = result.and(reported).and_then(|()| verdict(&summary, &written.result));
+    let mut verdict = verdict(&summary, &written.result);
+    // The rows of a declared source need no new ids.
+    if let Err(failure) = &mut verdict
+        && is_declared
+        && failure.exit == Exit::Refused
+        && summary.cancelled == 0
+    {
+        let advice = "to pay one that is still owed, correct the cause and repeat the command, which pays no row twice";
+        failure.hint = Some(format!("{} gives the reason for each order; {advice}", written.result.display()));
+    }
+    let verdict = result.and(reported).and(verdict);
     Ok(Finished { summary, verdict })
 }
 

@@ -43,7 +43,7 @@ pub(super) fn row_of(order: &Order, run: &Text<RUN_LABEL_BYTES_MAX>) -> Intended
     row.creditor = order.debit.as_ref().map(|_| AccountText(order.payer));
     if let Some(own) = order.declared.as_ref().filter(|own| own.identity.is_some()) {
         row.identity = own.identity.map(IdentityText);
-        row.period = own.invoice().is_none().then(|| own.paid.subject.to_string());
+        row.period = own.period().map(str::to_owned);
         // The node must not learn what is sealed.
         row.invoice = own.invoice().filter(|_| !order.is_deposit()).map(str::to_owned);
     }

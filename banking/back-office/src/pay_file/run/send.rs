@@ -188,6 +188,7 @@ impl PayFile {
                 run: payments.run,
                 mode: timing.mode,
                 is_for_approval: timing.is_for_approval,
+                kept: &timing.kept,
                 now: now(),
             },
             zone: &timing.zone,

@@ -11,7 +11,7 @@ use crate::pay_file::input::Input;
 use crate::pay_file::orders::{Execution, Order};
 use crate::pay_file::outcome::Outcome;
 use crate::pay_file::sending::Placed;
-use jiff::civil::DateTime;
+use jiff::civil::{Date, DateTime};
 use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
 use syndic_types::families::payout::Mode;
@@ -59,6 +59,8 @@ pub(super) struct Timing {
     pub(super) mode: Mode,
     /// The waiting files that this one replaces.
     pub(super) replaced: Vec<PaymentId>,
+    /// The waiting files that still pay their lines which this one lacks, because the clerk has said so.
+    pub(super) kept: Vec<PaymentId>,
     /// The rows that are due later although the command does not schedule, and its refusal of them.
     too_early: Option<(Vec<usize>, Failure)>,
 }
@@ -69,6 +71,10 @@ impl Timing {
         let is_unpaid = |place: &usize| outcomes.get(place).and_then(Outcome::paid).is_none();
         let refused = self.too_early.as_ref().filter(|(places, _)| places.iter().any(is_unpaid));
         refused.map_or(Ok(()), |(_, failure)| Err(failure.clone()))
+    }
+
+    fn local_day(&self, execution: Execution) -> Date {
+        if let Execution::Instant(time) = execution { self.zone.to_datetime(time).date() } else { execution.day() }
     }
 
     /// Whether the command looks for stored files, and may store rows.
@@ -122,13 +128,19 @@ struct Dates {
 }
 
 impl StoredArguments {
+    /// The date that a declared row states, with the offset at which that day begins.
+    pub(super) fn date_of(&self, order: &Order, timing: &Timing) -> Option<String> {
+        let declared = order.declared.as_ref()?;
+        let execution = || order.execution.or(self.date).filter(|_| declared.invoice().is_none());
+        let day = declared.paid.date.or_else(|| Some(timing.local_day(execution()?)))?;
+        let start = local_text(calendar::instant(day.into(), &timing.zone).ok()?, &timing.zone);
+        let offset = start.get("2027-01-25T00:00:00".len()..).filter(|offset| offset.len() == "+01:00".len())?;
+        Some(format!("{day}{offset}"))
+    }
+
     /// The start of the business day that is stated for an order.
     pub(super) fn day_of(&self, order: &Order, timing: &Timing) -> Option<Timestamp> {
-        let day = match self.date.or(order.execution)? {
-            Execution::Date(day) => day,
-            Execution::Local(time) => time.date(),
-            Execution::Instant(time) => timing.zone.to_datetime(time).date(),
-        };
+        let day = timing.local_day(self.date.or(order.execution)?);
         calendar::instant(self.business_days.adjust(day).unwrap_or(day).into(), &timing.zone).ok()
     }
 
@@ -270,6 +282,7 @@ impl PayFile {
             is_scheduled,
             mode,
             replaced: options.replace.clone(),
+            kept: Vec::new(),
             too_early,
         })
     }

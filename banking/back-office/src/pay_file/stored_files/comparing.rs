@@ -16,7 +16,7 @@ use syndic_types::account::AccountId;
 use syndic_types::codec::Text;
 use syndic_types::families::payment_order::remittance_digest;
 use syndic_types::families::payout::{Header, Line, Mode};
-use syndic_types::instruction::RUN_LABEL_BYTES_MAX;
+use syndic_types::instruction::{PaymentId, RUN_LABEL_BYTES_MAX};
 use syndic_types::numbers::Timestamp;
 
 /// A repeat on a machine in another time zone puts a day's start up to this many milliseconds elsewhere.
@@ -40,6 +40,8 @@ pub struct Wanted<'a> {
     pub run: &'a Text<RUN_LABEL_BYTES_MAX>,
     pub mode: Mode,
     pub is_for_approval: bool,
+    /// The files that may have lines which the rows lack.
+    pub kept: &'a [PaymentId],
     pub now: Timestamp,
 }
 
@@ -213,7 +215,7 @@ impl Wanted<'_> {
             );
             return Ok(());
         }
-        if lacking > 0 {
+        if lacking > 0 && !self.kept.contains(&name) {
             return Err(differs(file, lacks));
         }
         if file.header.all_or_nothing != (self.mode == Mode::AllOrNothing) {
@@ -299,7 +301,7 @@ mod tests {
         let rows: Vec<Row<'_>> = (0..entries.len())
             .map(|place| Row { place, order: &orders[place], due: Timestamp::new(entries[place].2), local_day: None })
             .collect();
-        let wanted = Wanted { run: &run, mode: Mode::LineByLine, is_for_approval, now: Timestamp::new(10) };
+        let wanted = Wanted { run: &run, mode: Mode::LineByLine, is_for_approval, kept: &[], now: Timestamp::new(10) };
         let text = |group: &Group<'_>| {
             let ids: String = group.rows.iter().map(|row| row.order.id.as_str()).collect();
             format!("{} {ids} at {}", if group.found.is_some() { "old" } else { "new" }, group.due.get())

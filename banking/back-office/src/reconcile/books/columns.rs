@@ -4,8 +4,8 @@ use super::BooksArguments;
 use crate::tables::dates;
 use crate::tables::dictionary::{
     self, AMOUNT, BALANCE, BOOKED_ID, BOOKED_TEXT, BOOKING_DATE, COUNTERPARTY, CREDIT, CURRENCY, DEBIT, DIRECTION,
-    END_TO_END, ENTRY_ID, INVOICE, ORDER, OTHER_BOOKED_AMOUNT, OTHER_BOOKED_REFERENCE, OTHER_BOOKED_TEXT, OWN_ACCOUNT,
-    PAYEE, PAYER, REMITTANCE, STATUS,
+    END_TO_END, ENTRY_ID, INVOICE, ORDER, OTHER_BOOKED_AMOUNT, OTHER_BOOKED_CURRENCY, OTHER_BOOKED_DIRECTION,
+    OTHER_BOOKED_REFERENCE, OTHER_BOOKED_TEXT, OWN_ACCOUNT, PAYEE, PAYER, REMITTANCE, STATUS,
 };
 use crate::tables::headings::{Headed, best, folded, has_values, is_among};
 use crate::tables::numbers::NumberFormat;
@@ -153,8 +153,8 @@ impl BooksArguments {
                 .or_else(|| find("amount", &[OTHER_BOOKED_AMOUNT]).filter(|_| debit.or(credit).is_none())),
             debit,
             credit,
-            direction: find("direction", &[DIRECTION]),
-            currency: find("currency", &[CURRENCY]),
+            direction: find("direction", &[DIRECTION, OTHER_BOOKED_DIRECTION]),
+            currency: find("currency", &[CURRENCY, OTHER_BOOKED_CURRENCY]),
             date: find("date", &[BOOKING_DATE]),
             reference: find("reference", &[END_TO_END, OTHER_BOOKED_REFERENCE]),
             order: find("order", &[BOOKED_ID, ORDER, INVOICE]),

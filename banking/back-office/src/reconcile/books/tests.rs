@@ -381,3 +381,11 @@ fn public_bank_and_wallet_exports_load_without_options() {
         assert!(books.has_signs && books.records.iter().all(|record| record.date.is_some()), "{name}");
     }
 }
+
+#[test]
+fn a_dutch_direction_and_a_german_currency_without_umlaut_are_read() {
+    let books =
+        read("Date,Reference,Amount,CreditDebet,Waehrung\n2026-12-01,A,5.00,D,EUR\n2026-12-02,B,7.00,C,USD\n").unwrap();
+    let records = books.records.iter().map(|record| format!("{} {}", record.amount, record.asset));
+    assert_eq!(records.collect::<Vec<_>>(), ["-5 EUR", "7 USD"]);
+}

@@ -6,14 +6,14 @@ use crate::duplicates::order_keys::has_old_keys;
 use crate::failure::Failure;
 use crate::history::bookings::{BookingReader, Posted};
 use crate::history::missing::missing_history;
-use crate::history::terms::{lacking_term, pair_term};
+use crate::history::terms::{id_term, lacking_term, pair_term};
 use crate::statuses::incidents::creditor_of;
 use crate::statuses::tracking::{Place, Tracked, Tracker};
 use http::StatusCode;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ops::Range;
 use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
-use syndic_api_schema::duplicates::identities::canonical_invoice;
+use syndic_api_schema::duplicates::identities::{DISTINCT_BYTES_MIN, canonical_invoice};
 use syndic_api_schema::duplicates::spelling::{fold, invoice_reference, may_be_converted, text_digests};
 use syndic_api_schema::duplicates::{ExistingPayment, ExistingState, IntendedPayment, LACKS_HISTORY_STATUS};
 use syndic_api_schema::number::Whole;
@@ -21,7 +21,7 @@ use syndic_api_schema::payment_check::RECENT_PERIOD;
 use syndic_api_schema::payment_record::PaymentRecordKind;
 use syndic_api_schema::text::{AccountText, DigestText, IdentityText, PaymentText};
 use syndic_rules::duplicates::decisions;
-use syndic_rules::duplicates::{LOOK_BACK, invoice_texts};
+use syndic_rules::duplicates::{LOOK_BACK, invoice_texts, stated_day};
 use syndic_storage::{SearchIndex, Term};
 use syndic_types::account::AccountId;
 use syndic_types::calendar::DAY;
@@ -43,6 +43,8 @@ struct Lookups {
     terms: BTreeMap<Term, (u64, usize)>,
     /// The invoice references among them, of which the newest older payment is read too, for a warning.
     references: BTreeSet<Term>,
+    /// The accounts whose payments are looked up by their ids alone, which other accounts use too.
+    owners: BTreeSet<AccountId>,
     /// For each payer, the time from which the answer needs the history.
     needed: BTreeMap<AccountId, u64>,
 }
@@ -183,7 +185,9 @@ impl Gathering<'_> {
                 let start = row
                     .period_start()
                     .map_or(self.now.get().saturating_sub(LOOK_BACK), |start| start.saturating_sub(RECENT_PERIOD));
-                let start = start.clamp(retained, recent);
+                // A file that was paid under another period was paid on or after its date.
+                let day = stated_day(row).filter(|_| request.has_doubts() && row.period.is_some());
+                let start = day.map_or(start, |day| day.min(start)).clamp(retained, recent);
                 lookups.add(pair_term(row.payer.0, payee.0), start, 1);
                 since = since.min(start);
             }
@@ -208,6 +212,14 @@ impl Gathering<'_> {
                 row.due.filter(|_| request.ids_may_be_generated).map_or(recent, |due| due.0.clamp(retained, recent));
             let stated =
                 row.period_start().map_or(stated, |start| start.saturating_sub(LOOK_BACK).clamp(retained, stated));
+            // If the account stands for the employee, only an id connects a row with its payment to another account.
+            if request.has_doubts() && row.period.is_some() && row.employee.is_none() {
+                let ids = request.stated_id(row).into_iter().chain([id]).filter(|id| id.len() >= DISTINCT_BYTES_MIN);
+                ids.for_each(|id| lookups.add(id_term(id), stated, 0));
+                lookups.owners.extend(
+                    if row.creditor.is_some() { row.payee.as_ref() } else { Some(&row.payer) }.map(|own| own.0),
+                );
+            }
             texts
                 .iter()
                 .filter(|_| row.order.is_some())
@@ -251,7 +263,11 @@ impl Gathering<'_> {
         }
         let is_wanted = |payment: &Payment| {
             let pair = payment.originator.zip(payment.beneficiary).map(|(one, other)| pair_term(one, other));
-            terms::of(payment).iter().chain(&pair).any(|term| lookups.terms.contains_key(term))
+            let is_own = payment.originator.iter().chain(&payment.beneficiary).any(|own| lookups.owners.contains(own));
+            let order = payment.references.order.as_ref().map(|order| order.id.as_str());
+            let ids =
+                payment.references.end_to_end_id.as_deref().into_iter().chain(order).filter(|_| is_own).map(id_term);
+            terms::of(payment).into_iter().chain(pair).chain(ids).any(|term| lookups.terms.contains_key(&term))
         };
         let mut reader = BookingReader::new(self.service);
         for place in places {

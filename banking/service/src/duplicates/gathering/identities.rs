@@ -1,7 +1,7 @@
 //! The part of the duplicate check that reads payment identities from the state.
 
 use super::Gathering;
-use crate::duplicates::order_keys::{UsedKey, paid_order};
+use crate::duplicates::order_keys::{paid_identity, paid_order};
 use crate::failure::Failure;
 use crate::history::content::BatchReader;
 use crate::statuses::outstanding::Filter;
@@ -12,42 +12,19 @@ use syndic_api_schema::duplicates::IntendedPayment;
 use syndic_api_schema::duplicates::identities::is_period;
 use syndic_api_schema::text::IdentityText;
 use syndic_ledger::outstanding::Outstanding;
+use syndic_rules::duplicates::periods::Overlaps;
 use syndic_storage::StatePrefix;
 use syndic_types::account::AccountId;
 use syndic_types::families::payment_order::{OrderKind, Paid};
-use syndic_types::families::payout::{self, CHUNK_LINES, FileStatus};
+use syndic_types::families::payout::{self, FileStatus};
 use syndic_types::identity::{Identity, SLOT_PREFIX};
 use syndic_types::instruction::Order;
-use syndic_types::state::{StateKey, StateValue};
+use syndic_types::state::StateKey;
 use syndic_types::transaction::TransactionId;
 use syndic_types::used_keys;
 
 /// The most payments of one invoice number that are read, of all suppliers.
 const NAMESAKES_MAX: usize = 256;
-
-/// The identities that a state entry will claim.
-#[derive(Default)]
-pub(super) enum Pending {
-    #[default]
-    None,
-    /// One for each line of a chunk.
-    Lines(Vec<Identity>),
-    /// One for each line of a stored file, by its position.
-    File(std::collections::BTreeMap<u32, Identity>),
-    /// That of an approval request's payment.
-    Single(Identity),
-}
-
-impl Pending {
-    pub(super) fn of(&self, payment: &Outstanding) -> Option<Identity> {
-        match self {
-            Self::None => None,
-            Self::Lines(all) => all.get(payment.position as usize % CHUNK_LINES).copied(),
-            Self::File(all) => all.get(&payment.position).copied(),
-            Self::Single(identity) => Some(*identity),
-        }
-    }
-}
 
 fn is_counterparty(row: &IntendedPayment, paid: &Paid) -> bool {
     let other = if row.creditor.is_some() { Some(&row.payer) } else { row.payee.as_ref() };
@@ -69,9 +46,9 @@ impl Gathering<'_> {
     }
 
     /// Reads each attempt to pay a row's identity. An invoice may also have been paid under another name of its supplier, and a
-    /// salary to another account.
+    /// salary to another account or for an overlapping period.
     pub(super) fn read_identities(&mut self) -> Result<(), Failure> {
-        let mut declares = HashMap::new();
+        let (mut declares, mut overlaps) = (HashMap::new(), Overlaps::default());
         for row in &self.request.payments {
             let (Some(identity), (owner, _)) = (row.declared_identity(), row.owner()) else { continue };
             if !self.has_identities(&mut declares, owner)? {
@@ -80,18 +57,26 @@ impl Gathering<'_> {
             let prefix = used_keys::paid_prefix(owner).then(&SLOT_PREFIX).then(&identity.subject);
             let has_amount = |paid: &Paid| row.amount.is_some_and(|own| own.0 == paid.details.amount.get());
             let is_wanted = |paid: &Paid| is_period(identity) || is_counterparty(row, paid) || has_amount(paid);
-            // Most rows are new, and need only this one read.
-            if self.read_orders(owner, prefix, NAMESAKES_MAX, &is_wanted)? == 0 {
-                continue;
-            }
-            for attempt in 0..u16::MAX {
-                let stored = self.snapshot.get(&used_keys::paid(owner, identity.with_attempt(attempt).slot()))?;
-                match stored.and_then(|value| UsedKey::of(value, self.now)) {
-                    Some(used) => self.add_order(owner, &used),
-                    // The first attempt is forgotten first.
-                    None if attempt == 0 => {}
-                    None => break,
+            if self.read_orders(owner, prefix, NAMESAKES_MAX, &is_wanted)? > 0 {
+                self.read_attempts(owner, identity)?;
+            } else if self.request.has_doubts() {
+                for other in overlaps.identities(row) {
+                    if self.has_paid(owner, Some(other))? {
+                        self.read_attempts(owner, other)?;
+                    }
                 }
+            }
+        }
+        Ok(())
+    }
+
+    fn read_attempts(&mut self, owner: AccountId, identity: Identity) -> Result<(), Failure> {
+        for attempt in 0..u16::MAX {
+            match paid_identity(self.snapshot, owner, identity.with_attempt(attempt))? {
+                Some(used) => self.add_order(owner, &used),
+                // The first attempt is forgotten first.
+                None if attempt == 0 => {}
+                None => break,
             }
         }
         Ok(())
@@ -122,21 +107,6 @@ impl Gathering<'_> {
         })
     }
 
-    pub(super) fn identities_of(&self, entry: StateKey) -> Result<Pending, Failure> {
-        Ok(match entry {
-            StateKey::Payout(payout::Key::File(id)) => Pending::File(stored_files::all_identities(self.snapshot, id)?),
-            StateKey::Payout(payout::Key::Chunk(opened, index)) => {
-                Pending::Lines(stored_files::identities(self.snapshot, opened, index)?)
-            }
-            StateKey::Approvals(_) => {
-                let Some(StateValue::Approvals(request)) = self.snapshot.get(&entry)? else { return Ok(Pending::None) };
-                let claimed = request.terms.decoded().and_then(|all| Identity::claimed_by(all.last()?));
-                claimed.map_or(Pending::None, |(_, identity)| Pending::Single(identity))
-            }
-            _ => Pending::None,
-        })
-    }
-
     /// The lines that were cancelled or rejected outside the rows' runs. A declared file has another run every day.
     pub(super) fn cancelled_files(&self, account: AccountId, runs: &[&str]) -> Result<Vec<Outstanding>, Failure> {
         let mut all = Vec::new();
@@ -157,8 +127,7 @@ impl Gathering<'_> {
     /// Whether an account has paid an identity.
     pub(super) fn has_paid(&self, owner: AccountId, identity: Option<Identity>) -> Result<bool, Failure> {
         let Some(identity) = identity else { return Ok(false) };
-        let stored = self.snapshot.get(&used_keys::paid(owner, identity.slot()))?;
-        Ok(stored.and_then(|value| UsedKey::of(value, self.now)).is_some())
+        Ok(paid_identity(self.snapshot, owner, identity)?.is_some())
     }
 
     /// A line of a stored file names no identity when it is paid, so the record of its order key has to tell.

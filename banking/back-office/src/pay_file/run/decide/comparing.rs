@@ -1,8 +1,9 @@
 //! Asking a node which rows of a file resemble other payments, by the rules of the file's layout version.
 
 use crate::duplicates::rows::Findings;
-use crate::duplicates::{Checker, knows_identities};
+use crate::duplicates::{Checker, SIMILAR_ORDER, knows_doubts, knows_identities};
 use crate::failure::Failure;
+use crate::feedback;
 use crate::pay_file::input::Input;
 use crate::pay_file::orders::Order;
 use crate::pay_file::paid::Payments;
@@ -13,6 +14,7 @@ use crate::pay_file::run::rows::row_of;
 use crate::pay_file::run::sealed;
 use crate::pay_file::run::stored::Timing;
 use std::time::Duration;
+use syndic_client::api::duplicates::DOUBTS_SINCE;
 use syndic_client::api::duplicates::{
     IntendedPayment, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status, PaymentChecksRequest,
 };
@@ -35,13 +37,34 @@ impl PayFile {
         payments: &Payments<'_>,
         orders: &[Order],
         context: (&Input<'_>, &Timing),
-        traits: Traits,
+        traits: &Traits,
         revives: bool,
     ) -> Result<Findings, Failure> {
-        let newest = self.ask_node(payments, orders, context, traits, revives, None).await?;
+        let ask = |layout_version| self.ask_node(payments, orders, context, traits, revives, layout_version);
+        let is_declared = orders.iter().any(|order| order.declared.is_some());
+        let can_doubt = is_declared && knows_doubts(payments.client).await?;
+        if is_declared && traits.rules.has_doubts() && !can_doubt {
+            let error =
+                format!("a layout of version {DOUBTS_SINCE} needs a node of release 0.6.0 or later; nothing was paid");
+            return Err(Failure::usage(error).hint("choose such a node with --node"));
+        }
+        let mut newest = match ask(can_doubt.then_some(DOUBTS_SINCE)).await {
+            // The newer rules may need more of the history.
+            Err(failure) if can_doubt && !traits.rules.has_doubts() && failure.has_code(SIMILAR_ORDER) => {
+                feedback::note(format_args!(
+                    "warning: the checks of layout version {DOUBTS_SINCE} were not made: {}",
+                    failure.error
+                ));
+                return ask(Some(traits.rules.version())).await;
+            }
+            newest => newest?,
+        };
         let since = newest.checks.values().filter_map(|check| check.since_layout).max();
-        let Some(upgrade) = since.and_then(|since| traits.rules.waiver(since)) else { return Ok(newest) };
-        let mut own = self.ask_node(payments, orders, context, traits, revives, Some(traits.rules.version())).await?;
+        let Some(upgrade) = since.and_then(|since| traits.rules.waiver(since)) else {
+            newest.checks.values_mut().filter(|_| !traits.rules.has_doubts()).for_each(|check| check.additional = None);
+            return Ok(newest);
+        };
+        let mut own = ask(Some(traits.rules.version())).await?;
         let is_question = |check: &PaymentCheck| check.status == Status::Resembles;
         let waived = newest
             .checks
@@ -72,7 +95,7 @@ impl PayFile {
         payments: &Payments<'_>,
         orders: &[Order],
         (input, timing): (&Input<'_>, &Timing),
-        Traits { may_have_generated_ids, has_unread_invoices, .. }: Traits,
+        &Traits { may_have_generated_ids, has_unread_invoices, ref source, .. }: &Traits,
         revives: bool,
         layout_version: Option<u32>,
     ) -> Result<Findings, Failure> {
@@ -80,6 +103,14 @@ impl PayFile {
             let order = orders.get(place)?;
             let mut row = row_of(order, payments.run);
             row.due = self.stored.day_of(order, timing).filter(|_| !self.early).map(|day| Whole(day.get()));
+            if layout_version >= Some(DOUBTS_SINCE) {
+                row.date = self.stored.date_of(order, timing);
+                // The node must not learn what is sealed.
+                row.source =
+                    source.clone().filter(|name| row.period.is_some() && !order.is_deposit() && name.len() <= 256);
+                row.employee =
+                    row.source.as_ref().and_then(|_| Some(order.declared.as_ref()?.paid.party.as_deref()?.to_owned()));
+            }
             Some(row)
         };
         let is_numbered = |(number, order): (usize, &Order)| {
@@ -133,7 +164,10 @@ impl PayFile {
         }
         for (place, check) in &mut findings.checks {
             let is_asked = check.status == Status::Resembles && check.reason == Some(Reason::Reference);
-            if is_asked && (has_unread_invoices || row(*place).is_some_and(|row| may_be_next_payday(&row, check))) {
+            if is_asked
+                && check.since_layout != Some(DOUBTS_SINCE)
+                && (has_unread_invoices || row(*place).is_some_and(|row| may_be_next_payday(&row, check)))
+            {
                 // Only a person can tell whether this is the same payment.
                 check.reason = Some(Reason::Amount);
             }

@@ -50,7 +50,7 @@ async fn reviewer(payments: &Payments<'_>, orders: &[Order], timing: &Timing) ->
 }
 
 impl PayFile {
-    /// Reviews the rows as they stand after the answers, and shows that unless all are new.
+    /// Reviews the rows as they stand after the answers, and shows that for a declared source or unless all are new.
     pub(super) async fn review(
         &self,
         (payments, timing): (&Payments<'_>, &Timing),
@@ -84,10 +84,15 @@ impl PayFile {
                 row.order = Some(IdText(order.id.clone()));
                 row.end_to_end_id = order.end_to_end_id.as_ref().map(ToString::to_string);
             }
-            reviewer.add(index, &(row, order.debit.as_ref().map(|debit| debit.mandate.to_string())), state, check);
+            if let Some(own) = &order.declared {
+                row.invoice = own.invoice().map(str::to_owned);
+                row.employee = own.period().and(own.paid.party.as_deref()).map(str::to_owned);
+            }
+            let line = (row, order.debit.as_ref().map(|debit| debit.mandate.to_string()));
+            reviewer.add(index, (&line, order.payee_name.as_deref()), state, check);
         }
         let review = reviewer.finish(None);
-        if has_news(&review) {
+        if has_news(&review) || orders.iter().any(|order| order.declared.is_some()) {
             let style = Style { assets: payments.assets, zone: &timing.zone, rows_max: FAULTS_SHOWN, explains: false };
             style.text(&review).lines().for_each(feedback::note);
         }

@@ -16,6 +16,7 @@ use crate::pay_file::run::rows::{EarlierRows, has_other_money, outcome_of};
 use crate::pay_file::run::stored::Timing;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::Path;
+use syndic_client::api::duplicates::DOUBTS_SINCE;
 use syndic_client::api::duplicates::identities::is_period;
 use syndic_client::api::duplicates::{
     ExistingPayment, ExistingState, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status,
@@ -57,6 +58,7 @@ impl Decided {
 fn is_guess(check: &PaymentCheck) -> bool {
     check.reason == Some(Reason::Amount)
         || is_other_period(check)
+        || check.since_layout == Some(DOUBTS_SINCE)
         || check.settles_another_row.is_some()
         || (check.reason == Some(Reason::Reference) && check.differs == ["remittance"])
 }
@@ -84,7 +86,10 @@ impl PayFile {
     /// The answer that the options give. `has_moved` says that the row and its payment have lost their ids to other rows.
     fn answer_by_options(&self, check: &PaymentCheck, has_moved: bool) -> Option<Answer> {
         match check.reason {
-            Some(Reason::Identity) => (self.accept_changes || self.only_new).then_some(Answer::Same),
+            Some(Reason::Identity) if check.row.is_none() => {
+                (self.accept_changes || self.only_new).then_some(Answer::Same)
+            }
+            _ if check.additional.is_some() => None,
             // Only a person knows whether these are owed again.
             Some(Reason::Key | Reason::Returned) => None,
             _ if self.only_new && is_guess(check) => None,
@@ -126,7 +131,16 @@ impl PayFile {
         };
         let text_of = |order: &Order, check: &PaymentCheck| {
             let other = check.row.and_then(|row| orders.get(row as usize)).map(|other| input.position(other.line));
-            let text = finding(&order.name(), check, other.as_deref().unwrap_or_default(), assets);
+            let mut text = finding(&order.name(), check, other.as_deref().unwrap_or_default(), assets);
+            if check.additional.is_some()
+                || check.since_layout == Some(DOUBTS_SINCE)
+                || check.status == Status::KeyConflict
+            {
+                let amount = assets.text(order.amount.get(), order.asset.as_str());
+                let date = self.stored.date_of(order, timing).filter(|_| check.status != Status::KeyConflict);
+                let date = date.map(|date| format!(", dated {date:.10}")).unwrap_or_default();
+                text += &format!("; the row has {amount}, {}{date}", order.written(order.payee));
+            }
             crate::duplicates::through_bank(text, order.is_deposit().then(|| order.shown(order.payee)))
         };
         for (&place, (check, upgrade)) in &findings.waived {
@@ -139,8 +153,7 @@ impl PayFile {
             match check.status {
                 Status::New if check.reason.is_none() => {}
                 Status::KeyConflict if identities::is_changed(check) => {
-                    let amount = assets.text(order.amount.get(), order.asset.as_str());
-                    let text = format!("{}; the row has {amount}, {}", text(), order.written(order.payee));
+                    let text = text();
                     asked.push(Question {
                         place,
                         order: order.clone(),
@@ -182,8 +195,34 @@ impl PayFile {
             asked.iter().filter_map(|each| Some((each.place, each.answer?))).collect();
         decided.questions = asked.iter().map(|question| (question.place, question.text.clone())).collect();
         all.extend(asked);
+        if let Some([first, second]) =
+            identities::unnoticed_repeat(orders, |place| decided.questions.contains_key(&place))
+        {
+            let error =
+                format!("{}: {} is also {}", input.place(second.line), second.name(), input.position(first.line));
+            decided.stop.get_or_insert(refusal(
+                &error,
+                "split the file into parts of at most 5,000 rows, with these two in one part",
+            ));
+        }
         for (&place, check) in &findings.checks {
             let (Some(order), answer) = (orders.get_mut(place), answers.get(&place).copied()) else { continue };
+            let is_left_out = match (answer, &check.additional) {
+                (Some(Answer::Pay), Some(additional)) => {
+                    identities::add(order, additional);
+                    decided.rows.insert(place);
+                    outcomes.remove(&place);
+                    continue;
+                }
+                // A payment stands for only one row.
+                (Some(Answer::Same), Some(_)) => check.row.is_some() || check.payment.is_none(),
+                _ => answer == Some(Answer::Skip),
+            };
+            if is_left_out {
+                decided.rows.insert(place);
+                outcomes.insert(place, Outcome::not_sent("left out by the answer to its question".to_owned()));
+                continue;
+            }
             if check.reason == Some(Reason::Identity)
                 && timing.stores_any()
                 && identities::adopt_line(order, check, run)
@@ -266,14 +305,15 @@ impl PayFile {
         let replacement = replacing(asked.iter().map(|question| question.check));
         let may_ask = asked.iter().all(|question| replacement.is_none() || question.check.differs.is_empty());
         self.answer(payments, asked, may_ask)?;
-        if let Some(wrong) = asked.iter().find(|each| each.answer == Some(Answer::Same) && each.check.payment.is_none())
-        {
+        if let Some(wrong) = asked.iter().find(|each| {
+            each.answer == Some(Answer::Same) && each.check.payment.is_none() && each.check.additional.is_none()
+        }) {
             let error = format!("line {}: {}, and there is no payment that it could be", wrong.order.line, wrong.text);
             return Err(refusal(&error, "correct or delete the row, or answer `pay`"));
         }
-        if let Some(wrong) =
-            asked.iter().find(|each| each.answer == Some(Answer::Pay) && identities::is_changed(each.check))
-        {
+        if let Some(wrong) = asked.iter().find(|each| {
+            each.answer == Some(Answer::Pay) && identities::is_changed(each.check) && each.check.additional.is_none()
+        }) {
             let error = format!("line {}: {}, and the ledger pays it only once", wrong.order.line, wrong.text);
             return Err(refusal(
                 &error,
@@ -289,7 +329,14 @@ impl PayFile {
             return Ok(None);
         }
         let is_matched = |check: &&PaymentCheck| check.payment.is_some();
+        let can_add = open.iter().any(|check| check.additional.is_some());
         let found = match open.iter().any(is_matched) {
+            _ if open.iter().all(|check| check.additional.is_some() && !identities::is_changed(check)) => {
+                "repeat the invoice or period of another row, or name none"
+            }
+            true if open.iter().all(|check| check.since_layout == Some(DOUBTS_SINCE) && check.additional.is_none()) => {
+                "may already have been paid under another period, account or number"
+            }
             true if open.iter().all(|check| identities::is_changed(check) && check.differs == ["due"]) => {
                 "have dates that contradict their earlier payments"
             }
@@ -309,22 +356,23 @@ impl PayFile {
         let is_likely = |check: &&PaymentCheck| {
             is_matched(check) && !is_guess(check) && (replacement.is_none() || check.differs.is_empty())
         };
-        let needs_person =
-            open.iter().any(|check| matches!(check.reason, Some(Reason::Key | Reason::Returned | Reason::Identity)));
+        let needs_person = can_add
+            || open.iter().any(|check| matches!(check.reason, Some(Reason::Key | Reason::Returned | Reason::Identity)));
         let are_changed = open.iter().all(|check| identities::is_changed(check));
         // A stored line cannot be edited, and has to agree with the rows of its own run.
         let needs_replacement = |check: &&PaymentCheck| {
             let line = check.payment.as_ref().filter(|line| line.file().is_some());
             line.is_some_and(|line| has_other_money(check) || line.run.as_deref() == Some(payments.run.as_str()))
         };
-        let can_answer = !(are_changed && open.iter().any(needs_replacement));
+        let can_answer = can_add || !(are_changed && open.iter().any(needs_replacement));
         let hints = [
             replacement.clone().filter(|_| are_changed),
             (!can_answer).then(|| "otherwise restore the rows".to_owned()),
             (is_saved && can_answer).then(|| {
                 let words = match are_changed {
+                    _ if can_add => "to decide each row, write `same` (it is that payment), `pay` (pay it in addition) or `skip`",
                     true => "pay a remainder in a row with the next part number; to leave their payments as they are, write `same`",
-                    false => "to decide each row, write `same` or `pay`",
+                    false => "to decide each row, write `same`, `pay` or `skip`",
                 };
                 format!("{words} in the first column of {0}, and add --decisions {0}", file.display())
             }),

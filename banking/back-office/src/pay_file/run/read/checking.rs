@@ -58,8 +58,9 @@ pub(super) struct Checked {
 }
 
 /// What the duplicate check has to know about a source.
-#[derive(Clone, Copy)]
 pub(crate) struct Traits {
+    /// The name of a source that pays periods.
+    pub(crate) source: Option<String>,
     pub(crate) may_have_generated_ids: bool,
     pub(crate) has_unread_invoices: bool,
     pub(crate) rules: Rules,
@@ -67,8 +68,8 @@ pub(crate) struct Traits {
 
 /// The run of a declared source whose command names none. Identities protect its rows in any run.
 fn default_run(declaration: &Declaration, orders: &[Order], today: jiff::civil::Date) -> String {
-    let periods = orders.iter().filter_map(|order| order.declared.as_ref()).filter(|own| own.invoice().is_none());
-    let period = periods.map(|own| own.paid.subject.to_string()).max().unwrap_or_else(|| today.to_string());
+    let periods = orders.iter().filter_map(|order| order.declared.as_ref()?.period());
+    let period = periods.max().map_or_else(|| today.to_string(), str::to_owned);
     let name = declaration.source.as_deref().unwrap_or("invoices").chars().filter(char::is_ascii_alphanumeric);
     format!("{}-{period}", name.take(20).collect::<String>()).trim_start_matches('-').to_owned()
 }
@@ -183,7 +184,7 @@ impl PayFile {
         warnings.extend(routes::assign(client, input, (&mut orders, &mut faults), &ibans, self.open_accounts).await?);
         if let Some(declaration) = declaration {
             let is_enforced = ProtocolConfig::for_version(protocol).payments_have_identities;
-            declared::identify(&mut orders, &mut faults, declaration, is_enforced);
+            declared::identify(&mut orders, &mut faults, (declaration, reading.rules()), is_enforced);
         }
         if orders.iter().any(sealed::has_public_ids) {
             warnings.push(review::text(&ids_are_public()));
@@ -231,6 +232,7 @@ impl PayFile {
         }
         check_protocol(protocol, &run, &orders, input)?;
         let traits = Traits {
+            source: declaration.and_then(|own| own.source.clone()),
             may_have_generated_ids: reading.may_have_generated_ids(),
             has_unread_invoices: reading.has_unread_invoices(&unused_columns),
             rules: reading.rules(),

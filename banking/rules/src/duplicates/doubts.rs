@@ -1,0 +1,118 @@
+//! The doubts of layout version 3: where the rest of a row contradicts its identity. They run after all other rules, and only
+//! turn an answer into a question.
+//!
+//! These are the last matching rules. If a payer states two different payments, the ledger makes both, and the review shows them.
+
+use super::additional::Claims;
+use super::pairs::{Pair, Terms};
+use super::periods::Overlaps;
+use super::unlinked::may_stand_for_row;
+use super::{Matcher, PaymentCheck, Reason, Row, Status, With, decisions, verdict};
+use std::collections::{BTreeMap, BTreeSet};
+use syndic_api_schema::duplicates::identities::{DISTINCT_BYTES_MIN, contained_invoices, is_period, source_and_period};
+use syndic_api_schema::duplicates::{DOUBTS_SINCE, IntendedPayment};
+use syndic_api_schema::families::idempotency::IdempotencyKeyText;
+
+/// When a row's day begins. A period's payday may have been moved forward from the date in its file.
+pub fn stated_day(row: &IntendedPayment) -> Option<u64> {
+    let due = row.due.filter(|_| row.declared_identity().is_some_and(is_period)).map(|due| due.0);
+    row.date_start().into_iter().chain(due).min()
+}
+
+/// The ids that the source gave a row or a payment, unless they may only count its rows.
+fn own_ids<'a>(terms: &'a Terms<'a>) -> impl Iterator<Item = &'a String> {
+    terms.reference.iter().chain([&terms.id]).filter(|id| id.len() >= DISTINCT_BYTES_MIN)
+}
+
+/// The first doubt: a row that was "paid before" is dated after the day of that payment.
+fn is_dated_later(row: &IntendedPayment, check: &PaymentCheck) -> bool {
+    // The retry of a file that was paid early has no `due`.
+    let is_early_retry = row.period.is_some() && row.due.is_none() && check.reason == Some(Reason::Key);
+    let paid = check.payment.as_ref().and_then(|payment| payment.time);
+    check.status == Status::Paid
+        && matches!(check.reason, Some(Reason::Identity | Reason::Key))
+        && !is_early_retry
+        && stated_day(row).zip(paid).is_some_and(|(day, paid)| day > paid.0)
+}
+
+/// Whether a payment has the row's payee, amount and text, and was made on or after the row's date.
+fn is_copy(row: &IntendedPayment, pair: &Pair<'_>) -> bool {
+    let has_same_text = pair.has_same_text() || (pair.row.texts.is_empty() && pair.other.texts.is_empty());
+    pair.has_same_money()
+        && has_same_text
+        && stated_day(row).zip(pair.payment.time).is_some_and(|(day, made)| made.0 >= day)
+}
+
+impl Matcher<'_> {
+    pub(super) fn raise_doubts(&self, terms: &[Terms<'_>], claims: &[Option<Claims>], checks: &mut [PaymentCheck]) {
+        let stated: BTreeSet<_> = terms.iter().filter_map(|row| Some((row.owner, row.identity?.subject))).collect();
+        let (mut by_subject, mut by_id, mut by_parties) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+        for (number, each) in self.existing.iter().map(|each| &each.terms).enumerate() {
+            by_parties.entry(each.parties).or_insert_with(Vec::new).push(number);
+            if let Some(identity) = each.identity {
+                by_subject.entry((each.owner, identity.subject)).or_insert_with(Vec::new).push(number);
+                own_ids(each).for_each(|id| by_id.entry((each.owner, id)).or_insert_with(Vec::new).push(number));
+            }
+        }
+        let mut overlaps = Overlaps::default();
+        for (((row, terms), claims), check) in self.request.payments.iter().zip(terms).zip(claims).zip(checks) {
+            let (Some(claims), Some(own)) = (claims, terms.identity) else { continue };
+            if !claims.is_additional() && is_dated_later(row, check) {
+                (check.status, check.reason, check.differs) =
+                    (Status::Resembles, Some(Reason::Identity), vec!["due".to_owned()]);
+                check.since_layout = Some(DOUBTS_SINCE);
+            }
+            if check.status != Status::New || check.reason == Some(Reason::Decision) || by_parties.is_empty() {
+                continue;
+            }
+            let plain = Row::new(terms);
+            let find = |numbers: Option<&Vec<usize>>, accepts: &dyn Fn(&Pair<'_>) -> bool| {
+                let mut pairs = numbers.into_iter().flatten().filter_map(|number| self.pair(&plain, *number));
+                pairs.find(|pair| may_stand_for_row(pair) && accepts(pair))
+            };
+            let found = if let Some((source, mark)) = source_and_period(own) {
+                // The second doubt. A payment that another row names is that row's.
+                let mark_of = |pair: &Pair<'_>| {
+                    let other = pair.other.identity.filter(|other| !stated.contains(&(terms.owner, other.subject)))?;
+                    source_and_period(other).filter(|(other, _)| *other == source).map(|(_, mark)| mark)
+                };
+                let periods = overlaps.of(row.period.as_deref().unwrap_or_default());
+                let is_overlapping =
+                    |pair: &Pair<'_>| mark_of(pair).is_some_and(|other| periods.iter().any(|(_, own)| *own == other));
+                let has_id = |id| {
+                    find(by_id.get(&(terms.owner, id)), &|pair| mark_of(pair) == Some(mark) || is_overlapping(pair))
+                };
+                let to_account = |accepts: &dyn Fn(&Pair<'_>) -> bool| find(by_parties.get(&terms.parties), accepts);
+                // Without the name of its source, only the account tells a row's employee.
+                let by_names = own_ids(terms)
+                    .find_map(has_id)
+                    .or_else(|| to_account(&is_overlapping).filter(|_| row.source.is_none()));
+                let copy = to_account(&|pair| mark_of(pair).is_some() && is_copy(row, pair));
+                let of_employee = || {
+                    let mut identities = overlaps.identities(row).into_iter();
+                    identities.find_map(|other| find(by_subject.get(&(terms.owner, other.subject)), &|_| true))
+                };
+                by_names
+                    .or_else(of_employee)
+                    .map(|pair| (pair, Reason::Correction))
+                    .or(copy.map(|pair| (pair, Reason::Details)))
+            } else {
+                // A cell that is no plain number may contain that of a paid invoice.
+                let has_number = |number: String| {
+                    find(by_parties.get(&terms.parties), &|pair| match pair.other.identity {
+                        Some(other) => other.subject == row.subject_of(&number),
+                        None => number.len() >= DISTINCT_BYTES_MIN && pair.other.invoices.contains(&number),
+                    })
+                };
+                let mut numbers = row.invoice.iter().flat_map(|cell| contained_invoices(cell));
+                numbers.find_map(has_number).map(|pair| (pair, Reason::Reference))
+            };
+            let Some((pair, reason)) = found else { continue };
+            let keys = decisions::keys(row, pair.payment).into_iter().flatten().map(IdempotencyKeyText).collect();
+            *check = verdict(Status::Resembles, reason, &pair).with(|own| {
+                (own.free_order, own.identity) = (check.free_order.take(), check.identity.take());
+                (own.decision_keys, own.since_layout) = (keys, Some(DOUBTS_SINCE));
+            });
+        }
+    }
+}
