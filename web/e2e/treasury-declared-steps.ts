@@ -23,26 +23,55 @@ async function declare(name: string, content: string, ...options: string[]): Pro
   return [file, '--layout', layout];
 }
 
-/** The command line has paid the supplier 1.00 for each of INV-1002 to INV-1004, in the firm's only stored file. */
-export async function uploadInvoices(page: Page, firm: Holder, supplier: Holder): Promise<void> {
+/** Stores the browser's declarations as a release did, without a version. */
+const forgetVersions = (page: Page): Promise<void> =>
+  page.evaluate(async () => {
+    const opening = indexedDB.open('syndic');
+    await new Promise((resolve) => (opening.onsuccess = resolve));
+    const transaction = opening.result.transaction('values', 'readwrite');
+    const request = transaction.objectStore('values').openCursor(IDBKeyRange.bound('treasury.pays.', 'treasury.pays/'));
+    request.onsuccess = () => {
+      const pays = (request.result?.value ?? {}) as { version?: number };
+      delete pays.version;
+      request.result?.update(pays);
+      request.result?.continue();
+    };
+    await new Promise((resolve) => (transaction.oncomplete = resolve));
+    opening.result.close();
+  });
+
+const answersOf = (page: Page, label: string) => page.getByLabel(label).locator('option').allInnerTexts();
+
+/** The invoices 1002 and 1005 are dated after their payments. */
+function invoicesOf({ account }: Holder, ...rows: string[]): string {
+  const lines = rows.map((row) => `Invoice ${row},${account},${inDays(/100[25],/.test(row) ? 2 : -9)}`);
+  return ['Purpose,Amount,Account,Invoice date', ...lines].join('\n');
+}
+
+/** The command line has paid the supplier 1.00 for each of INV-1002 to INV-1006, in the firm's only stored file. */
+export async function uploadInvoices([page, other]: Pages, firm: Holder, supplier: Holder): Promise<void> {
   const query = { payer: firm.account };
   const [{ payout } = assert.fail()] = (await api.get('/v1/stored-files', { query })).files;
   const { lines } = await api.get('/v1/stored-files/lines', { query: { ...query, payout } });
   await cli('return', lines[3]?.payment ?? '', '--code', 'FOCR', '--key', supplier.keyFile);
   const before = await balanceOf(supplier.account);
-  const fileOf = (...rows: string[]) =>
-    ['Purpose,Amount,Account', ...rows.map((row) => `Invoice ${row},${supplier.account}`)].join('\n');
+  const fileOf = (...rows: string[]) => invoicesOf(supplier, ...rows);
 
-  await steps.checkFile(page, fileOf('INV-7,1.00', 'inv007,1.00', 'CN-1,-1.00', '2.1E+11,1.00'), 'bills');
+  const faulty = fileOf('INV-7,1.00', 'inv007,1.00', 'CN-1,-1.00', '2.1E+11,1.00');
+  await steps.checkFile(page, faulty, 'bills');
+  await see(page, '1 row cannot be paid');
+  await forgetVersions(page);
+  await steps.checkFile(page, faulty, 'bills');
   for (const text of ['Line 2 pays the same invoice', 'credit note', 'not one invoice number']) await see(page, text);
 
   await steps.checkFile(page, fileOf('inv1002,1.00', 'INV-1003,1.50', 'INV-1004,1.00', 'INV-2000,1.00'), 'bills');
   await see(page, 'Purpose, as “Invoice {}”');
-  await steps.hasStates(page, 'In question', 'Changed', 'New', 'Paid before');
+  await steps.hasStates(page, 'Paid before', 'In question', 'Changed', 'New');
+  await see(page, 'The newer checks would ask about line 2.');
+  await see(page, 'Warning: Its invoice or period was already paid, but the row is dated later.');
   await see(page, /Amount: €1\.00 → €1\.50\. Paid on/);
-  const answers = (label: string) => page.getByLabel(label).locator('option').allInnerTexts();
-  assert.deepEqual(await answers('Answer for line 3'), ['Choose…', 'Leave its payment as it is']);
-  assert.deepEqual(await answers('Apply to all'), ['Choose…', 'Leave out for now']);
+  assert.deepEqual(await answersOf(page, 'Answer for line 3'), ['Choose…', 'Leave its payment as it is']);
+  assert.deepEqual(await answersOf(page, 'Apply to all'), ['Choose…', 'Leave out for now']);
   await page.getByLabel('Answer for line 3').selectOption('leave-out');
   assert.equal(await button(page, 'Submit for approval').count(), 0);
   await page.getByLabel('Answer for line 4').selectOption('additional');
@@ -52,6 +81,43 @@ export async function uploadInvoices(page: Page, firm: Holder, supplier: Holder)
   await see(page, 'Paid AGAIN');
   await steps.sign(page);
   await eventually(async () => assert.equal(await balanceOf(supplier.account), before + 200n));
+  await answerDoubts([page, other], firm, supplier);
+}
+
+/** After the upgrade, a used, repeated or unreadable identity is a question, and its additional payment is made once. */
+async function answerDoubts([page, other]: Pages, firm: Holder, supplier: Holder): Promise<void> {
+  const before = await balanceOf(supplier.account);
+  const rows = ['INV-1005,1.00', 'INV-1006,1.50', 'INV-3000,2.00', 'inv3000,4.00', '2.1E+11,8.00', 'INV-1002,1.00'];
+  const content = invoicesOf(supplier, ...rows);
+  await steps.uploadFile(page, content, 'more');
+  await press(page, 'Use the newer checks');
+  await button(page, 'Use the newer checks').waitFor({ state: 'detached' });
+  await steps.checkFile(page, content, 'more');
+  await steps.hasStates(page, 'In question', 'In question', 'In question', 'In question', 'Changed', 'New');
+  for (const text of ['the row is dated later', 'Line 4 pays the same invoice', 'no readable invoice']) await see(page, text);
+  assert.deepEqual(await answersOf(page, 'Apply to all'), ['Choose…', 'Same payment: do not pay', 'Leave out for now']);
+  const compared = page.locator('.question').filter({ hasText: 'Line 3' }).getByRole('row', { name: 'Amount' });
+  assert.deepEqual(await compared.getByRole('cell').allInnerTexts(), ['€1.50', '€1.00']);
+  const answers = { 2: 'additional', 3: 'same', 5: 'additional', 6: 'additional', 7: 'leave-out' };
+  for (const [line, answer] of Object.entries(answers)) await page.getByLabel(`Answer for line ${line}`).selectOption(answer);
+  await checkScreen(page, 'treasury-doubts');
+  await press(page, 'Submit for approval');
+  await see(page, '3 rows, starting with line 2, are paid in full');
+  await steps.pressInDialog(page, /Submit/);
+  await see(page, '2 in question, 2 new');
+  await page.getByRole('group', { name: 'Review' }).getByText('INV-3000', { exact: true }).first().waitFor();
+  await checkScreen(page, 'treasury-doubts-review');
+  assert.match(await steps.askToSign(page), /1 of these payments may have been made .*: INV-1005/);
+  await page.getByLabel('Pay them as additional payments').check();
+  await steps.confirmSignature(page);
+  await eventually(async () => assert.equal(await balanceOf(supplier.account), before + 1500n));
+
+  await steps.checkFile(other, content, 'again');
+  await steps.hasStates(other, '待确认', '有变更', '此前已付', '此前已付', '此前已付', '此前已付');
+  await checkScreen(other, 'treasury-doubts-phone');
+  const paid = invoicesOf(supplier, ...rows.filter((row) => !/100[26]/.test(row)));
+  const file = await declare(`${firm.account}-bills`, paid, '--payer', firm.account, '--pays', 'invoices');
+  assert.match(await cli('pay-file', ...file, '--dry-run', '--json'), /"paid_before": ?4\b/);
 }
 
 /** One clerk schedules a payroll, and another corrects it under another run. */
@@ -75,6 +141,8 @@ export async function correctPayroll([page, other]: Pages, firm: Holder, [ann, b
   await fill(other, '付款日期', inDays(3));
   await steps.checkUpload(other);
   await steps.hasStates(other, '有变更', '新款项', '已在等待付款');
+  const dropped = other.getByRole('group', { name: '原批次中有 1 笔款项不在本文件中' });
+  assert.match(await dropped.innerText(), /103\n.*7\.00/s);
   await checkScreen(other, 'treasury-declaring-phone');
   await other.getByLabel('待付批次').selectOption('replace');
   await steps.submitFile(other);
@@ -88,6 +156,8 @@ export async function correctPayroll([page, other]: Pages, firm: Holder, [ann, b
   await press(page, 'Try again');
   await see(page, 'Amount: €30.00 → €32.00.');
   await steps.hasStates(page, 'Changed', 'Removed', 'New');
+  const numbers = page.getByRole('group', { name: 'Review' }).locator('.user-text');
+  assert.deepEqual(await numbers.allInnerTexts(), ['101', '103', '104']);
   await checkScreen(page, 'treasury-review');
   await steps.sign(page);
   await see(page, 'Scheduled');
@@ -96,10 +166,11 @@ export async function correctPayroll([page, other]: Pages, firm: Holder, [ann, b
   const again = await cli('pay-file', ...file, '--period', '2027-01', '--dry-run', '--json');
   assert.equal((JSON.parse(again) as { pending: number }).pending, 3);
 
-  // The node asks about another period for the same payday, and about the same period for another payday.
+  // The node asks about another period for the same payday, the same period for another payday, and an overlapping one.
   for (const [period, day, remark] of [
     ['2027-02', inDays(3), 'still waiting'],
     ['2027-01', inDays(9), 'already waits for another date'],
+    ['2027-Q1', inDays(60), 'an overlapping period'],
   ] as const) {
     await steps.uploadFile(page, payroll([102, ben, '20.00']), 'again');
     await fill(page, 'Period of this file', period);

@@ -6,8 +6,9 @@ import { accountId, type Client } from '@syndic/sdk';
 import { setLanguage } from '../app/shared/i18n.ts';
 import { carriedIban } from '../app/shared/ibans.ts';
 import { accountOf } from '../app/treasury/file/accounts.ts';
+import { answerAll, checkKeys, planOf, type Row } from '../app/treasury/file/answers.ts';
 import { identifiedOrders } from '../app/treasury/file/identities.ts';
-import { ordersOf } from '../app/treasury/file/orders.ts';
+import { contextOf, ordersOf } from '../app/treasury/file/orders.ts';
 import { isDeclaration, readFile, type ReadOptions } from '../app/treasury/file/reader.ts';
 import { treeOf } from '../app/treasury/file/root.ts';
 import { keyOfSignerCode, signerCode } from '../app/treasury/signer-code.ts';
@@ -111,6 +112,42 @@ test('a credit note and a sealed payee stop a declared file, and the node learns
   const sealed = await declared([`INV-1,${ANN},5`], protocol, 'deposit');
   assert.match(sealed.faults[0]?.reason ?? '', /secret/);
   assert.deepEqual([sealed.orders, sealed.sent], [[], []]);
+});
+
+test('an invoice states its own date, a period its payday, and an unreadable row is kept from version 3', async () => {
+  const file = `Invoice,Invoice date,Account,Amount,Pay on\nA-1,2026-01-05,${ANN},5,2026-02-01\nA-2,,${ANN},5,2026-02-01`;
+  const pays = { kind: 'invoices', invoice: { column: 'Invoice', pattern: 'A-{}' } } as const;
+  const [dated, undated] = (await ordersIn(file, { pays, version: 3 })).orders;
+  assert.ok(dated && undated);
+  assert.match(contextOf({ ...dated, invoice: '1' }, undefined).date ?? '', /^2026-01-05[+-]\d\d:\d\d$/);
+  assert.deepEqual(contextOf({ ...undated, invoice: '2' }, undefined), { date: undefined });
+  const { date, source } = contextOf({ ...undated, period: '2026-01' }, 'wages');
+  assert.deepEqual([date?.slice(0, 10), source], ['2026-02-01', 'wages']);
+  const unreadable = file.replace('A-2', 'B-2');
+  assert.equal((await ordersIn(unreadable, { pays })).faults[0]?.line, 3);
+  assert.ok((await ordersIn(unreadable, { pays, version: 3 })).orders[1]?.unread);
+});
+
+test('no placeholder is claimed, no identity is sent twice, and an additional payment needs its own answer', () => {
+  const key = (digit: string, attempt = '0000') => `identity:${digit.repeat(44)}${attempt}`;
+  const row = (line: number, more: Partial<Row>): Row => {
+    const order = { line, id: String(line), payee: ANN, payeeName: '', asset: 'EUR', amount: 1n, due: 0 };
+    return { ...order, identity: key('a'), check: { status: 'new' }, ...more };
+  };
+  const sent = (rows: Row[], answers = new Map<number, 'additional'>()) => {
+    const { orders } = planOf(rows, answers) ?? assert.fail();
+    checkKeys(orders);
+    return orders.map(({ id, identity }) => [id, identity]);
+  };
+  const unread = 'Unreadable';
+  assert.throws(() => sent([row(2, { unread, check: undefined })]), /Line 2: Unreadable/);
+  assert.throws(() => sent([row(2, {}), row(3, { identity: key('a', '0001') })]), /Line 3: Line 2 pays the same/);
+  assert.deepEqual(sent([row(2, { unread, check: { status: 'new', identity: key('b') } })]), [['2', key('b')]]);
+  const additional = { identity: key('c'), order: '2+c' };
+  const asked = [row(2, { unread, check: { status: 'resembles', reason: 'mangled-id', additional } })];
+  assert.equal(answerAll(asked, 'additional').size, 0);
+  assert.deepEqual(planOf(asked, answerAll(asked, 'same')), { orders: [], decisions: [], added: [] });
+  assert.deepEqual(sent(asked, new Map([[2, 'additional']])), [['2+c', key('c')]]);
 });
 
 test('no payment is skipped as a title or a total', async () => {

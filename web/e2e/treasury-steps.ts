@@ -55,7 +55,7 @@ export async function uploadFile(page: Page, content: string, run?: string): Pro
 
 export async function checkUpload(page: Page): Promise<void> {
   await activate(page.getByRole('button', { name: /Check the file|校验文件/ }));
-  await page.getByRole('table').waitFor();
+  await page.getByRole('table').first().waitFor();
 }
 
 /** Chooses a file and has it checked, with the declaration that is saved or proposed unless `pays` names a kind. */

@@ -135,7 +135,7 @@ browserTest('the page recognises a pain.001 file that pay-file paid, and handles
   const supplier = await signDeclaredFile(page, firm);
   const { page: other } = await open('treasury', { language: 'zh' });
   await steps.signInWithKeyFile(other, firm.account, firm);
-  await uploadInvoices(page, firm, supplier);
+  await uploadInvoices([page, other], firm, supplier);
   await correctPayroll([page, other], firm, [ann, supplier]);
   await collectDebits([page, other], firm, open);
 });

@@ -23,6 +23,17 @@ export const declarationWords = defineMessages(
     changeRule:
       'With another source name or other columns, the rows count as other payments. Those that were already paid ' +
       'may then be paid again.',
+    upgrade: 'Use the newer checks',
+    upgradeRule:
+      'This answer was saved with older checks. The newer ones ask where a row’s date or period contradicts an earlier ' +
+      'payment, and let you answer repeated and unreadable rows. Paid rows are still recognised.',
+    waived: (count: number, line: number) =>
+      `The newer checks would ask about line ${line}${count > 1 ? ` and ${count - 1} more` : ''}. Read the warnings ` +
+      'below, or choose “Use the newer checks” above.',
+    wouldAsk: 'Warning:',
+    lacksWarnings: 'The newer checks could not be made, so their warnings are missing.',
+    length: 'Length of a period',
+    lengths: { year: 'A year', quarter: 'A quarter', month: 'A month', week: 'A week', day: 'A day' },
     seemsOther: 'This file’s content suggests that it pays something else. Check that the saved answer applies to it.',
     source: 'Source name',
     sourceHint:
@@ -31,6 +42,7 @@ export const declarationWords = defineMessages(
     fields: {
       invoice: 'Invoice number',
       supplier: 'Supplier number',
+      date: 'Invoice date',
       period: 'Period column',
       employee: 'Employee or contract number',
       part: 'Instalment or part number',
@@ -38,6 +50,7 @@ export const declarationWords = defineMessages(
     absent: {
       invoice: 'Choose…',
       supplier: 'None: use the account',
+      date: 'Automatic',
       period: 'None: ask each time',
       employee: 'None: use the account',
       part: 'None',
@@ -72,12 +85,22 @@ export const declarationWords = defineMessages(
     saved: '已保存在本浏览器中，适用于同样格式的文件。',
     change: '修改付款对象',
     changeRule: '更改来源名称或所选的列后，各行会被视为另外的款项，已付过的款项可能被再次支付。',
+    upgrade: '启用新的核对规则',
+    upgradeRule:
+      '此设置沿用旧的核对规则。新规则会在日期或期间与此前的付款矛盾时先询问，重复或无法识别的行也可直接确认。已付款项仍能照常识别。',
+    waived: (count, line) =>
+      `按新的核对规则，第 ${line} 行${count > 1 ? `等 ${count} 行` : ''}需要确认。请查看下方的提醒，或在上方选择“启用新的核对规则”。`,
+    wouldAsk: '提醒：',
+    lacksWarnings: '未能按新的核对规则检查，因此没有相应的提醒。',
+    length: '期间长度',
+    lengths: { year: '一年', quarter: '一季度', month: '一个月', week: '一周', day: '一天' },
     seemsOther: '从内容看，本文件支付的可能是另一类款项。请确认已保存的设置适用于它。',
     source: '来源名称',
     sourceHint: '所有经办人（包括使用命令行时）必须使用同一名称。奖金、租金等其他各类款项须各用一个名称。',
     fields: {
       invoice: '发票号',
       supplier: '供应商编号',
+      date: '发票日期',
       period: '期间列',
       employee: '员工或合同编号',
       part: '分期或分笔序号',
@@ -85,6 +108,7 @@ export const declarationWords = defineMessages(
     absent: {
       invoice: '请选择…',
       supplier: '无：以账号为准',
+      date: '自动识别',
       period: '无：每次询问',
       employee: '无：以账号为准',
       part: '无',

@@ -1,23 +1,26 @@
 // Asking what the rows of a file pay, and showing the saved answer.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { Button, Checkbox, type Fact, Facts, Field, Notice, Select, Text } from '../shared/ui/index.ts';
+import { useAction } from '../shared/hooks.ts';
+import { Button, Checkbox, ErrorNotice, type Fact, Facts, Field, Notice, Select, Text } from '../shared/ui/index.ts';
 import { declarationWords as t } from './declaration-words.ts';
-import { hasIdentities, likelyDeclaration, needsPeriod, SOURCE_DEFAULT } from './file/declaration.ts';
+import { DOUBTING_VERSION, hasIdentities, likelyDeclaration, needsPeriod, SOURCE_DEFAULT } from './file/declaration.ts';
 import type { Declaration, DeclaredField, Reading } from './file/reader.ts';
 
 type Kind = Declaration['kind'];
 
 const FIELDS: Record<Kind, readonly DeclaredField[]> = {
-  invoices: ['invoice', 'supplier', 'part'],
+  invoices: ['invoice', 'supplier', 'part', 'date'],
   periods: ['period', 'employee', 'part'],
   ids: [],
 };
 /** The elements of a pain.001 transaction that can say what it pays. */
-const ELEMENTS = ['EndToEndId', 'RmtInf', 'ReqdExctnDt'];
+const ELEMENTS = ['EndToEndId', 'RmtInf', 'Strd', 'ReqdExctnDt'];
 
 export interface Declared {
   pays: Declaration | undefined;
+  /** Its layout version. */
+  version: number;
   /** For a source of periods without a column for them. It is never saved. */
   period: string;
 }
@@ -29,11 +32,13 @@ interface Props extends Declared {
   /** What was saved when the file was chosen. */
   saved: Declaration | undefined;
   onChange: (change: Partial<Declared>) => void;
+  onUpgrade: () => Promise<void>;
 }
 
 const canSplit = ({ employee, part }: Declaration): boolean => !!employee && !part;
 
 function factsOf(pays: Declaration): Fact[] {
+  const lengths: Partial<Record<string, string>> = t.lengths;
   const fields = FIELDS[pays.kind].map((name): Fact => {
     const { column = t.absent[name], pattern } = pays[name] ?? {};
     return [t.fields[name], <Text key={name}>{pattern ? t.withPattern(column, pattern) : column}</Text>];
@@ -42,14 +47,18 @@ function factsOf(pays: Declaration): Fact[] {
     [t.kind, t.kinds[pays.kind]],
     pays.kind === 'periods' && [t.source, <Text key="source">{pays.source}</Text>],
     ...fields,
+    pays.length !== undefined && [t.length, lengths[pays.length] ?? pays.length],
     pays.split_by_account === true && [t.splitFact, t.splitValue],
   ];
 }
 
-function Fields({ pays, headings, onChange }: Pick<Props, 'headings' | 'onChange'> & { pays: Declaration }): JSX.Element {
+function Fields({ pays, saved, reading, headings, onChange }: Props & { pays: Declaration }): JSX.Element {
   const set = (change: Partial<Declaration>): void => {
     const next = { ...pays, ...change };
-    onChange({ pays: { ...next, split_by_account: next.split_by_account && canSplit(next) } });
+    // The length is known only for the column with which it was saved or proposed.
+    const known = [saved, ...reading.proposals].find((each) => next.period && each?.period?.column === next.period.column);
+    const length = 'period' in change ? known?.length : next.length;
+    onChange({ pays: { ...next, length, split_by_account: next.split_by_account && canSplit(next) } });
   };
   const [hadPattern] = useState(FIELDS[pays.kind].some((name) => pays[name]?.pattern));
   const columns = (headings.length > 0 ? headings : ELEMENTS).map((value) => ({ value, label: value.slice(0, 60) }));
@@ -97,7 +106,8 @@ function Fields({ pays, headings, onChange }: Pick<Props, 'headings' | 'onChange
   );
 }
 
-function Question({ pays, saved, reading, headings, onChange }: Props): JSX.Element {
+function Question(props: Props): JSX.Element {
+  const { pays, saved, reading, onChange } = props;
   const choose = (kind: Kind | ''): void => {
     if (kind === '') return onChange({ pays: undefined });
     const known = [saved, ...reading.proposals].find((each) => each?.kind === kind);
@@ -115,14 +125,15 @@ function Question({ pays, saved, reading, headings, onChange }: Props): JSX.Elem
         onValue={choose}
       />
       {!pays && <Notice tone="warning">{t.rules['']}</Notice>}
-      {hasIdentities(pays) && <Fields key={pays.kind} pays={pays} headings={headings} onChange={onChange} />}
+      {hasIdentities(pays) && <Fields key={pays.kind} {...props} pays={pays} />}
       {pays && <p class="muted small">{isProposed ? `${t.proposed} ${t.willBeSaved}` : t.willBeSaved}</p>}
     </>
   );
 }
 
 export function Declaring(props: Props): JSX.Element {
-  const { pays, period, saved, reading, onChange } = props;
+  const { pays, version, period, saved, reading, onChange, onUpgrade } = props;
+  const upgrade = useAction(onUpgrade);
   const [isChanging, setIsChanging] = useState(false);
   const likely = likelyDeclaration(reading);
   return (
@@ -141,6 +152,15 @@ export function Declaring(props: Props): JSX.Element {
         </>
       ) : (
         <Question {...props} />
+      )}
+      {hasIdentities(pays) && version < DOUBTING_VERSION && (
+        <>
+          <Notice>{t.upgradeRule}</Notice>
+          <ErrorNotice error={upgrade.error} />
+          <Button kind="secondary" small busy={upgrade.busy} onClick={() => upgrade.run()}>
+            {t.upgrade}
+          </Button>
+        </>
       )}
       {needsPeriod(pays) && (
         <Field label={t.period} hint={t.periodHint} value={period} onValue={(text) => onChange({ period: text })} />

@@ -21,6 +21,8 @@ export interface FileReview {
   labels: Labels;
 }
 
+const rowsOf = ({ rows, new_rows: plain = [] }: Page): Api['ReviewedRow'][] => [...rows, ...plain];
+
 async function loadReview(session: Session, payout: string, request?: string): Promise<FileReview | undefined> {
   const { client, account } = session;
   const pages: Page[] = [];
@@ -37,7 +39,7 @@ async function loadReview(session: Session, payout: string, request?: string): P
     after = page.next;
   } while (after !== undefined);
   const assets = pages
-    .flatMap(({ rows }) => rows)
+    .flatMap(rowsOf)
     .flatMap(({ values, before, check }) => [values, before, check?.payment].flatMap((each) => each?.asset ?? []));
   return { payout, pages, labels: await loadLabels(assets) };
 }
@@ -62,9 +64,11 @@ function detailOf({ values, before, check }: Api['ReviewedRow'], labels: Labels)
 function Card({ review: { pages, labels }, subject }: { review: FileReview; subject: string | undefined }): JSX.Element {
   const countOf = (state: RowState): number =>
     pages.reduce((sum, { counts }) => sum + counts[state === 'in-question' ? 'in_question' : state], 0);
-  const all = pages.flatMap(({ rows }) => rows);
-  const rows = STATES.flatMap((state) => all.filter((row) => row.state === state));
-  const isNews = (state: RowState): boolean => state !== 'new' && state !== 'unchanged';
+  const all = pages.flatMap(rowsOf);
+  // An unchanged row comes only with a warning.
+  const listed = STATES.filter((state) => state !== 'paid' && state !== 'waiting');
+  const rows = listed.flatMap((state) => all.filter((row) => row.state === state));
+  const isNews = (state: RowState): boolean => listed.some((each) => each === state) && state !== 'unchanged';
   const counted = STATES.filter(isNews).reduce((sum, state) => sum + countOf(state), 0);
   const unlisted = counted - rows.filter(({ state }) => isNews(state)).length;
   return (
@@ -83,10 +87,10 @@ function Card({ review: { pages, labels }, subject }: { review: FileReview; subj
           rows={rows}
           columns={[
             {
-              heading: words.orderId,
+              heading: rows.some(({ values }) => values.number ?? values.name) ? t.paysFor : words.orderId,
               cell: ({ values }) => (
                 <>
-                  <Text>{values.order}</Text>
+                  <Text>{[values.number ?? values.order, values.name].filter(Boolean).join(' ')}</Text>
                   <div class="muted">{values.account}</div>
                 </>
               ),

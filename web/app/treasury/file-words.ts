@@ -116,6 +116,23 @@ export const fileWords = defineMessages(
     decide: (count: number, line: number) =>
       count === 1 ? `Line ${line} needs your answer.` : `${count} rows need your answer, starting with line ${line}.`,
     answerFor: (line: number) => `Answer for line ${line}`,
+    question: (line: number) => `Line ${line}`,
+    thisRow: 'This row',
+    earlier: 'Earlier payment',
+    noDate: 'no date',
+    dueOn: (time: string) => `due on ${time}`,
+    otherMessage: 'another one',
+    addedHint: 'The row is paid in full, in addition to any earlier payment.',
+    added: (count: number, line: number) =>
+      count === 1
+        ? `Line ${line} is paid in full, in addition to any earlier payment for the same invoice or period.`
+        : `${count} rows, starting with line ${line}, are paid in full, in addition to any earlier payments for the ` +
+          'same invoices or periods.',
+    dropped: (count: number) =>
+      count === 1
+        ? 'The waiting file has 1 payment that this file lacks. It is made if you keep that file, and not if you replace it.'
+        : `The waiting file has ${count} payments that this file lacks. They are made if you keep that file, and not ` +
+          'if you replace it.',
     applyToAll: 'Apply to all',
     applyHint: 'It answers the open questions that allow this answer.',
     chooseAnswer: 'Choose…',
@@ -257,6 +274,16 @@ export const fileWords = defineMessages(
     cameBack: '已退回',
     decide: (count, line) => `还有 ${count} 行待确认，请从第 ${line} 行开始。`,
     answerFor: (line) => `第 ${line} 行如何处理`,
+    question: (line) => `第 ${line} 行`,
+    thisRow: '本行',
+    earlier: '此前的付款',
+    noDate: '未注明日期',
+    dueOn: (time) => `定于 ${time} 支付`,
+    otherMessage: '与本行不同',
+    addedHint: '本行将另行全额支付，此前的付款不受影响。',
+    added: (count, line) =>
+      `第 ${line} 行${count > 1 ? `等 ${count} 行` : ''}将另行全额支付，即使同一发票或期间此前已有付款。`,
+    dropped: (count) => `原批次中有 ${count} 笔款项不在本文件中。保留原批次则照常支付，整批替换则不再支付。`,
     applyToAll: '全部设为',
     applyHint: '适用于尚未确认且允许此选项的行。',
     chooseAnswer: '请选择…',

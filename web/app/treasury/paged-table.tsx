@@ -12,9 +12,20 @@ interface Props<T> {
   columns: readonly { heading: string; isNumber?: boolean; cell: (row: T) => ComponentChildren }[];
 }
 
+/** The items that are shown so far, and the button for more. */
+export function usePaging<T>(items: readonly T[], first = PAGE): [T[], JSX.Element | false] {
+  const [shown, setShown] = useState(first);
+  const more = items.length > shown && (
+    <Button kind="quiet" onClick={() => setShown(shown * 2)}>
+      {common.more} ({count(items.length - shown)})
+    </Button>
+  );
+  return [items.slice(0, shown), more];
+}
+
 /** A table that shows its rows a page at a time. */
 export function PagedTable<T>({ label, rows, columns }: Props<T>): JSX.Element {
-  const [shown, setShown] = useState(PAGE);
+  const [shown, more] = usePaging(rows);
   return (
     <>
       <div class="scroll" tabIndex={0} role="group" aria-label={label}>
@@ -29,7 +40,7 @@ export function PagedTable<T>({ label, rows, columns }: Props<T>): JSX.Element {
             </tr>
           </thead>
           <tbody>
-            {rows.slice(0, shown).map((row, place) => (
+            {shown.map((row, place) => (
               <tr key={place}>
                 {columns.map(({ heading, isNumber, cell }) => (
                   <td key={heading} class={isNumber ? 'number' : undefined}>
@@ -41,11 +52,7 @@ export function PagedTable<T>({ label, rows, columns }: Props<T>): JSX.Element {
           </tbody>
         </table>
       </div>
-      {rows.length > shown && (
-        <Button kind="quiet" onClick={() => setShown(shown * 2)}>
-          {common.more} ({count(rows.length - shown)})
-        </Button>
-      )}
+      {more}
     </>
   );
 }

@@ -7,15 +7,17 @@ import { useAction, useLoad } from '../shared/hooks.ts';
 import { locatePayees } from '../shared/payees.ts';
 import { Button, Checkbox, ErrorNotice, type Fact, Facts, Loaded } from '../shared/ui/index.ts';
 import { Notice, Select, Text, toast } from '../shared/ui/index.ts';
+import { declarationWords } from './declaration-words.ts';
 import { fileWords as t } from './file-words.ts';
-import { type Answers, type Plan, planOf, stateOf } from './file/answers.ts';
-import { plannedOf, totalsOf } from './file/orders.ts';
+import { type Answers, checkKeys, type Plan, planOf, stateOf } from './file/answers.ts';
+import { plannedOf, type StoredLine, totalsOf } from './file/orders.ts';
 import { detailsOf, noticesFor } from './file/other-ledgers.ts';
-import { basisOf, type Review, review, type Subject } from './file/review.ts';
+import { basisOf, droppedLines, type Review, review, type Subject } from './file/review.ts';
 import { byDate, checkReplaceable, openPayees, recordDecisions, storeOrders } from './file/storing.ts';
 import { faults } from './file/words.ts';
 import { fileAssets, fileTitle } from './files.tsx';
 import { type Labels, loadLabels } from './labels.ts';
+import { PagedTable } from './paged-table.tsx';
 import { requestWords } from './request-words.ts';
 import { Rows } from './rows.tsx';
 import { requestRoute, type Session, type Treasury, useTreasury } from './session.ts';
@@ -25,6 +27,8 @@ import { words } from './words.ts';
 interface Reviewed extends Review {
   subject: Subject;
   labels: Labels;
+  /** The lines of each of its `versions` that the file lacks. */
+  dropped: StoredLine[][];
 }
 
 type Fate = '' | 'replace' | 'keep';
@@ -32,7 +36,34 @@ type Fate = '' | 'replace' | 'keep';
 async function load(session: Session, subject: Subject): Promise<Reviewed> {
   const found = await review(session, subject);
   const assets = found.rows.flatMap(({ asset, check }) => [asset, check?.payment?.asset ?? asset]);
-  return { ...found, subject, labels: await loadLabels([...assets, ...fileAssets(found.versions)]) };
+  const dropped = await Promise.all(found.versions.map((file) => droppedLines(session, file, found.rows)));
+  return { ...found, subject, dropped, labels: await loadLabels([...assets, ...fileAssets(found.versions)]) };
+}
+
+function Dropped({ lines, labels }: { lines: readonly StoredLine[]; labels: Labels }): JSX.Element | null {
+  if (lines.length === 0) return null;
+  return (
+    <>
+      <p>{t.dropped(lines.length)}</p>
+      <PagedTable
+        label={t.dropped(lines.length)}
+        rows={lines.map(({ line }) => line)}
+        columns={[
+          {
+            heading: words.orderId,
+            cell: ({ order, payee }) => (
+              <>
+                <Text>{order}</Text>
+                <div class="muted">{payee}</div>
+              </>
+            ),
+          },
+          { heading: words.amount, isNumber: true, cell: ({ amount, asset }) => labels.money(amount, asset) },
+          { heading: words.message, cell: ({ remittance }) => <Text>{remittance}</Text> },
+        ]}
+      />
+    </>
+  );
 }
 
 export function Preview({
@@ -50,20 +81,23 @@ export function Preview({
     { value: 'keep', label: t.keep },
   ] as const;
   const content = (reviewed: Reviewed) => {
-    const { rows, versions, replaced, labels } = reviewed;
+    const { rows, versions, replaced, dropped, lacksWarnings, labels } = reviewed;
     const open = versions.filter((each) => !replaced.includes(each) && !fates[each.payout]);
     return (
       <>
+        {lacksWarnings && <Notice tone="warning">{declarationWords.lacksWarnings}</Notice>}
         {open.length > 0 && <Notice tone="warning">{t.differs}</Notice>}
-        {versions.map((each) => (
-          <Select
-            key={each.payout}
-            label={t.waitingFile(fileTitle(each, labels))}
-            hint={`${words.fileStatuses[each.status]} · ${each.header.from === '0' ? words.onApproval : dateTime(each.header.from)}`}
-            value={replaced.includes(each) ? 'replace' : (fates[each.payout] ?? '')}
-            options={options}
-            onValue={(fate) => setFates({ ...fates, [each.payout]: fate })}
-          />
+        {versions.map((each, place) => (
+          <div key={each.payout} class="stack">
+            <Select
+              label={t.waitingFile(fileTitle(each, labels))}
+              hint={`${words.fileStatuses[each.status]} · ${each.header.from === '0' ? words.onApproval : dateTime(each.header.from)}`}
+              value={replaced.includes(each) ? 'replace' : (fates[each.payout] ?? '')}
+              options={options}
+              onValue={(fate) => setFates({ ...fates, [each.payout]: fate })}
+            />
+            <Dropped lines={dropped[place] ?? []} labels={labels} />
+          </div>
         ))}
         {(revive || rows.some((row) => stateOf(row) === 'cancelled')) && (
           <Checkbox label={t.revive} checked={revive} onValue={setRevive} />
@@ -96,8 +130,9 @@ function factsOf({ subject, rows, replaced, labels }: Reviewed, { orders, decisi
 
 async function askToSubmit(treasury: Treasury, reviewed: Reviewed, plan: Plan, reload: () => void): Promise<void> {
   const { subject, replaced, labels } = reviewed;
-  const { orders, decisions } = plan;
+  const { orders, decisions, added } = plan;
   const { run, isEnforced } = subject;
+  checkKeys(orders);
   if (!isEnforced) await checkReplaceable(treasury, replaced);
   const located = await locatePayees(treasury.client, orders);
   const notices = [...(await noticesFor(located)), ...(await detailsOf(treasury, located)).notices];
@@ -115,6 +150,7 @@ async function askToSubmit(treasury: Treasury, reviewed: Reviewed, plan: Plan, r
         {notices.map((notice) => (
           <Notice key={notice}>{notice}</Notice>
         ))}
+        {added[0] !== undefined && <Notice tone="warning">{t.added(added.length, added[0])}</Notice>}
         {decisions.length > 0 && <Notice>{t.recordRule}</Notice>}
         {replaced.some(({ status }) => status === 'scheduled') && <Notice tone="warning">{t.replaceLaterRule}</Notice>}
         {replaced.some(({ status }) => status !== 'scheduled') && <Notice tone="warning">{t.replaceNowRule}</Notice>}

@@ -23,6 +23,7 @@ import { type Declared, Declaring } from './declaring.tsx';
 import { fileWords as t } from './file-words.ts';
 import { readWithAccounts } from './file/accounts.ts';
 import {
+  DOUBTING_VERSION,
   hasIdentities,
   likelyDeclaration,
   needsPeriod,
@@ -119,16 +120,21 @@ function FilePicker({ onFile }: { onFile: (file: File) => void }): JSX.Element {
 const headingsOf = ({ headings }: Reading): string[] => [...new Set(headings.slice(0, 1024))].filter(Boolean);
 
 function Settings({ draft, onDraft }: DraftProps): JSX.Element {
-  const { file, inferred, options, pays, period, saved } = draft;
+  const { account } = useTreasury();
+  const { file, inferred, options, pays, version, period, saved } = draft;
   // One column can change what is inferred for the others. The last reading stays until the next is there.
   const reread = async () => options.columns && readFile(file, { ...options, asset: undefined });
   const reading = useLatest(useLoad(reread, [options.columns]).data) ?? inferred;
   return (
     <>
       <Declaring
-        {...{ pays, period, saved, reading }}
+        {...{ pays, version, period, saved, reading }}
         headings={headingsOf(reading)}
-        onChange={(change) => onDraft({ ...draft, ...change })}
+        onChange={(change) => onDraft({ ...draft, ...change, version: 'pays' in change ? DOUBTING_VERSION : version })}
+        onUpgrade={async () => {
+          await saveDeclaration(account, inferred, { pays, version: DOUBTING_VERSION });
+          onDraft({ ...draft, version: DOUBTING_VERSION });
+        }}
       />
       {inferred.headings.length > 0 && <TableSettings draft={draft} onDraft={onDraft} reading={reading} />}
     </>
@@ -189,19 +195,19 @@ function TableSettings({ draft, onDraft, reading }: DraftProps & { reading: Read
 }
 
 async function understand({ client, account: payer, balances }: Session, draft: Draft) {
-  const { file, options, date, pays } = draft;
+  const { file, options, date, pays, version } = draft;
   const period = needsPeriod(pays) ? draft.period.trim() : undefined;
-  const { reading, directory } = await readWithAccounts(client, file, { ...options, pays, period });
+  const { reading, directory } = await readWithAccounts(client, file, { ...options, pays, version, period });
   if (reading.refusal && /^(declaration|period_)/.test(reading.refusal.code)) {
     throw new UserError(faultText(reading.refusal));
   }
-  await saveDeclaration(payer, draft.inferred, pays);
+  await saveDeclaration(payer, draft.inferred, { pays, version });
   const columns = { ...reading.columns, ...options.columns };
   const required = MAIN.filter((role) => role !== 'id' || !hasIdentities(pays));
   if (reading.columns.amount && required.some((role) => !columns[role])) throw new UserError(t.needsColumns);
   const entries = reading.entries.map((entry) => ({ ...entry, date: entry.date || date }));
   const decimals = new Map(balances.map((each) => [each.asset, each.decimals]));
-  const known = { payer, decimals, directory, now: ledgerNow(), pays };
+  const known = { payer, decimals, directory, now: ledgerNow(), pays, version };
   return { reading, ...(await identifiedOrders(client, { ...reading, entries }, known)) };
 }
 
@@ -242,6 +248,8 @@ function Understood({ draft, onDraft }: DraftProps): JSX.Element {
       unique_references: isUnique,
       ...(isSupported && { ids_may_be_generated: reading.idsMayBeGenerated && !isUnique }),
     };
+    const isDeclared = orders.some(({ identity }) => identity);
+    const layout = isDeclared ? { version: draft.version, source: draft.pays?.source ?? undefined } : undefined;
     const others = warnings.filter((warning) => !warning.includes('(BtchBookg)'));
     return (
       <>
@@ -271,7 +279,7 @@ function Understood({ draft, onDraft }: DraftProps): JSX.Element {
         )}
         <Contradictions draft={draft} onDraft={onDraft} reading={reading} />
         {bad.length === 0 && (
-          <Preview {...{ run, orders, options, isEnforced }} asksBatchBooking={others.length < warnings.length} />
+          <Preview {...{ run, orders, layout, options, isEnforced }} asksBatchBooking={others.length < warnings.length} />
         )}
       </>
     );
@@ -312,8 +320,8 @@ export function Upload(): JSX.Element {
     const kept = inferred.messageId === null && draft?.inferred.messageId === null ? draft : undefined;
     const { run = inferred.messageId ?? '', date = '', uniqueReferences = false } = kept ?? {};
     const asset = kept?.options.asset ?? balances[0]?.asset;
-    const saved = await savedDeclaration(account, inferred);
-    const declared = { saved, pays: saved ?? likelyDeclaration(inferred), period: '' };
+    const { pays: saved, version = DOUBTING_VERSION } = (await savedDeclaration(account, inferred)) ?? {};
+    const declared = { saved, pays: saved ?? likelyDeclaration(inferred), version, period: '' };
     edit({ file, inferred, options: { ...options, asset }, run, date, uniqueReferences, ...declared });
   });
   return (

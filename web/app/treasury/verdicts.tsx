@@ -5,6 +5,7 @@ import { count, dateTime, type Whole } from '../shared/format.ts';
 import { type Check, wasPaid } from '../shared/similar.ts';
 import { Badge } from '../shared/ui/index.ts';
 import { fileWords } from './file-words.ts';
+import { DOUBTING_VERSION } from './file/declaration.ts';
 import type { Labels } from './labels.ts';
 import { reviewWords as t } from './review-words.ts';
 import { words } from './words.ts';
@@ -62,15 +63,36 @@ interface Context {
   twin: number | undefined;
   /** Whether the differences from the other payment are shown beside the remark. */
   showsChanges: boolean;
+  /** Whether that payment itself is shown beside it. */
+  showsPayment?: boolean;
 }
 
+/** Why the rest of a row puts its identity in doubt. */
+function doubtOf(check: Check, twin: number | undefined): string | undefined {
+  const { reason = '', differs = [], since_layout: since = 0, additional } = check;
+  if (since < DOUBTING_VERSION && !additional) return undefined;
+  const doubts: Partial<Record<string, string>> = t.doubts;
+  if (reason !== 'identity') return doubts[reason];
+  if (twin !== undefined) return t.sameAsLine(twin);
+  if (differs.includes('due') && wasPaid(check)) return t.datedLater;
+  return differs.includes('remittance') ? t.otherText : undefined;
+}
+
+export const otherStateOf = (check: Check): string =>
+  !wasPaid(check)
+    ? fileWords.stillWaiting
+    : check.payment?.state === 'returned'
+      ? fileWords.cameBack
+      : fileWords.paidOn(dateTime(check.payment?.time ?? 0));
+
 /** What the duplicate check found about a row. */
-export function remarkOf(check: Check | undefined, { labels, twin, showsChanges }: Context): string {
+export function remarkOf(check: Check | undefined, { labels, twin, showsChanges, showsPayment }: Context): string {
   if (!check?.reason) return '';
   const { status, reason, payment: other } = check;
-  if (twin !== undefined) return fileWords.twin(twin);
-  if (reason === 'mangled-id') return fileWords.mangled;
-  if (!other) return status === 'resembles' && reason === 'decision' ? fileWords.undecided : '';
+  const doubt = doubtOf(check, twin);
+  if (!doubt && twin !== undefined) return fileWords.twin(twin);
+  if (!doubt && reason === 'mangled-id') return fileWords.mangled;
+  if (!other) return doubt ?? (status === 'resembles' && reason === 'decision' ? fileWords.undecided : '');
   if (other.replaced_by) return fileWords.wasReplaced;
   const { order, run, amount, asset, payer, payee = '', creditor, time, end_to_end_id: reference } = other;
   const name =
@@ -83,18 +105,16 @@ export function remarkOf(check: Check | undefined, { labels, twin, showsChanges 
     if (!wasPaid(check)) return t.waitsAs(name);
     return time === undefined ? '' : t.paidOn(dateTime(time));
   }
-  const state = !wasPaid(check)
-    ? fileWords.stillWaiting
-    : other.state === 'returned'
-      ? fileWords.cameBack
-      : fileWords.paidOn(dateTime(time ?? 0));
-  const sum = amount === undefined ? asset : labels.money(amount, asset);
+  const [state, sum] = [otherStateOf(check), amount === undefined ? asset : labels.money(amount, asset)];
   const comparison = creditor
     ? fileWords.resemblesDebit(name, sum, payer, state)
     : fileWords.resembles(name, sum, payee, state);
-  if (reason === 'identity' && check.differs?.includes('due')) {
-    return `${wasPaid(check) ? t.paidLongAgo : t.waitsForOtherDate} ${comparison}`;
-  }
-  if (reason === 'returned') return `${t.wasReturned} ${comparison}`;
-  return reason === 'key' && status === 'resembles' ? `${fileWords.reusedKey} ${comparison}` : comparison;
+  return [doubt ?? causeOf(check), !showsPayment && comparison].filter(Boolean).join(' ');
+}
+
+function causeOf(check: Check): string {
+  const { status, reason, differs } = check;
+  if (reason === 'identity' && differs?.includes('due')) return wasPaid(check) ? t.paidLongAgo : t.waitsForOtherDate;
+  if (reason === 'returned') return t.wasReturned;
+  return reason === 'key' && status === 'resembles' ? fileWords.reusedKey : '';
 }

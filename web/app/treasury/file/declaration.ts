@@ -6,16 +6,32 @@ import type { Declaration, Reading } from './reader.ts';
 /** The name that `syndic file inspect` gives a source of periods. */
 export const SOURCE_DEFAULT = 'wages';
 
+/** The layout version of a declaration that was saved without one. It keeps its verdicts until the user upgrades it. */
+export const FIRST_VERSION = 2;
+/** That of a new declaration. It asks where the rest of a row contradicts its identity, or where that cannot be read. */
+export const DOUBTING_VERSION = 3;
+
+export interface Saved {
+  pays: Declaration;
+  version: number;
+}
+
 /** A source is known by its headings, in any order. A pain.001 file has none, so all of those are one source. */
 function keyOf(account: string, { headings }: Reading): string {
   return `treasury.pays.${account}.${fingerprint(JSON.stringify(headings.filter(Boolean).sort()), 32)}`;
 }
 
-export const savedDeclaration = (account: string, reading: Reading): Promise<Declaration | undefined> =>
-  store.get<Declaration>(keyOf(account, reading));
+export async function savedDeclaration(account: string, reading: Reading): Promise<Saved | undefined> {
+  const stored = await store.get<Declaration & { version?: number }>(keyOf(account, reading));
+  if (!stored) return undefined;
+  const { version = FIRST_VERSION, ...pays } = stored;
+  return { pays, version };
+}
 
-export const saveDeclaration = (account: string, reading: Reading, pays: Declaration | undefined): Promise<unknown> =>
-  pays ? store.set(keyOf(account, reading), pays) : store.remove(keyOf(account, reading));
+export function saveDeclaration(account: string, reading: Reading, { pays, version }: Partial<Saved>): Promise<void> {
+  const key = keyOf(account, reading);
+  return pays ? store.set(key, version === FIRST_VERSION ? pays : { ...pays, version }) : store.remove(key);
+}
 
 export const likelyDeclaration = ({ hasLikelyProposal, proposals }: Reading): Declaration | undefined =>
   hasLikelyProposal ? proposals[0] : undefined;

@@ -43,7 +43,9 @@ export interface Order extends Payment, Pick<Entry, 'carried'> {
   /** When it is to be paid, in milliseconds; 0 for as soon as it is approved. */
   due: number;
   /** The invoice number or the period that its row names, and whose it is. */
-  declared?: { subject: string; party: string | undefined; part: number };
+  declared?: { subject: string; party: string | undefined; part: number; invoiceDate: string | undefined };
+  /** Why those cannot be read. Its identity is then a placeholder, which must never be claimed. */
+  unread?: string | undefined;
 }
 
 export interface Orders {
@@ -60,6 +62,8 @@ export interface Known {
   directory: Directory;
   now: number;
   pays?: Declaration | undefined;
+  /** The layout version of that declaration. */
+  version?: number;
   /** Whether the node will replace the ids that are missing or repeated. */
   derivesIds?: boolean;
 }
@@ -77,7 +81,7 @@ function checked(text: string, bytes: number): string {
 }
 
 function orderOf(entry: Entry, { payer, decimals, directory, now, pays, derivesIds }: Known): Order {
-  const { line, asset, subject, party, part } = entry;
+  const { line, asset, subject, party, part, invoiceDate, unread } = entry;
   const places = decimals.get(asset);
   if (places === undefined) throw new UserError(faults.asset(asset.slice(0, 20)));
   if (pays?.kind === 'invoices' && entry.amount.startsWith('-')) throw new UserError(faults.creditNote);
@@ -96,7 +100,8 @@ function orderOf(entry: Entry, { payer, decimals, directory, now, pays, derivesI
     payeeName: entry.payeeName,
     ...(payeeIban && { payeeIban }),
     ...(entry.carried && { carried: entry.carried }),
-    ...(subject !== undefined && { declared: { subject, party, part: Number(part) } }),
+    ...(subject !== undefined && { declared: { subject, party, part: Number(part), invoiceDate } }),
+    ...(unread !== undefined && { unread: faults.notAsDeclared }),
     asset,
     amount,
     endToEndId: checked(entry.endToEndId, 36) || undefined,
@@ -143,6 +148,25 @@ export function intendedOf(account: string, payment: Payment): Api['IntendedPaym
   const names = { run, order: id, end_to_end_id: endToEndId, identity, invoice, period };
   const parties = debit ? { payer: debit.debtor, creditor: account } : { payer: account };
   return { ...parties, payee, asset, amount: String(amount), ...names, remittance, due };
+}
+
+/** The local day of a time, with the offset at which it begins. */
+function dayText(time: number): string {
+  const start = new Date(new Date(time).setHours(0, 0, 0, 0));
+  const minutes = -Math.round(start.getTimezoneOffset());
+  const offset = new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16);
+  return `${new Date(start.getTime() + minutes * 60_000).toISOString().slice(0, 10)}${minutes < 0 ? '-' : '+'}${offset}`;
+}
+
+/** The date that a declared row states, in milliseconds. The day on which an invoice is to be paid says nothing about it. */
+export const statedTimeOf = ({ declared, invoice, requested }: Order): number | undefined =>
+  declared?.invoiceDate ? timeOf(declared.invoiceDate) : invoice === undefined && requested ? requested : undefined;
+
+/** What else of a row can put its identity in doubt. `syndic pay-file` sends the same, and so gets the same additional keys. */
+export function contextOf(order: Order, source: string | undefined): Partial<Api['IntendedPayment']> {
+  const time = statedTimeOf(order);
+  const names = order.period !== undefined && source !== undefined && { source, employee: order.declared?.party };
+  return { date: time === undefined ? undefined : dayText(time), ...names };
 }
 
 export function plannedOf(payer: string, { payee, asset, run, id }: Payment): Api['PlannedPayment'] {

@@ -8,13 +8,21 @@ const ROWS_MAX = 10_000;
 type Text = 'id' | 'payer' | 'payerBank' | 'payee' | 'payeeBank' | 'payeeName' | 'asset' | 'remittance' | 'endToEndId';
 export type Role = Text | 'amount' | 'creditorReference' | 'date' | 'time';
 
-export type DeclaredField = 'invoice' | 'supplier' | 'period' | 'employee' | 'part';
+export type DeclaredField = 'invoice' | 'supplier' | 'date' | 'period' | 'employee' | 'part';
+
+interface Field {
+  column: string;
+  pattern?: string | null;
+  last?: boolean;
+}
 
 /** What a source pays: the `[pays]` section of a layout. */
-export interface Declaration extends Partial<Record<DeclaredField, { column: string; pattern?: string | null } | null>> {
+export interface Declaration extends Partial<Record<DeclaredField, Field | null>> {
   kind: 'invoices' | 'periods' | 'ids';
   source?: string | null;
   split_by_account?: boolean;
+  /** That of the periods in its column, such as `month`. */
+  length?: string | undefined;
 }
 
 /** The texts of one payment. Absent ones are empty. */
@@ -29,6 +37,9 @@ export interface Entry extends Record<Text, string> {
   subject?: string;
   party?: string;
   part?: string;
+  invoiceDate?: string;
+  /** In English: why those cannot be read. */
+  unread?: string;
   /** What else a pain.001 file sends to another ledger, with line versions 1 and 2. */
   carried?: { details?: object; isPartial?: boolean; fault?: string }[] | undefined;
 }
@@ -59,6 +70,8 @@ export interface ReadOptions {
   /** The ids of accounts that the file names in another way. */
   accounts?: Record<string, string>;
   pays?: Declaration;
+  /** The layout version of that declaration; 2 by default. */
+  version?: number;
   /** The period, if the declaration names no column for it. */
   period?: string;
   /** The name that a proposal for periods gets. */
@@ -74,6 +87,8 @@ export interface Reading {
   /** The currency of all rows, unless a column has it. */
   asset: string | null;
   idsMayBeGenerated: boolean;
+  /** Whether the declared invoice numbers are whole cells under an invoice heading. */
+  wholeCells: boolean;
   /** Without `pays`: a declaration of each kind that the content allows, the likeliest first. */
   proposals: Declaration[];
   /** Whether the content suggests the first of them. */
