@@ -265,4 +265,8 @@ browserTest('points pay beside a voucher and money, once, and each part goes bac
   await enterCode(page, (await codeWith(customer, [], [asset, 20n])).text, '60');
   await shows(page, 'confirm on their phone €60.00', 'points do not pay a part');
   assert.deepEqual(await holdings(), [1n, 20n, 9698n]);
+
+  // The 150 points that went back were neither spent nor given out again.
+  const { page: desk } = await open('merchant', { identity: shop });
+  await shows(desk, 'Given out 100 Spent 80');
 });

@@ -1,15 +1,17 @@
 // What happened in a campaign, event by event.
-import { collect, loadBookings, loadRedemptions } from '../cashier/takings.ts';
+import { collect, loadBookings, loadRedemptions, sum } from '../cashier/takings.ts';
 import type { Campaign } from './campaigns.ts';
 import { cardsOf } from './card-actions.ts';
 import type { Shop } from './session.ts';
 
 export interface Activity {
-  /** `returned` is a redemption that was later reversed. */
+  /** `returned` is a redemption that was later reversed, or the return of a payment in points. */
   kind: 'issued' | 'sold' | 'claimed' | 'redeemed' | 'returned';
   time: number;
   /** In the campaign's units. */
   units: bigint;
+  /** What later returns have given back of these points. */
+  refunded?: bigint;
   customer?: string;
   shop?: string;
   sale?: string;
@@ -26,8 +28,13 @@ export async function loadActivity(shop: Shop, campaign: Campaign, from?: number
     campaign.voucher ? loadRedemptions(shop, filter) : [],
     campaign.kind === 'card' ? collect(cardsOf(shop, { ...filter, from: from?.toString() })) : [],
   ]);
-  const booked = bookings.flatMap(({ kind, direction, time, amount, counterparty, end_to_end_id }): Activity[] => {
-    const event = { time: Number(time), units: BigInt(amount), customer: counterparty };
+  const returns = campaign.kind === 'points' ? bookings.filter(({ kind }) => kind === 'return') : [];
+  const booked = bookings.flatMap((booking): Activity[] => {
+    const { kind, direction, time, amount, counterparty, end_to_end_id, payment } = booking;
+    const own = returns.filter((each) => each.returns === payment && each.counterparty === counterparty);
+    const refunded = sum(own.map((each) => each.amount));
+    const event = { time: Number(time), units: BigInt(amount), refunded, customer: counterparty };
+    if (returns.includes(booking)) return [{ ...event, kind: 'returned' }];
     if (kind === 'issuance') return direction === 'credit' ? [{ ...event, kind: 'issued' }] : [];
     if (direction === 'debit') return counterparty ? [{ ...event, kind: 'claimed' }] : [];
     return campaign.kind === 'points' ? [{ ...event, kind: 'redeemed', shop: shop.account, sale: end_to_end_id }] : [];

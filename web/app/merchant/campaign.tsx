@@ -123,7 +123,7 @@ function DailyChart({ shop, campaign }: CampaignProps) {
           const onDay = (figure: string, ago: number): number => {
             const [from, until] = [startOfDay(ago), startOfDay(ago - 1)];
             const own = events.filter(({ kind, time }) => kind === figure && time >= from && time < until);
-            return Number(decimalText(sum(own.map(({ units }) => units)), decimals));
+            return Number(decimalText(sum(own.map(({ units, refunded = 0n }) => units - refunded)), decimals));
           };
           return (
             <BarChart

@@ -70,29 +70,32 @@ export const voucherOf = (card: Api['VoucherCard']): VoucherInfo => ({
   currency: { asset: card.terms.currency, decimals: card.currency_decimals },
 });
 
+/** A return lowers the figure of the payment that it gives back. */
 interface Moved {
-  debit: bigint;
-  credit: bigint;
+  given: bigint;
+  spent: bigint;
   /** Minted into the account, less what was burned from it. */
   issued: bigint;
 }
+
+const sortOf = ({ kind }: Api['Booking']) => (kind === 'issuance' || kind === 'return' ? kind : 'payment');
 
 /** The sums of an account's bookings of points before a time. Each award is one, so a refresh reads only the rest. */
 const movedBefore = new Map<string, Moved & { time?: number }>();
 
 async function loadMoved(shop: Shop, asset: string): Promise<Moved> {
   const key = `${shop.account}:${asset}`;
-  const before = movedBefore.get(key) ?? { debit: 0n, credit: 0n, issued: 0n };
+  const before = movedBefore.get(key) ?? { given: 0n, spent: 0n, issued: 0n };
   const bookings = await loadBookings(shop, { asset, from: before.time });
   const sumsUntil = (end: number): Moved => {
-    const total = (side: 'debit' | 'credit', isIssuance: boolean): bigint => {
+    const total = (side: 'debit' | 'credit', sort: ReturnType<typeof sortOf>): bigint => {
       const own = bookings.filter(({ direction, time }) => direction === side && Number(time) < end);
-      return sum(own.filter(({ kind }) => (kind === 'issuance') === isIssuance).map(({ amount }) => amount));
+      return sum(own.filter((each) => sortOf(each) === sort).map(({ amount }) => amount));
     };
     return {
-      debit: before.debit + total('debit', false),
-      credit: before.credit + total('credit', false),
-      issued: before.issued + total('credit', true) - total('debit', true),
+      given: before.given + total('debit', 'payment') - total('credit', 'return'),
+      spent: before.spent + total('credit', 'payment') - total('debit', 'return'),
+      issued: before.issued + total('credit', 'issuance') - total('debit', 'issuance'),
     };
   };
   const time = bookings[0] && Number(bookings[0].time);
@@ -148,8 +151,8 @@ export async function loadPortfolio(shop: Shop): Promise<Portfolio> {
       kind: 'points',
       isPaused: paused.includes(asset),
       issued: moved.issued,
-      claimed: moved.debit,
-      redeemed: moved.credit,
+      claimed: moved.given,
+      redeemed: moved.spent,
       held: BigInt(supply) - holding.stock - holding.offered - holding.onSale,
       outstanding: BigInt(supply),
       discounts: 0n,

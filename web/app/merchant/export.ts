@@ -44,6 +44,7 @@ const t = defineMessages(
     zone: 'Time zone',
     sold: 'Card sold',
     returned: 'Redeemed, then returned',
+    pointsBack: 'Refunded',
   },
   {
     time: '时间',
@@ -70,6 +71,7 @@ const t = defineMessages(
     zone: '时区',
     sold: '售卡',
     returned: '核销后退券',
+    pointsBack: '积分退回',
   },
 );
 
@@ -98,11 +100,12 @@ export function exportCampaigns(campaigns: Campaign[]): void {
 
 export function exportActivity(campaign: Campaign, activity: Activity[]): void {
   const currency = campaign.voucher?.currency;
+  const events = { ...figures, sold: t.sold, returned: campaign.kind === 'points' ? t.pointsBack : t.returned };
   save(campaign.asset, [
     [t.time, t.event, t.name, t.quantity, t.customer, t.shop, t.sale, t.bill, t.discount, t.currency],
     ...activity.map(({ time, kind, units, customer = '', shop = '', sale = '', bill, discount }) => [
       timestamp(time),
-      kind === 'returned' || kind === 'sold' ? t[kind] : figures[kind],
+      events[kind],
       campaign.name,
       decimal(units, quantityUnit(campaign)),
       customer,
