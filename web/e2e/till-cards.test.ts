@@ -76,6 +76,17 @@ browserTest('a printed card outlives its browser, pays without a phone, and is p
   await shows(page, 'Cash (1) €100.00', 'Gift cards sold (1) €100.00');
   await shows(page, 'Paid by gift card (2) €115.00 Refunds to gift cards (2) −€50.00');
 
+  // Once the owner has paid out the card's rest, nothing can go back to it.
+  const { card } = await newestCard(shop);
+  await send([{ type: 'Card', value: { type: 'Cancel', card, left: 3500n } }], [shop.signer]);
+  await press(page, 'Close');
+  await findSale(page, purchase);
+  await shows(page, '€15.00 refunded Card cancelled', 'the owner gives a new card');
+  assert.equal(await button(page, 'Refund').count(), 0);
+  await review(page, 'till-card-cancelled');
+  await press(page, 'Void sale');
+  await shows(page, 'A gift card that paid for this sale was cancelled');
+
   const browsers = await Promise.all([lost, till].map(({ context }) => context.storageState({ indexedDB: true })));
   for (const stored of [await recordsOf(shop), ...browsers].map((each) => JSON.stringify(each))) {
     assert.ok(stored.includes(sold));

@@ -1,11 +1,12 @@
 // What has become of a sold gift card. Before protocol 5, and for a voucher with limits, the card is a gift link.
 import type { Api, Instruction } from '@syndic/sdk';
 import { cancelCard, type Card, findCard } from '../shared/cards.ts';
+import { instructionsOf } from '../shared/instructions.ts';
 import { ledger } from '../shared/ledger.ts';
 import { loadCardHistory } from './card-history.ts';
 import type { SoldCard } from './sale.ts';
 import type { Till } from './session.ts';
-import { collect, type Reader } from './takings.ts';
+import { collect, loadBookings, type Reader } from './takings.ts';
 
 export const hasPrintedCards = async (): Promise<boolean> => (await ledger.status()).protocol.in_force >= 5;
 
@@ -53,6 +54,25 @@ export async function loadCard(shop: Reader, sold: SoldCard): Promise<CardStandi
   if (!gift) return { ...sold, status: 'unknown' };
   const status = gift.claimed.length > 0 ? 'used' : gift.status === 'open' ? 'unused' : 'lapsed';
   return { ...sold, status, until: gift.until };
+}
+
+/**
+ * Whether one of the shop's printed cards made this payment and was cancelled since, so that the ledger refuses a
+ * refund. Only the payment's transaction names the card.
+ */
+export async function isOfCancelledCard(shop: Reader, code: string): Promise<boolean> {
+  const shown = await ledger.find('/v1/shown/{code}', { path: { code } });
+  if (shown?.status !== 'redeemed' || shown.from !== shop.account) return false;
+  const bookings = await loadBookings(shop, { asset: shown.asset, from: Number(shown.redeemed_at) });
+  for (const { payment } of bookings.filter(({ time }) => time === shown.redeemed_at)) {
+    const path = { transaction: payment.slice(0, 64) };
+    const found = await shop.client.find('/v1/transactions/{transaction}', { path });
+    const steps = instructionsOf<{ kind: string; code?: string; card?: string }>(found?.content);
+    const key = steps.find((step) => step.kind === 'card-pay' && step.code === code)?.card;
+    const card = key === undefined ? undefined : await findCard(key);
+    if (card) return (await newestOf(shop, card)).status === 'cancelled';
+  }
+  return false;
 }
 
 export const isEnded = ({ status }: CardStanding): boolean => status === 'cancelled' || status === 'lapsed';

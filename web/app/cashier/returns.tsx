@@ -17,7 +17,7 @@ import {
   Row,
   Text,
 } from '../shared/ui/index.ts';
-import { type CardStanding, hasPrintedCards, loadCard } from './card-standing.ts';
+import { type CardStanding, hasPrintedCards, isOfCancelledCard, loadCard } from './card-standing.ts';
 import { cardAssetsOf } from './catalogue.ts';
 import { findOwnNumber, type FoundSale, findSale, isSaleNumber } from './find-sale.ts';
 import { COUNTER_TENDERS, counterPaid, counterRest, type SaleRecord } from './journal.ts';
@@ -55,6 +55,7 @@ const t = defineMessages(
     used: 'Used or in a wallet',
     cancelled: 'Cancelled',
     lapsed: 'No longer valid',
+    cardCancelled: 'Card cancelled',
     inherited: 'A former till made this sale. A cash refund comes from this till’s drawer.',
     confirmTitle: 'Give the vouchers back?',
     explain: 'The customer can use the vouchers again. Refund only what the customer paid on top of them.',
@@ -84,6 +85,7 @@ const t = defineMessages(
     used: '已使用或已存入卡包',
     cancelled: '已作废',
     lapsed: '已失效',
+    cardCancelled: '礼品卡已作废',
     inherited: '本单来自已停用的收银台，现金退款从本收银台的钱箱支出。',
     confirmTitle: '撤销核销并退券？',
     explain: '卡券将退回顾客卡包，可再次使用。退款时只需退还顾客实付的部分。',
@@ -143,6 +145,8 @@ interface PartProps {
 /** `cardAssets` are the vouchers that take partial refunds. */
 interface SaleInParts extends FoundSale {
   cardAssets: string[];
+  /** The payments by gift cards that were cancelled since. */
+  ended: Redemption[];
   cards: (CardStanding & { unit: Unit })[];
   purchases: PointsPurchase[];
 }
@@ -166,9 +170,14 @@ async function loadParts(till: Till, sale: FoundSale): Promise<SaleInParts> {
     const { terms } = await ledger.get('/v1/vouchers/{asset}', { path: { asset: each.asset } });
     return { ...each, reversible_until: String(returnsEnd(Number(each.at), terms)) };
   };
+  const redemptions = await Promise.all(sale.redemptions.map(withEnd));
+  const isEnded = await Promise.all(
+    redemptions.map(async (each) => isReturnable(each) && (await isOfCancelledCard(till, each.code))),
+  );
   return {
     ...sale,
-    redemptions: await Promise.all(sale.redemptions.map(withEnd)),
+    redemptions,
+    ended: redemptions.filter((_, index) => isEnded[index]),
     cards: await Promise.all(cards),
     purchases: await loadPointsPurchases(till, sale.payments),
     cardAssets: sale.redemptions.length > 0 && (await hasPrintedCards()) ? await cardAssetsOf(sale.redemptions) : [],
@@ -213,7 +222,7 @@ function SaleToReturn({ till, number, onFind }: ReturnsProps) {
 }
 
 function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
-  const { number, redemptions, payments, records, cardAssets, cards, purchases } = sale;
+  const { number, redemptions, payments, records, cardAssets, ended, cards, purchases } = sale;
   if (isEmpty(sale)) {
     return (
       <Empty icon="search" title={t.none}>
@@ -221,7 +230,7 @@ function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
       </Empty>
     );
   }
-  const returnable = redemptions.filter(isReturnable);
+  const returnable = redemptions.filter((each) => isReturnable(each) && !ended.includes(each));
   // A number without a tag can have been used again, for another customer.
   const isOneSale = tagIn(number ?? '') !== undefined || new Set(returnable.map(({ holder }) => holder)).size === 1;
   const forDesk = payments.find(({ left, payment }) => left > 0n && !till.refundAssets.includes(payment.asset));
@@ -235,7 +244,7 @@ function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
       <ul class="list">
         {redemptions.map((each) =>
           cardAssets.includes(each.asset) ? (
-            <CardRow key={each.code} till={till} redemption={each} records={records} onTask={onTask} />
+            <CardRow key={each.code} till={till} redemption={each} sale={sale} onTask={onTask} />
           ) : (
             <VoucherRow key={each.code} till={till} redemption={each} onTask={onTask} />
           ),
@@ -267,6 +276,7 @@ function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
           ),
       )}
       {cards.some(({ status }) => status === 'unused') && <Notice tone="warning">{t.soldCards}</Notice>}
+      {ended.length > 0 && <Notice tone="warning">{words.cardEnded}</Notice>}
       {forDesk && <Notice>{forDesk.payment.unit.kind === 'points' ? t.pointsHint : t.refundHint}</Notice>}
       {!till.canReverse && returnable.length > 0 && <Notice tone="warning">{t.notAllowed}</Notice>}
       {till.canReverse && returnable.length > 1 && isOneSale && (
@@ -322,16 +332,17 @@ function PaymentRow({ title, detail, amount, left, unit, warning, onRefund }: Pa
 }
 
 /** The ledger has only what refunds have left of the payment. The till that made the sale knows the rest. */
-function CardRow({ till, redemption, records, onTask }: PartProps & { redemption: Redemption; records: SaleRecord[] }) {
+function CardRow({ till, redemption, sale, onTask }: PartProps & { redemption: Redemption; sale: SaleInParts }) {
   const { code, name, at, paid, unit, status } = redemption;
-  const sold = records.flatMap(({ sale }) => sale.vouchers).find((voucher) => voucher.code === code);
+  const sold = sale.records.flatMap((record) => record.sale.vouchers).find((voucher) => voucher.code === code);
+  const cancelled = sale.ended.includes(redemption) ? t.cardCancelled : undefined;
   return (
     <PaymentRow
       title={name}
       detail={dateTime(at)}
       amount={BigInt(sold?.paid ?? paid)}
       left={status === 'redeemed' ? BigInt(paid) : 0n}
-      warning={isReturnable(redemption) ? undefined : t.tooLate(date(redemption.reversible_until))}
+      warning={isReturnable(redemption) ? cancelled : t.tooLate(date(redemption.reversible_until))}
       unit={unit}
       onRefund={till.canReverse ? () => onTask({ kind: 'refund', target: { tender: 'card', redemption } }) : undefined}
     />

@@ -7,7 +7,7 @@ import { acknowledge, type Outcome, requireOwnSuccess, type Submission, submitOn
 import { checkSimilar } from '../shared/similar.ts';
 import { type Amendment, keepAmendment } from './amendments.ts';
 import { amend } from './bank-copy.ts';
-import { canCancel, cancellation, type CardStanding } from './card-standing.ts';
+import { canCancel, cancellation, type CardStanding, isOfCancelledCard } from './card-standing.ts';
 import { COUNTER_TENDERS, counterRest, type CounterTender, noteCancelledCards, type SaleRecord } from './journal.ts';
 import { loadPointsPurchases, type PointsPurchase, returnedCodes, sharesOf } from './points-purchases.ts';
 import { plannedInstructions, planReturn } from './refund-plan.ts';
@@ -16,20 +16,21 @@ import type { Till } from './session.ts';
 import { claimsOf, coverOf, explainClaim } from './sold-cards.ts';
 import { loadStanding, type Refundable } from './standing.ts';
 import type { Redemption } from './takings.ts';
+import { words } from './words.ts';
 
 const t = defineMessages(
   {
     short: 'Nothing was changed: the shop’s account has too little money or too few points for this.',
     refunded: 'Nothing was changed: this payment was just refunded elsewhere. Close this and open the sale again.',
     card: 'Nothing was changed: a gift card of this sale was just used or refunded. Open the sale again.',
-    ended: 'Nothing was changed: the gift card was cancelled or has expired. Ask the shop’s owner how to refund it.',
+    ended: (advice: string) => `Nothing was changed. ${advice}`,
     limit: 'Nothing was changed: this is more than the till may refund today. Refund it in the merchant desk.',
   },
   {
     short: '本店账户余额或积分不足，本次操作未执行。',
     refunded: '这笔款项刚刚已在别处退款，本次操作未执行。请关闭后重新打开订单。',
     card: '本单的礼品卡刚刚已被使用或退款，本次操作未执行。请重新打开订单。',
-    ended: '礼品卡已作废或已过期，本次操作未执行。请向店主确认退款方式。',
+    ended: (advice) => `本次操作未执行。${advice}`,
     limit: '已超出本收银台今日的退款限额，本次操作未执行。请在商家后台退款。',
   },
 );
@@ -45,7 +46,7 @@ const REFUNDED_ELSEWHERE = [
 function explained(error: unknown): unknown {
   const code = errorCode(error);
   if (code === 'short') return new UserError(t.short);
-  if (code === 'card_ended') return new UserError(t.ended);
+  if (code === 'card_ended') return new UserError(t.ended(words.cardEnded));
   if (code === 'gift_over' || code === 'card_changed') return new UserError(t.card);
   if (code === 'key_daily_limit') return new UserError(t.limit);
   return REFUNDED_ELSEWHERE.includes(code ?? '') ? new UserError(t.refunded) : explainClaim(error);
@@ -152,7 +153,7 @@ export async function conclude(till: Till, { id, state, note }: Outcome<UndoNote
   await acknowledge('cashier', id);
 }
 
-export type Obstacle = 'voided' | 'no-returns' | 'no-refunds' | 'no-cards' | 'card-used' | 'too-late';
+export type Obstacle = 'voided' | 'no-returns' | 'no-refunds' | 'no-cards' | 'card-used' | 'card-ended' | 'too-late';
 
 /** `vouchers` and `refunds` are all that goes back, also the parts of `planned`. */
 export interface VoidPlan extends Undo {
@@ -182,10 +183,14 @@ export async function planVoid(till: Till, record: SaleRecord): Promise<VoidPlan
     standing.payments.flatMap((each) => each ?? []),
   );
   const planned = purchases.filter(({ plan }) => plan.status === 'ready');
+  const ended = await Promise.all(
+    vouchers.filter(({ isStoredValue }) => isStoredValue).map(({ code }) => isOfCancelledCard(till, code)),
+  );
   const obstacles: [Obstacle, boolean][] = [
     ['voided', record.voidedAt !== undefined],
     ['no-returns', (record.sale.step.name === 'paid' || planned.flatMap(returnedCodes).length > 0) && !till.canReverse],
     ['too-late', record.sale.step.name === 'paid' && keptVouchers.some(({ isStoredValue }) => isStoredValue)],
+    ['card-ended', ended.includes(true)],
     ['card-used', kept > 0n],
     ['no-refunds', refunds.some(({ payment }) => !till.refundAssets.includes(payment.asset))],
     ['no-cards', !cards.every((card) => canCancel(till, card))],

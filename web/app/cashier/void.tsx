@@ -36,6 +36,7 @@ const t = defineMessages(
       'This till may not refund this sale’s wallet payment or points. Refund that in the desk, then void the sale.',
     'no-cards': 'This till may not cancel this sale’s gift card. Refund the card in the merchant desk.',
     'too-late': 'A gift card paid for this sale, and its time for returns has ended, so the sale cannot be voided.',
+    'card-ended': 'A gift card that paid for this sale was cancelled. Refund each part under “Returns” instead.',
     'card-used': 'A gift card of this sale was used, moved to a wallet or paid out, so the sale cannot be voided.',
   },
   {
@@ -55,6 +56,7 @@ const t = defineMessages(
     'no-refunds': '本收银台无权退还本单的款项或积分。请先在商家后台退款，再作废订单。',
     'no-cards': '本收银台无权作废本单的礼品卡，请在商家后台办理退卡。',
     'too-late': '本单使用了礼品卡支付，且已过退货期，订单无法作废。',
+    'card-ended': '支付本单的礼品卡已作废，订单无法作废。请在“退货”中逐项退款。',
     'card-used': '本单的礼品卡已使用、已存入卡包或已退款，订单无法作废。',
   },
 );

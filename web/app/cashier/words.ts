@@ -15,6 +15,10 @@ export const words = defineMessages(
     camera: 'Scan with camera',
     split: 'Split or give change',
     receipt: 'Receipt',
+    cardEnded:
+      'Nothing can go back to a gift card that was cancelled or has expired. Instead, the owner gives a new card of ' +
+      'that amount with “Print codes” in a gift card campaign of the merchant desk, or pays cash from outside the ' +
+      'drawer. The till records neither, so note it on the receipt.',
     voidSale: 'Void sale',
     voided: 'Voided',
     nextSale: 'Next sale',
@@ -31,6 +35,9 @@ export const words = defineMessages(
     camera: '扫一扫',
     split: '组合支付或找零',
     receipt: '小票',
+    cardEnded:
+      '礼品卡已作废或已过期，款项无法退回该卡。请店主在商家后台的礼品卡活动中点“打印纸质券”，补发一张等额新卡，' +
+      '或用钱箱以外的现金退款。收银台不记录这两种退款，请在小票上注明。',
     voidSale: '作废本单',
     voided: '已作废',
     nextSale: '下一单',
