@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { revokeRestrictedKey } from '@syndic/sdk';
 import { showParts } from './desk-steps.ts';
 import { balanceOf, browserTest, eventually, newVoucher, present, send, transfer } from './harness/index.ts';
-import { enterCode, enterTotal, fill, press, review, shows } from './shop-steps.ts';
+import { button, enterCode, enterTotal, fill, press, review, shows } from './shop-steps.ts';
 import { addCard, addTill, count, findSale, recordsOf, saleNumber, sell, setUp } from './till-steps.ts';
 
 browserTest('a refund says which cards it ends, and the desk pays out only a card that was paid', async ({ open }) => {
@@ -51,8 +51,19 @@ browserTest('one other till refunds a lost till’s cash sale, from its own draw
   await eventually(async () => assert.equal((await recordsOf(shop)).length, 1));
   await send([revokeRestrictedKey({ owner: shop.account, key: key.publicKey })], [shop.signer]);
   const newTill = async (name: string) => (await open((await addTill(shop, undefined, name)).link)).page;
-  const [page, rival] = await Promise.all([newTill('New tablet'), newTill('Terrace')]);
-  await sell(page, '20');
+  const rival = await newTill('Terrace');
+  await shows(rival, 'Bill total');
+  // A till that was added a moment ago is no former one.
+  const page = await newTill('New tablet');
+  const live = await sell(page, '20');
+  await eventually(async () => assert.equal((await recordsOf(shop)).length, 2));
+  await findSale(rival, live);
+  await shows(rival, '€20.00', 'The till “New tablet” has this sale');
+  assert.equal(await button(rival, 'Refund').count(), 0);
+  await review(rival, 'till-sale-elsewhere');
+  for (const name of ['Today', 'Former tills']) await press(rival, name);
+  await shows(rival, 'Front counter Cash (1) €12.00', /^(?!.*€20)/);
+  await press(rival, 'Close');
   for (const each of [page, rival]) {
     await findSale(each, number);
     await press(each, 'Refund');

@@ -21,8 +21,9 @@ import {
   type SaleRecord,
 } from './journal.ts';
 import { type Sale, tagIn } from './sale.ts';
-import { loadKeys, type Till } from './session.ts';
+import { loadKeys, loadOtherTills, type Till } from './session.ts';
 import { isKeyRejected } from './takings.ts';
+import { tagOf } from './till-keys.ts';
 import { loadTillRecords, salesIn } from './till-records.ts';
 
 const t = defineMessages(
@@ -250,18 +251,34 @@ export async function saveClose(till: Till, close: Close): Promise<void> {
   if (!(await required(exclusively(save)))) throw new UserError(t.closed);
 }
 
-/** The sales with a number that only revoked or expired tills have. The first refund takes one into this journal. */
-export async function findOrphans(till: Till, number: string, from: number): Promise<SaleRecord[]> {
-  if (!(await isAtOwnBank(till))) return [];
+export interface OtherSales {
+  /** Only revoked or expired tills have these. The first refund takes one into this journal. */
+  orphans: SaleRecord[];
+  /** A valid till has each of these, and only it refunds their cash. */
+  elsewhere: { tillName: string; record: SaleRecord }[];
+}
+
+export const NO_OTHER_SALES: OtherSales = { orphans: [], elsewhere: [] };
+
+/** The other tills' sales with a number. */
+export async function findOtherSales(till: Till, number: string, from: number): Promise<OtherSales> {
+  if (!(await isAtOwnBank(till))) return NO_OTHER_SALES;
   const { records } = await required(loadTillRecords(till, Math.max(from, journalStart())));
   const copies = salesIn(records)
     .filter(({ record: { sale } }) => sale.number === number && sale.step.name === 'paid')
     .sort((left, right) => changesOf(left.record) - changesOf(right.record));
   const latest = new Map(copies.map(({ record }) => [record.sale.id, record]));
-  for (const copy of copies) {
-    if ([till.signer.publicKey, ...till.otherTills].includes(copy.till)) latest.delete(copy.record.sale.id);
+  const others = copies.length > 0 ? await required(loadOtherTills(till)) : [];
+  const elsewhere = new Map<string, OtherSales['elsewhere'][number]>();
+  for (const { till: holder, record } of copies) {
+    const other = others.find(({ key }) => key === holder);
+    if (other) elsewhere.set(record.sale.id, { tillName: other.terms.label || tagOf(holder), record });
+    if (other || holder === till.signer.publicKey) latest.delete(record.sale.id);
   }
-  return [...latest.values()].map((record) => ({ ...record, reportedAt: undefined, inheritedAt: ledgerNow() }));
+  return {
+    orphans: [...latest.values()].map((record) => ({ ...record, reportedAt: undefined, inheritedAt: ledgerNow() })),
+    elsewhere: [...elsewhere.values()],
+  };
 }
 
 /** Throws if another till has refunded a sale, or could refund an inherited one. Versions only order one till's copies. */

@@ -1,6 +1,6 @@
-// Finds everything that belongs to a sale number, on the ledger and in the journals of this till and of former ones.
+// Finds everything that belongs to a sale number, on the ledger and in the journals of the shop's tills.
 import { ledger, ledgerNow } from '../shared/ledger.ts';
-import { findOrphans, restore } from './bank-copy.ts';
+import { findOtherSales, NO_OTHER_SALES, type OtherSales, restore } from './bank-copy.ts';
 import { loadRecords, type SaleRecord } from './journal.ts';
 import { loadLines } from './report.ts';
 import { byteLength, ownNumberIn, SALE_NUMBER_BYTES_MAX, shortOwnNumber, tagIn } from './sale.ts';
@@ -24,6 +24,7 @@ export interface FoundSale {
   redemptions: Redemption[];
   payments: Refundable[];
   records: SaleRecord[];
+  elsewhere?: OtherSales['elsewhere'];
 }
 
 /** A redemption without a sale number is addressed by its code, and such a payment by its id. */
@@ -118,10 +119,10 @@ export async function findSale(till: Till, typed: string): Promise<FoundSale> {
     if (byteLength(number) > SALE_NUMBER_BYTES_MAX) continue;
     const found = await findNumber(till, number, journal);
     if (found.records.length > 0) return found;
-    const orphans = findOrphans(till, number, searchStart(number));
+    const others = findOtherSales(till, number, searchStart(number));
     const isOnLedger = found.redemptions.length + found.payments.length > 0;
-    const records = await (isOnLedger ? orphans.catch(() => []) : orphans);
-    if (isOnLedger || records.length > 0) return { ...found, records };
+    const { orphans, elsewhere } = await (isOnLedger ? others.catch(() => NO_OTHER_SALES) : others);
+    if (isOnLedger || orphans.length + elsewhere.length > 0) return { ...found, records: orphans, elsewhere };
   }
   await restored;
   return nothing;

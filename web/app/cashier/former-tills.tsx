@@ -7,7 +7,7 @@ import { kindNames, signedMoney, tillRows } from './day-report.ts';
 import { type Close, type Entry, journalEntries, signOf, totalsOf, unreported } from './day.ts';
 import { journalStart, type SaleRecord } from './journal.ts';
 import { PrintablePaper, type Slip } from './paper.tsx';
-import type { Till } from './session.ts';
+import { loadOtherTills, type Till } from './session.ts';
 import { loadTillRecords, namesIn, salesIn } from './till-records.ts';
 import { tagOf } from './till-keys.ts';
 
@@ -33,7 +33,8 @@ const t = formerText;
 
 async function loadFormer(till: Till) {
   const { records, isPartial } = await loadTillRecords(till, journalStart());
-  const isValid = (key: string): boolean => key === till.signer.publicKey || till.otherTills.includes(key);
+  const others = await loadOtherTills(till);
+  const isValid = (key: string): boolean => key === till.signer.publicKey || others.some((each) => each.key === key);
   // A device that was paired again has stored its records under each of its tills.
   const latest = new Map<string, (typeof records)[number]>();
   for (const record of records) {

@@ -39,8 +39,8 @@ const t = defineMessages(
     hint: 'Sales of all this shop’s tills are found. Today’s sales are also listed under “Today”.',
     find: 'Find the sale',
     none: 'No sale has this number',
-    noneHint:
-      'A sale that was paid only in cash or by card terminal is found only at its own till, until that is revoked.',
+    noneHint: 'Another till’s sale in cash or by card terminal is found once that till has saved it at the bank.',
+    elsewhere: (till: string) => `The till “${till}” has this sale. Refund its cash and card terminal payments there.`,
     choose: 'These sales have this number of your own. Choose one.',
     returned: 'Returned',
     tooLate: (day: string) => `Returns ended on ${day}`,
@@ -70,7 +70,8 @@ const t = defineMessages(
     hint: '可查找本店任意收银台的订单。当天的订单也可在“今日”中查看。',
     find: '查找订单',
     none: '没有找到该单号',
-    noneHint: '仅用现金或刷卡支付的订单，在原收银台停用前只能在该台查到。',
+    noneHint: '其他收银台的现金或刷卡订单，须由该台保存到银行后才能查到。',
+    elsewhere: (till) => `本单在收银台“${till}”，现金和刷卡款项请到该台退款。`,
     choose: '以下订单使用了该自有单号，请选择。',
     returned: '已退券',
     tooLate: (day) => `退货期已于 ${day} 截止`,
@@ -151,8 +152,8 @@ interface SaleInParts extends FoundSale {
   purchases: PointsPurchase[];
 }
 
-const isEmpty = ({ redemptions, payments, records }: FoundSale): boolean =>
-  redemptions.length + payments.length + records.length === 0;
+const isEmpty = ({ redemptions, payments, records, elsewhere = [] }: FoundSale): boolean =>
+  redemptions.length + payments.length + records.length + elsewhere.length === 0;
 
 /** The sale with a number, and the sales among which the cashier must choose if it is the shop's own number. */
 async function search(till: Till, number: string) {
@@ -222,7 +223,7 @@ function SaleToReturn({ till, number, onFind }: ReturnsProps) {
 }
 
 function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
-  const { number, redemptions, payments, records, cardAssets, ended, cards, purchases } = sale;
+  const { number, redemptions, payments, records, elsewhere = [], cardAssets, ended, cards, purchases } = sale;
   if (isEmpty(sale)) {
     return (
       <Empty icon="search" title={t.none}>
@@ -259,7 +260,10 @@ function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
           />
         ))}
         {records.map((record) => (
-          <CounterRows key={record.sale.id} till={till} record={record} onTask={onTask} />
+          <CounterRows key={record.sale.id} record={record} onTask={till.canReverse ? onTask : undefined} />
+        ))}
+        {elsewhere.map(({ record }) => (
+          <CounterRows key={record.sale.id} record={record} />
         ))}
         {cards.map(({ gift, name, amount, unit, status }) => (
           <Row key={gift} title={<Text>{words.card(name)}</Text>} value={money(amount, unit)}>
@@ -276,6 +280,14 @@ function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
           ),
       )}
       {cards.some(({ status }) => status === 'unused') && <Notice tone="warning">{t.soldCards}</Notice>}
+      {elsewhere.map(
+        ({ tillName, record }) =>
+          COUNTER_TENDERS.some((tender) => counterRest(record, tender) > 0n) && (
+            <Notice key={record.sale.id}>
+              <Text>{t.elsewhere(tillName)}</Text>
+            </Notice>
+          ),
+      )}
       {ended.length > 0 && <Notice tone="warning">{words.cardEnded}</Notice>}
       {forDesk && <Notice>{forDesk.payment.unit.kind === 'points' ? t.pointsHint : t.refundHint}</Notice>}
       {!till.canReverse && returnable.length > 0 && <Notice tone="warning">{t.notAllowed}</Notice>}
@@ -370,7 +382,7 @@ function WalletRow({
   );
 }
 
-function CounterRows({ till, record, onTask }: PartProps & { record: SaleRecord }) {
+function CounterRows({ record, onTask }: { record: SaleRecord; onTask?: PartProps['onTask'] }) {
   const { unit } = record.sale;
   return (
     <>
@@ -384,7 +396,7 @@ function CounterRows({ till, record, onTask }: PartProps & { record: SaleRecord 
               amount={counterPaid(record, tender)}
               left={counterRest(record, tender)}
               unit={unit}
-              onRefund={till.canReverse ? () => onTask({ kind: 'refund', target: { tender, record } }) : undefined}
+              onRefund={onTask && (() => onTask({ kind: 'refund', target: { tender, record } }))}
             />
           ),
       )}

@@ -60,6 +60,13 @@ export type Session =
 export const loadKeys = ({ account, client }: Reader): Promise<Api['RestrictedKey'][]> =>
   collect(client.list('/v1/restricted-keys', 'keys', { query: { owner: account } }));
 
+const otherTillsAmong = (keys: Api['RestrictedKey'][], { publicKey }: Signer): Api['RestrictedKey'][] =>
+  keys.filter((each) => each.key !== publicKey && isTillKey(each) && Number(each.terms.until) > ledgerNow());
+
+/** Unlike `Till.otherTills`, this includes a till that was added a moment ago. */
+export const loadOtherTills = async (till: Till): Promise<Api['RestrictedKey'][]> =>
+  otherTillsAmong(await loadKeys(till), till.signer);
+
 /** Falls back on the last answer while the node cannot be reached, so that the till opens and takes cash. */
 export async function remembered<T>(name: string, load: () => Promise<T>): Promise<T> {
   const key = `cashier:offline:${name}`;
@@ -118,9 +125,7 @@ async function openTill(account: string, seed: Uint8Array): Promise<Till | 'unsa
     canSellCards: second?.terms.daily_limits?.some(({ asset }) => !awardAssets.includes(asset)) ?? false,
     awardAssets,
     tag: tagOf(signer.publicKey),
-    otherTills: keys
-      .filter((each) => each !== own && isTillKey(each) && Number(each.terms.until) > ledgerNow())
-      .map(({ key }) => key),
+    otherTills: otherTillsAmong(keys, signer).map(({ key }) => key),
     cardSecret: (nonce) => deriveSecret(seed, 'sold gift card', nonce),
   };
 }
