@@ -112,14 +112,14 @@ browserTest('sells a gift card in Chinese, and shows what is sold and still owed
   await fill(page, '数量', '3');
   await fill(page, '单价', '90');
   await press(page, '确认上架');
-  await shows(page, '面值 €100.00，每张 €90.00', '近 30 天售出 €0.00');
+  await shows(page, '面值 €100.00，每张 €90.00', '近 30 天净售出 €0.00');
   const offer = await sharedId(page, ['分享', '关闭']);
   assert.equal((await api.get('/v1/offers/{offer}', { path: { offer } })).note, 'unit:10000');
   await send([{ type: 'OfferTake', offer, by: customer.account, pay: 9000n }], [customer.signer]);
   await redeem(shop, customer, asset, 2000n, 10_000n);
   await press(page, '首页');
   await page.reload();
-  await shows(page, '近 30 天售出 €100.00 待兑付 €80.00');
+  await shows(page, '近 30 天净售出 €100.00 待兑付 €80.00');
   assert.match(await page.locator('.chart-x').innerText(), /周末双人早午餐/);
   await review(page, 'desk-tiles');
   await press(page, '交易明细');

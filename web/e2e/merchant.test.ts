@@ -352,7 +352,7 @@ browserTest(
 
     await press(page, 'Home');
     await page.reload();
-    await shows(page, 'Sold in the last 30 days €0.00 Still owed €30.00');
+    await shows(page, 'Sold less cancelled, last 30 days €0.00 Still owed €30.00');
     await shows(page, 'Given out 100 Spent 0', 'Outstanding with customers €95.00');
     await review(page, 'desk-dashboard-full');
     assert.ok((await storedKeys(page)).includes(shop.signer.publicKey));

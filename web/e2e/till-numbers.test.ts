@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { balanceOf, browserTest, newAccount } from './harness/index.ts';
-import { button, enterCode, fill, press, review, shows } from './shop-steps.ts';
+import { button, enterCode, enterTotal, fill, press, review, shows } from './shop-steps.ts';
 import { link, newTab, startTest } from './start-steps.ts';
 import { addCard, addTill, findSale, paymentCodes, saleNumber, setUp } from './till-steps.ts';
 
@@ -75,6 +75,15 @@ startTest(
     await till.reload();
     await shows(till, 'Weekend', 'Returns ended on');
     assert.equal(await button(till, 'Return').count(), 0);
+
+    await press(till, 'Void sale');
+    await shows(till, 'stays redeemed, because its time for returns has ended: Weekend');
+    for (const name of ['Close', 'Sale']) await press(till, name);
+    // This sale was opened five days ago.
+    await enterTotal(till, '3');
+    await press(till, 'Paid in cash');
+    await shows(till, 'Paid 3.00');
+    assert.notEqual((await saleNumber(till)).slice(0, 4), number.slice(0, 4));
   },
   PORT_OFFSET,
 );

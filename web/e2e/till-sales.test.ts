@@ -216,7 +216,7 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
 
   await press(page, 'Today');
   await shows(page, 'Bills before discounts €41.50 2 sales · 1 voided, not counted', 'Wallet payments €12.50 1 payment');
-  await shows(page, 'Voided Card terminal', /^(?!.*Refunds paid)/);
+  await shows(page, 'Voided Card terminal', /^(?!.*Refunds, including)/);
   await review(page, 'till-today-voided');
   await press(page, 'Close the day');
   await fill(page, 'Opening float', '50');

@@ -11,7 +11,7 @@ import { CustomerSheet, Earning, useRule } from './earning.tsx';
 import { recordIfPaid } from './journal.ts';
 import { useKeyboardScanner } from './keyboard-scanner.ts';
 import { Paid } from './paid.tsx';
-import { atBill, loadSale, newSale, type Sale, saveSale, type Step } from './sale.ts';
+import { atBill, dated, loadSale, newSale, type Sale, saveSale, type Step } from './sale.ts';
 import { Issuing } from './sell-card.tsx';
 import { loadUnits, type SaleUnit, type Till } from './session.ts';
 import { Accepted, Redeeming, Refused } from './verdict.tsx';
@@ -60,7 +60,8 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
   const ownRevision = useRef(first.revision);
   const isEdited = useRef(false);
   const { step } = sale;
-  const edit = (next: Sale): void => {
+  const edit = (edited: Sale): void => {
+    const next = dated(sale, edited);
     isEdited.current = true;
     setSale(next);
     saveSale(till.account, sale.revision, next).catch((error: unknown) => toast(errorText(error)));
@@ -68,7 +69,7 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
   const advance = async (next: Sale): Promise<void> => {
     // The page may have closed between storing the paid sale and recording it.
     await recordIfPaid(till.account, sale);
-    const stored = await saveSale(till.account, sale.revision, { ...next, revision: sale.revision + 1 });
+    const stored = await saveSale(till.account, sale.revision, { ...dated(sale, next), revision: sale.revision + 1 });
     const isOvertaken = stored.id !== next.id || stored.step.name !== next.step.name;
     if (!isOvertaken) setNotice(undefined);
     else if (stored.revision > ownRevision.current) {

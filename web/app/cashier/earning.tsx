@@ -104,11 +104,14 @@ export function useCatchUp(till: Till): void {
 export const useRule = (till: Till): Rule | undefined =>
   useLoad(() => loadRule(till), [till.account], { every: 60_000 }).data ?? undefined;
 
-/** Awards a paid sale's points. Returns the lines that say what it has earned, and advice for the cashier. */
-export function useEarned(till: Till, sale: Sale): { lines: string[]; advice?: string } {
+/**
+ * Awards a paid sale's points. Returns the lines that say what it has earned, and advice for the cashier. `refunds`
+ * changes with each refund, which can lower them.
+ */
+export function useEarned(till: Till, sale: Sale, refunds = ''): { lines: string[]; advice?: string } {
   const rule = useRule(till);
   const hasCustomer = sale.step.name === 'paid' && customersOf(sale).length > 0;
-  const { data, reload } = useLoad(async () => (hasCustomer ? awardSale(till, sale) : null), [sale.id]);
+  const { data, reload } = useLoad(async () => (hasCustomer ? awardSale(till, sale) : null), [sale.id, refunds]);
   // Only a new block makes an award due, so this asks until the node agrees.
   useEffect(() => {
     const timer = setInterval(() => (data?.dueAt ?? Infinity) <= ledgerNow() && reload(), TICK);

@@ -39,13 +39,13 @@ const t = defineMessages(
 export function Paid({ till, sale, advance }: SaleProps) {
   const [sheet, setSheet] = useState<'receipt' | 'void'>();
   const finished = useLoad(() => loadFinished(till, sale), [sale.id, sheet], { every: 5000 });
-  const earned = useEarned(till, sale);
+  const later = finished.data ? laterRows(finished.data) : [];
+  const earned = useEarned(till, sale, JSON.stringify(later));
   const next = (): void => void advance(newSale(till, sale.currency));
   const close = (): void => setSheet(undefined);
   if (sheet === 'receipt') return <ReceiptSheet till={till} sale={sale} onClose={close} />;
   if (sheet === 'void') return <VoidSale till={till} sale={sale} onClose={close} onVoided={next} />;
 
-  const later = finished.data ? laterRows(finished.data) : [];
   const change = sale.payments.find((payment) => payment.change)?.change;
   const isUndone = later.length > 0;
   const hasCodes = sale.cards.some(({ code }) => code);

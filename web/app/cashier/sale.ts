@@ -166,13 +166,16 @@ export interface Sale {
   step: Step;
 }
 
+function today(): string {
+  const now = new Date(ledgerNow());
+  return [now.getMonth() + 1, now.getDate()].map((part) => String(part).padStart(2, '0')).join('');
+}
+
 /** The date, the till's tag and 30 random bits, so that tills need no coordination: 1227-9F3A-K7M2QX. */
 function newSaleNumber(tag: string): string {
-  const now = new Date(ledgerNow());
-  const day = [now.getMonth() + 1, now.getDate()].map((part) => String(part).padStart(2, '0')).join('');
   const random = Array.from(randomBytes(6), (byte) => ALPHABET.charAt(byte % ALPHABET.length)).join('');
   // A number with only digits could be an invoice's.
-  return /[A-Z]/.test(random) ? `${day}-${tag}-${random}` : newSaleNumber(tag);
+  return /[A-Z]/.test(random) ? `${today()}-${tag}-${random}` : newSaleNumber(tag);
 }
 
 /** The end of every number that a till makes: a separator, the till's tag and the random part. */
@@ -196,6 +199,13 @@ export const ownNumberIn = (number: string): string | undefined =>
 export function withOwnNumber({ tag }: { tag: string }, sale: Sale, ownNumber: string): Sale {
   const [own, generated] = [shortOwnNumber(ownNumber), newSaleNumber(tag)];
   return { ...sale, ownNumber, number: own ? `${own}~${generated.slice(1 - NUMBER_END_LENGTH)}` : generated };
+}
+
+/** An empty sale can wait for days, so its number takes the date of its first entry. `next` follows `sale`. */
+export function dated(sale: Sale, next: Sale): Sale {
+  const isEmpty = sale.step.name === 'bill' && sale.total === '' && !isStarted(sale);
+  const hasDate = tagIn(next.number) !== undefined && ownNumberIn(next.number) === undefined;
+  return isEmpty && hasDate ? { ...next, number: today() + next.number.slice(4) } : next;
 }
 
 export const byteLength = (text: string): number => new TextEncoder().encode(text).length;

@@ -14,7 +14,7 @@ import { plannedInstructions, planReturn } from './refund-plan.ts';
 import type { AppliedVoucher } from './sale.ts';
 import type { Till } from './session.ts';
 import { claimsOf, coverOf, explainClaim } from './sold-cards.ts';
-import { loadStanding, type Refundable } from './standing.ts';
+import { loadStanding, type Refundable, type VoucherStanding } from './standing.ts';
 import type { Redemption } from './takings.ts';
 import { words } from './words.ts';
 
@@ -160,7 +160,7 @@ export interface VoidPlan extends Undo {
   planned: PointsPurchase[];
   record: SaleRecord;
   /** Vouchers that stay redeemed, because this till may not give them back or their time for returns has ended. */
-  keptVouchers: AppliedVoucher[];
+  keptVouchers: VoucherStanding[];
   /** What the cashier hands back. */
   counter: { tender: CounterTender; amount: bigint }[];
   obstacle?: Obstacle;

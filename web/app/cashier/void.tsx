@@ -27,9 +27,9 @@ const t = defineMessages(
     terminal: 'Refund on the card terminal',
     now: 'The refund leaves the shop’s account at once.',
     nothing: 'No money moves.',
-    kept: (names: string) =>
-      `This stays redeemed: ${names}. A till with returns can give it back under this sale number, ` +
-      'unless its time for returns has ended.',
+    returnable: (names: string) =>
+      `This stays redeemed: ${names}. A till with returns can give it back under this sale number.`,
+    final: (names: string) => `This stays redeemed, because its time for returns has ended: ${names}.`,
     voided: 'This sale is already voided. Hand nothing back again.',
     'no-returns': 'This till may not void a finished sale. It needs the role “Till with returns”.',
     'no-refunds':
@@ -50,7 +50,8 @@ const t = defineMessages(
     terminal: '请在刷卡机上退款',
     now: '退款将立即从本店账户转出。',
     nothing: '不涉及退款。',
-    kept: (names) => `${names} 不会退回。退货期内，可凭本单单号在有退货权限的收银台退券。`,
+    returnable: (names) => `${names} 不会退回。退货期内，可凭本单单号在有退货权限的收银台退券。`,
+    final: (names) => `${names} 已过退货期，不会退回。`,
     voided: '该订单已作废，请勿重复退款。',
     'no-returns': '本收银台没有退货权限，不能作废已完成的订单。',
     'no-refunds': '本收银台无权退还本单的款项或积分。请先在商家后台退款，再作废订单。',
@@ -77,11 +78,16 @@ function Effects({ plan }: { plan: VoidPlan }) {
     <>
       <Facts items={items} />
       {plan.refunds.length + plan.counter.length === 0 && <p>{t.nothing}</p>}
-      {plan.keptVouchers.length > 0 && (
-        <Notice tone="warning">
-          <Text>{t.kept(plan.keptVouchers.map(({ name }) => name).join(', '))}</Text>
-        </Notice>
-      )}
+      {(['returnable', 'final'] as const).map((status) => {
+        const names = plan.keptVouchers.filter((each) => each.status === status).map(({ name }) => name);
+        return (
+          names.length > 0 && (
+            <Notice key={status} tone="warning">
+              <Text>{t[status](names.join(', '))}</Text>
+            </Notice>
+          )
+        );
+      })}
     </>
   );
 }

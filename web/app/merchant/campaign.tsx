@@ -1,10 +1,13 @@
 // One campaign: its figures, its links and printed codes, its daily chart, and the actions on it.
 import { pauseCampaign, resumeCampaign } from '@syndic/sdk';
 import { useState } from 'preact/hooks';
+import { loadKeys } from '../cashier/session.ts';
 import { startOfDay, sum } from '../cashier/takings.ts';
+import { isCardKey } from '../cashier/till-keys.ts';
 import { decimalText, money } from '../shared/format.ts';
 import { useAction, useLatest, useLoad } from '../shared/hooks.ts';
 import { defineMessages, locale } from '../shared/i18n.ts';
+import { ledgerNow } from '../shared/ledger.ts';
 import { BarChart } from '../shared/ui/charts.tsx';
 import { Button, ConfirmSheet, ErrorNotice, Loaded, Notice, Row, Stat, toast } from '../shared/ui/index.ts';
 import { loadActivity } from './activity.ts';
@@ -53,7 +56,8 @@ const t = defineMessages(
     paused: 'Paused: nobody can claim the links and printed codes. What customers already hold stays valid.',
     unusable: 'Take back the unclaimed vouchers, so that no customer gets one.',
     stacks: 'One sale can use any number of these vouchers. To limit that, take them back and create a new campaign.',
-    sell: 'To sell these cards at a till, allow it under “Tills and staff”. Links and printed codes give them away.',
+    sell: 'To sell these cards at a till, allow it under “Tills and staff”.',
+    free: 'Links and printed codes give these cards away.',
     issues: 'Links and printed codes',
     noIssues: 'No open links or printed codes.',
     link: (number: number) => `Share link ${number}`,
@@ -84,7 +88,8 @@ const t = defineMessages(
     paused: '已暂停发放：链接和纸质券暂时无法领取，顾客已领到的不受影响。',
     unusable: '建议收回未领取的部分，以免顾客领到无法使用的券。',
     stacks: '该券在一单中可叠加任意张。如需限制，请收回未领取的券并新建活动。',
-    sell: '如需在收银台售卡，请在“收银台与员工”中为收银台开通售卡权限。链接和纸质券是免费赠送的。',
+    sell: '如需在收银台售卡，请在“收银台与员工”中为收银台开通售卡权限。',
+    free: '通过链接和纸质券发出的礼品卡是免费赠送的。',
     issues: '领取链接与纸质券',
     noIssues: '暂无可领取的链接或纸质券。',
     link: (number) => `领取链接 ${number}`,
@@ -203,7 +208,18 @@ function IssueList({ shop, campaign, refresh, go, issues }: CampaignProps & { is
   );
 }
 
-function CampaignNotices({ campaign }: { campaign: Campaign }) {
+function CardNotice({ shop, campaign }: CampaignProps) {
+  const sellers = useLoad(() => loadKeys(shop), [shop.account]).data?.filter(
+    (key) =>
+      isCardKey(key) &&
+      Number(key.terms.until) > ledgerNow() &&
+      key.terms.daily_limits?.some(({ asset }) => asset === campaign.asset),
+  );
+  return <Notice>{sellers?.length === 0 ? `${t.sell} ${t.free}` : t.free}</Notice>;
+}
+
+function CampaignNotices(props: CampaignProps) {
+  const { campaign } = props;
   if (hasEnded(campaign)) return null;
   return (
     <>
@@ -211,7 +227,7 @@ function CampaignNotices({ campaign }: { campaign: Campaign }) {
       {campaign.card && <ObstacleNotice card={campaign.card} />}
       {campaign.card?.status === 'never' && campaign.offered > 0n && <Notice>{t.unusable}</Notice>}
       {campaign.kind === 'coupon' && !campaign.voucher?.terms.group && <Notice tone="warning">{t.stacks}</Notice>}
-      {campaign.kind === 'card' && <Notice>{t.sell}</Notice>}
+      {campaign.kind === 'card' && <CardNotice {...props} />}
     </>
   );
 }
@@ -296,7 +312,7 @@ export function CampaignScreen(props: CampaignProps & { rewardFor?: string }) {
   return (
     <div class="stack">
       <StatusBadges campaign={campaign} portfolio={portfolio} />
-      <CampaignNotices campaign={campaign} />
+      <CampaignNotices {...props} />
       {campaign.kind === 'points' && (
         <>
           <DueAwards {...props} />

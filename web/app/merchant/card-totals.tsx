@@ -9,8 +9,8 @@ import { daysOf, shopZone } from './periods.ts';
 import type { Shop } from './session.ts';
 
 const t = defineMessages(
-  { sold: 'Sold in the last 30 days', owed: 'Still owed', unknown: 'Unknown' },
-  { sold: '近 30 天售出', owed: '待兑付', unknown: '未知' },
+  { sold: 'Sold less cancelled, last 30 days', owed: 'Still owed', unknown: 'Unknown' },
+  { sold: '近 30 天净售出', owed: '待兑付', unknown: '未知' },
 );
 
 export interface CardTotals {
