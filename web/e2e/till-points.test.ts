@@ -230,6 +230,7 @@ browserTest('points pay beside a voucher and money, once, and each part goes bac
   await restore();
   await shows(page, 'Bill total €22.00 “Coffee voucher” €5.00 100 “Beans” €5.00 Wallet €12.00', '+12 points');
   await review(page, 'till-paid-with-points');
+  const number = await saleNumber(page);
   for (const name of ['Next sale', 'Today']) await press(page, name);
   await shows(page, 'Bills before discounts €22.00 1 sale', 'Paid with points €5.00');
   await review(page, 'till-today-points');
@@ -275,4 +276,12 @@ browserTest('points pay beside a voucher and money, once, and each part goes bac
   // The 150 points that went back were neither spent nor given out again.
   const { page: desk } = await open('merchant', { identity: shop });
   await shows(desk, 'Given out 100 Spent 80');
+
+  // The void gave back a voucher of 5.00, points worth 3.00 and 12.00 in money.
+  const { page: phone } = await open('wallet#/activity', { identity: customer });
+  const refund = phone.getByRole('button', { name: new RegExp(`^Refund.*${number}.*\\+€20\\.00`) });
+  await refund.waitFor();
+  await review(phone, 'activity-refund');
+  await refund.click();
+  await shows(phone, '60 “Beans” €3.00', `Sale ${number}`);
 });

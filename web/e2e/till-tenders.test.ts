@@ -107,7 +107,7 @@ browserTest('splits a bill among four tenders after one discount, and gives chan
   await row.waitFor();
   assert.match(await row.innerText(), /€7\.00 \+ Coffee voucher ×\s1\n.*−€12\.00/s);
   // The row before it is the void of the first sale.
-  assert.match(await rows.nth(5).innerText(), /^Refund.*\+€20\.00/s);
+  assert.match(await rows.nth(5).innerText(), /^Refund.*€20\.00 \+ .*\+€37\.50/s);
   await row.click();
   await shows(phone, 'Bill total €12.00 “Coffee voucher” €5.00 Money €7.00 Shop');
 });

@@ -21,7 +21,7 @@ export interface Item {
   award?: Entry;
   /** Absent for a single transfer, and if the node cannot say what every part paid. */
   bill?: Bill;
-  /** What the wallet paid of the bill. */
+  /** What the wallet paid of the bill, or got back of it. */
   paid?: bigint;
 }
 
@@ -123,11 +123,13 @@ function withAwards(items: Item[]): Item[] {
 
 const redeemed = new Map<string, Promise<string | undefined>>();
 
-async function partOf(session: Session, entry: Entry): Promise<[Part, string] | undefined> {
-  const { sum, booking, accept: { code = '' } = {} } = entry;
+/** `payment` is the entry itself, or the one that it gives back. */
+async function partOf(session: Session, entry: Entry, payment: Entry): Promise<[Part, string] | undefined> {
+  const { sum, booking } = entry;
+  const code = payment.accept?.code ?? '';
   const { name, kind, asset, voucher } = sum.of;
   if (kind === 'points') {
-    const worth = await worthWhenPaid(session, booking);
+    const worth = await worthWhenPaid(session, { ...booking, time: payment.booking.time });
     return worth && [pointsPart(sum, worth), worth.of.asset];
   }
   if (!voucher) return [{ amount: booking.amount }, asset];
@@ -137,14 +139,37 @@ async function partOf(session: Session, entry: Entry): Promise<[Part, string] | 
   return amount ? [{ name, amount }, voucher.currency.asset] : undefined;
 }
 
+/** Without a part's amount this is undefined, and the receipt lists what was booked. */
+async function partsOf(session: Session, entries: Entry[], payments: (Entry | undefined)[] = entries) {
+  const found = await Promise.all(
+    entries.map(async (entry, index) => {
+      const payment = payments[index];
+      return payment && partOf(session, entry, payment).catch(() => undefined);
+    }),
+  );
+  const unit = entries.map(({ sum: { of } }): Unit => of.voucher?.currency ?? of).find(({ kind }) => kind !== 'points');
+  const parts = found.flatMap((each) => (each && each[1] === unit?.asset ? [each[0]] : []));
+  return unit && parts.length === entries.length ? { parts, unit } : undefined;
+}
+
+/** A refund takes its sale number, and the worth of its parts, from its payment if that is loaded. */
+async function withRefunded(session: Session, item: Item, items: Item[]): Promise<Item> {
+  const debits = items.flatMap(({ entries }) => entries).filter(isPayment);
+  const payments = item.entries.map((entry) =>
+    debits.find((debit) => isReturnOf(debit, entry) || debit.booking.payment === entry.booking.returns),
+  );
+  const sale = items.find(({ entries }) => entries.some((entry) => payments.includes(entry)))?.sale;
+  const found = item.entries.length > 1 ? await partsOf(session, item.entries, payments) : undefined;
+  if (!found) return { ...item, sale };
+  return { ...item, sale, bill: billOf(found.parts, found.unit, []), paid: sumOfParts(found.parts) };
+}
+
 async function withBill(session: Session, item: Item, all: Entry[]): Promise<Item> {
   const { entries, main } = item;
   if (!isPayment(main) || (entries.length === 1 && !main.accept)) return item;
-  // Without a part's amount, the receipt lists what was booked.
-  const found = await Promise.all(entries.map((entry) => partOf(session, entry).catch(() => undefined)));
-  const unit = entries.map(({ sum: { of } }): Unit => of.voucher?.currency ?? of).find(({ kind }) => kind !== 'points');
-  const parts = found.flatMap((each) => (each && each[1] === unit?.asset ? [each[0]] : []));
-  if (!unit || parts.length < entries.length) return item;
+  const found = await partsOf(session, entries);
+  if (!found) return item;
+  const { parts, unit } = found;
   const paid = sumOfParts(parts);
   const totals = entries.flatMap((entry) => {
     // The parts of a request pay all of it.
@@ -156,7 +181,10 @@ async function withBill(session: Session, item: Item, all: Entry[]): Promise<Ite
   return { ...item, bill: billOf(parts, unit, totals), paid };
 }
 
-export const loadItems = (session: Session, entries: Entry[]): Promise<Item[]> =>
-  Promise.all(
-    withAwards(groupsOf(withoutRemovals(entries)).map(itemOf)).map((item) => withBill(session, item, entries)),
+export function loadItems(session: Session, entries: Entry[]): Promise<Item[]> {
+  const items = withAwards(groupsOf(withoutRemovals(entries)).map(itemOf));
+  const isRefund = ({ kind, main }: Item): boolean => REFUNDS.includes(kind) && !isDebit(main);
+  return Promise.all(
+    items.map((item) => (isRefund(item) ? withRefunded(session, item, items) : withBill(session, item, entries))),
   );
+}

@@ -114,14 +114,14 @@ const signOf = ({ booking }: Entry) => (booking.direction === 'credit' ? '+' : '
 const signedText = (entry: Entry): string => signOf(entry) + sumText(entry.sum);
 const earnedText = ({ sum }: Entry): string => `+${pointsText(sum.amount, sum.of.decimals)}`;
 
-/** What all parts of a sale paid together. */
-const paidText = ({ entries, bill, paid }: Item): string | undefined =>
-  bill && paid !== undefined && entries.length > 1 ? `−${money(paid, bill.unit)}` : undefined;
+/** What all parts of a sale or a refund are worth together. */
+const paidText = ({ main, entries, bill, paid }: Item): string | undefined =>
+  bill && paid !== undefined && entries.length > 1 ? signOf(main) + money(paid, bill.unit) : undefined;
 
 /** The money comes first, because a long line is cut off. */
-function tendersText(entries: Entry[]): string {
+function tendersText({ main, entries }: Item): string {
   const sums = new Map<string, Sum>();
-  for (const { sum } of [...entries].reverse()) {
+  for (const { sum } of [...entries.filter((entry) => entry !== main), main].reverse()) {
     sums.set(sum.of.asset, { of: sum.of, amount: sum.amount + (sums.get(sum.of.asset)?.amount ?? 0n) });
   }
   return [...sums.values()].map(sumText).join(' + ');
@@ -176,7 +176,7 @@ function ItemRow({ item, onClick }: { item: Item; onClick: () => void }): JSX.El
   const about = [shop ?? main.name, subject].filter(Boolean).join(' · ') || partyOf(main);
   const paid = paidText(item);
   const others = entries.filter((entry) => entry !== main).map(signedText);
-  const parts = paid ? tendersText(entries) : others.join(' · ');
+  const parts = paid ? tendersText(item) : others.join(' · ');
   return (
     <Row
       title={titleOf(item)}
