@@ -16,8 +16,8 @@ export const words = defineMessages(
     split: 'Split or give change',
     receipt: 'Receipt',
     cardEnded:
-      'Nothing can go back to a gift card that was cancelled or has expired. Instead, the owner gives a new card of ' +
-      'that amount with “Print codes” in a gift card campaign of the merchant desk, or pays cash from outside the ' +
+      'Nothing can go back to a gift card that was cancelled or has expired. Instead, the owner gives a new card for ' +
+      'the refund with “Print codes” in a gift card campaign of the merchant desk, or pays cash from outside the ' +
       'drawer. The till records neither, so note it on the receipt.',
     voidSale: 'Void sale',
     voided: 'Voided',
