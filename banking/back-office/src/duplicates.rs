@@ -35,9 +35,6 @@ const PAUSE: Duration = Duration::from_millis(250);
 /// A key counts as expired this many milliseconds early, or after half of a shorter retention: sending takes time.
 const EXPIRY_MARGIN: u64 = 60 * 60 * 1000;
 
-/// The code of a refusal by the duplicate check.
-pub const SIMILAR_ORDER: &str = "similar_order";
-
 /// How a command asks.
 #[derive(Clone, Copy)]
 pub struct Checker<'a> {
@@ -49,7 +46,7 @@ pub struct Checker<'a> {
 }
 
 pub fn refusal(finding: &str, hint: &str) -> Failure {
-    Failure::usage(format!("{finding}; no new payment was made")).hint(hint).code(SIMILAR_ORDER)
+    Failure::usage(format!("{finding}; no new payment was made")).hint(hint).code("similar_order")
 }
 
 fn incomplete(gap: &str, remedy: Option<&str>) -> Failure {
@@ -210,11 +207,12 @@ fn doubt(name: &str, check: &PaymentCheck, other: &str, assets: &AssetBook) -> O
             format!("{name} is also {other}; compare {text}")
         }
         (Reason::Identity, Some(text)) if is_paid && check.additional.is_some() && check.differs == ["due"] => {
-            format!("{name} was already paid as {text}, but the row is due or dated later")
+            format!("{name} was already paid as {text}, but the row is dated later, or has no date")
         }
         (Reason::Identity, Some(text)) if check.additional.is_some() && check.differs == ["remittance"] => {
             format!("{name} has the period and the employee or contract of {text}, but another text")
         }
+        (Reason::RepeatedRow, None) if is_doubt => format!("{name} contains the invoice number {other}"),
         (Reason::MangledId, None) if is_doubt => format!("{name} cannot be compared with earlier payments"),
         (Reason::MangledId, Some(text)) if is_doubt => format!("{name} looks like {text}"),
         (Reason::Correction, Some(text)) if is_doubt => {

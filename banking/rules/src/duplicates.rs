@@ -19,6 +19,7 @@ mod rows;
 mod tests;
 mod unlinked;
 
+pub use additional::have_one_origin;
 pub use doubts::stated_day;
 pub use pairs::invoice_texts;
 pub use unlinked::LOOK_BACK;

@@ -238,8 +238,7 @@ fn entry_of(columns: &Columns<'_>, row: &Row, amount: String, period: Option<&st
     let mut texts = BTreeMap::from(texts);
     if let Some(declaration) = layout.identities() {
         // The node checks the numbers when it derives the identities.
-        let checks = Checks { invoice: |_| Ok(()), party: |_| Ok(()) };
-        let Paid { subject, party, part, date, unread } = declaration.read(columns, row, period, checks)?;
+        let Paid { subject, party, part, date, unread } = declaration.read(columns, row, period, Checks::NONE)?;
         texts.extend([("subject", subject.into()), ("part", part.to_string())]);
         texts.extend(party.map(|number| ("party", number.into())));
         texts.extend(date.map(|date| ("invoiceDate", date.to_string())));

@@ -178,14 +178,16 @@ pub fn identify(source: Source<'_>, rows: &[Row<'_>]) -> Vec<IdentifiedRow> {
                 if !source.has_doubts {
                     return result;
                 }
-                Namespace { kind: source.kind, secret: row.secret }.unnamed(row.account)
+                Namespace { kind: source.kind, secret: row.secret }
+                    .unnamed(row.account, (row.subject, row.party, row.part))
             }
         };
         let is_usable = !row.order.is_empty() && uses.get(row.order) == Some(&1);
         // Approvers see only the stored lines, so the id tells them the staff or invoice number.
         let number = if source.name.is_some() { row.party } else { Some(row.subject) };
-        let number =
-            number.filter(|own| source.has_doubts && result.invalid.is_none() && !own.contains(char::is_control));
+        let number = number.filter(|own| {
+            source.has_doubts && row.secret.is_empty() && result.invalid.is_none() && !own.contains(char::is_control)
+        });
         let start = if row.order.is_empty() { number.unwrap_or("id") } else { row.order };
         result.order = (!is_usable).then(|| derived_order(start, hash::hash_of(Context::Name, &identity))).flatten();
         result.identity = Some(IdentityText(identity));

@@ -89,11 +89,13 @@ impl Namespace<'_> {
         }
     }
 
-    /// What a row states in place of an identity that cannot be read. Only its [`additional`] identities are claimed.
-    pub fn unnamed(self, account: AccountId) -> Identity {
+    /// What a row states in place of an identity that cannot be read. Only its [`additional`] identities are claimed. `cells` is
+    /// what the row has there.
+    pub fn unnamed(self, account: AccountId, cells: impl Encode) -> Identity {
         let subject = start(("unnamed", self.kind == OrderKind::Collection, self.secret, account.to_string().as_str()));
         let mut party = [0; 8];
         party[..4].copy_from_slice(&UNNAMED);
+        party[4..].copy_from_slice(&start::<4>(("cells", self.secret, cells)));
         Identity::new(subject, party, 1)
     }
 
@@ -301,6 +303,7 @@ mod tests {
             names.invoice(Party::Number("4471"), "INV-1001", 2),
             Namespace { kind: OrderKind::Collection, secret: "s3" }.invoice(Party::Number("4471"), "INV-1001", 1),
             names.period("wages", "2027-01", Party::Number("101"), 1),
+            names.unnamed("CD23-2002".parse().unwrap(), ("VAT", None::<&str>, 1u16)),
         ];
         assert!(
             all.iter().all(|identity| page.contains(&identity.to_string())),

@@ -71,6 +71,9 @@ pub struct Summary {
     pub edited: usize,
     /// Orders that look like paid ones, or whose id looks mangled.
     pub similar: usize,
+    /// For a dry run: the rows without an outcome whose question has no answer.
+    #[serde(skip)]
+    pub in_question: usize,
     /// Warnings that did not stop the run.
     pub warnings: Vec<String>,
     /// The files that were stored for approval or for their date.
@@ -180,7 +183,12 @@ impl Summary {
             0 => String::new(),
             count => format!("{count} paid with different details, "),
         };
-        let others = [(self.pending, "pending"), (self.undelivered, "returned"), (self.cancelled, "cancelled")];
+        let others = [
+            (self.pending, "pending"),
+            (self.undelivered, "returned"),
+            (self.cancelled, "cancelled"),
+            (self.in_question, "in question"),
+        ];
         let others =
             others.map(|(count, name)| if count > 0 { format!(", {count} {name}") } else { String::new() }).concat();
         let head = if self.is_dry_run {
@@ -192,6 +200,7 @@ impl Summary {
                 self.refused,
                 self.unknown,
                 self.cancelled,
+                self.in_question,
             ]
             .into_iter()
             .sum();

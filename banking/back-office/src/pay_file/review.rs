@@ -99,9 +99,7 @@ impl Style<'_> {
             lines.push(format!("  compared with stored file {}, due {due}", old.payout.0));
         }
         let all = || review.rows.iter().chain(&review.new_rows);
-        let heading =
-            if all().any(|row| row.values.number.is_some() || row.values.name.is_some()) { "for" } else { "order" };
-        let (mut rows, mut listed, mut left_out) = (table(["state", heading, "account", "amount", "detail"]), 0, 0);
+        let (mut rows, mut listed, mut left_out) = (table(["state", "for", "account", "amount", "detail"]), 0, 0);
         let is_listed = |row: &&ReviewedRow| !matches!(row.state, RowState::Paid | RowState::Waiting);
         for (state, _) in review.counts.all() {
             let mut own = all().filter(|row| row.state == state).filter(is_listed);

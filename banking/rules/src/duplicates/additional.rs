@@ -27,6 +27,11 @@ impl Claims {
     }
 }
 
+/// Whether a row's invoice has neither a digit nor a date, and so may be a word such as `Rent`.
+pub(super) fn is_only_words(row: &IntendedPayment) -> bool {
+    row.date.is_none() && row.invoice.as_ref().is_some_and(|cell| !cell.contains(char::is_numeric))
+}
+
 /// Gives each row the identity of the additional payment that was made of it, and takes away one that names nothing.
 pub(super) fn adopt(
     request: &PaymentChecksRequest,
@@ -40,9 +45,11 @@ pub(super) fn adopt(
         taken.filter_map(|each| Some((owner(each), each.identity.as_ref()?.0.with_attempt(0)))).collect();
     let mut twins = BTreeMap::new();
     let claims = |(terms, row): (&mut Terms<'_>, &IntendedPayment)| {
-        let stated = terms.identity.filter(|own| request.has_doubts() || is_unnamed(*own))?;
+        // An approval is checked only against what was paid since its submission.
+        let stated =
+            terms.identity.filter(|own| request.paid_since.is_none() && (request.has_doubts() || is_unnamed(*own)))?;
         // Only its date, or else its run, tells a row that names nothing from the next month's.
-        let run = terms.key.filter(|_| is_unnamed(stated)).map(|(run, _)| run);
+        let run = terms.key.filter(|_| is_unnamed(stated) || is_only_words(row)).map(|(run, _)| run);
         let day = row.date.as_deref().and_then(|date| date.get(..10)).or(run).map(str::to_owned);
         let content = (terms.parties, terms.money, terms.texts.iter().min().copied());
         let count: &mut u32 = twins.entry((terms.owner, stated, content, day.clone())).or_default();
@@ -66,8 +73,13 @@ pub(super) fn adopt(
 /// Whether a payment has the identity, or one that may have been derived from it.
 fn is_related(pair: &Pair<'_>, stated: Identity) -> bool {
     let is_live = pair.payment.was_paid() || pair.payment.state == ExistingState::Pending;
-    let start = |own: Identity| (own.subject, own.part, own.party.first_chunk::<4>().copied());
-    is_live && pair.payment.identity.as_ref().is_some_and(|other| start(other.0) == start(stated))
+    is_live && pair.payment.identity.as_ref().is_some_and(|other| have_one_origin(other.0, stated))
+}
+
+/// Whether two identities are the same, or one may be that of an additional payment beside the other.
+pub fn have_one_origin(one: Identity, other: Identity) -> bool {
+    let origin = |own: Identity| (own.subject, own.part, own.party.first_chunk::<4>().copied());
+    origin(one) == origin(other)
 }
 
 impl Matcher<'_> {
@@ -107,8 +119,7 @@ impl Matcher<'_> {
                 if matches!(check.status, Status::Paid | Status::Pending) && is_undeclared {
                     continue;
                 }
-                let payment = check.payment.take().filter(|_| check.status == Status::Resembles);
-                let differs = payment.as_ref().map(|_| check.differs.clone()).unwrap_or_default();
+                let (payment, differs) = (check.payment.take(), check.differs.clone());
                 *check = bare(Status::Resembles, Reason::MangledId)
                     .with(|own| (own.payment, own.differs) = (payment, differs));
                 check.since_layout = Some(DOUBTS_SINCE);
@@ -116,8 +127,11 @@ impl Matcher<'_> {
                 continue;
             }
             // The person must see an additional payment that was made of an earlier version of the row.
-            let related = pairs().filter(|pair| is_related(pair, claims.stated) && pair.has_same_money());
-            if let Some(last) = related.max_by_key(|pair| (pair.payment.is_pending(), pair.payment.time))
+            let waits = |pair: &Pair<'_>| pair.payment.is_pending() && terms.identity.is_some() && holder.is_none();
+            let related =
+                pairs().filter(|pair| is_related(pair, claims.stated) && (pair.has_same_money() || waits(pair)));
+            if let Some(last) =
+                related.max_by_key(|pair| (pair.has_same_money(), pair.payment.is_pending(), pair.payment.time))
                 && check.payment.as_deref() != Some(last.payment)
             {
                 (check.status, check.payment, check.differs) =

@@ -1,7 +1,7 @@
 //! Rows that declare what they pay. Their identities give answers, and only payments without one can raise questions.
 
 use super::pairs::{Owner, Pair, Terms};
-use super::{Effect, Matcher, Reason, Row, Status, With, status_of, verdict};
+use super::{Effect, Matcher, Reason, Row, Status, With, have_one_origin, status_of, verdict};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use syndic_api_schema::duplicates::ExistingState;
 use syndic_api_schema::duplicates::declared_rows::derived_order;
@@ -44,11 +44,15 @@ impl<'a> Matcher<'a> {
         for row in &mut rows {
             let Some(own) = row.identity else { continue };
             let numbers = index.get(&(row.terms.owner, own.subject, own.part)).into_iter().flatten();
-            let (same, others): (Vec<_>, Vec<_>) = numbers
+            let (same, mut others): (Vec<_>, Vec<_>) = numbers
                 .filter_map(|number| {
                     self.pair(row, *number).and_then(|pair| Some((*number, pair, pair.other.identity?)))
                 })
                 .partition(|(.., other)| other.party == own.party);
+            // The clerk was asked before an additional payment was submitted.
+            others.retain(|(_, pair, other)| {
+                self.request.paid_since.is_none() || pair.is_current() || !have_one_origin(own, *other)
+            });
             // Of equal attempts, a paid one comes first.
             if let Some((number, pair, last)) = same.into_iter().rev().max_by_key(|(.., other)| other.attempt) {
                 self.answer_by_identity(row, (number, &pair), last, latest);

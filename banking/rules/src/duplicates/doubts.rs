@@ -3,14 +3,14 @@
 //!
 //! These are the last matching rules. If a payer states two different payments, the ledger makes both, and the review shows them.
 
-use super::additional::Claims;
+use super::additional::{Claims, is_only_words};
 use super::pairs::{Pair, Terms};
 use super::periods::Overlaps;
 use super::unlinked::may_stand_for_row;
 use super::{Matcher, PaymentCheck, Reason, Row, Status, With, decisions, verdict};
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_api_schema::duplicates::identities::{DISTINCT_BYTES_MIN, contained_invoices, is_period, source_and_period};
-use syndic_api_schema::duplicates::{DOUBTS_SINCE, IntendedPayment};
+use syndic_api_schema::duplicates::{DOUBTS_SINCE, ExistingPayment, IntendedPayment};
 use syndic_api_schema::families::idempotency::IdempotencyKeyText;
 
 /// When a row's day begins. A period's payday may have been moved forward from the date in its file.
@@ -24,15 +24,17 @@ fn own_ids<'a>(terms: &'a Terms<'a>) -> impl Iterator<Item = &'a String> {
     terms.reference.iter().chain([&terms.id]).filter(|id| id.len() >= DISTINCT_BYTES_MIN)
 }
 
-/// The first doubt: a row that was "paid before" is dated after the day of that payment.
+/// The first doubt: a row that was "paid before" is dated after the day of that payment. A word such as `Rent` without a date
+/// counts as that in another run.
 fn is_dated_later(row: &IntendedPayment, check: &PaymentCheck) -> bool {
     // The retry of a file that was paid early has no `due`.
     let is_early_retry = row.period.is_some() && row.due.is_none() && check.reason == Some(Reason::Key);
     let paid = check.payment.as_ref().and_then(|payment| payment.time);
+    let is_later = stated_day(row).zip(paid).is_some_and(|(day, paid)| day > paid.0);
     check.status == Status::Paid
         && matches!(check.reason, Some(Reason::Identity | Reason::Key))
         && !is_early_retry
-        && stated_day(row).zip(paid).is_some_and(|(day, paid)| day > paid.0)
+        && (is_later || (is_only_words(row) && check.reason == Some(Reason::Identity)))
 }
 
 /// Whether a payment has the row's payee, amount and text, and was made on or after the row's date.
@@ -41,6 +43,15 @@ fn is_copy(row: &IntendedPayment, pair: &Pair<'_>) -> bool {
     pair.has_same_money()
         && has_same_text
         && stated_day(row).zip(pair.payment.time).is_some_and(|(day, made)| made.0 >= day)
+}
+
+/// The numbers within the cell that a payment had as its invoice, if one of its ids shows that cell.
+fn paid_within(row: &IntendedPayment, payment: &ExistingPayment) -> Vec<String> {
+    let order =
+        payment.order.as_deref().into_iter().flat_map(|id| [id, id.rsplit_once('+').map_or(id, |(start, _)| start)]);
+    let is_invoice = |id: &&str| payment.identity.as_ref().is_some_and(|own| own.0.subject == row.subject_of(id));
+    let cells = order.chain(payment.end_to_end_id.as_deref()).filter(|id| id.contains([' ', ',', ';', '+', '&']));
+    cells.filter(is_invoice).flat_map(contained_invoices).collect()
 }
 
 impl Matcher<'_> {
@@ -54,7 +65,9 @@ impl Matcher<'_> {
                 own_ids(each).for_each(|id| by_id.entry((each.owner, id)).or_insert_with(Vec::new).push(number));
             }
         }
-        let mut overlaps = Overlaps::default();
+        let invoices =
+            (0u32..).zip(terms).filter_map(|(place, row)| Some(((row.parties, row.invoices.first()?), place)));
+        let (invoices, mut overlaps) = (BTreeMap::from_iter(invoices), Overlaps::default());
         for (((row, terms), claims), check) in self.request.payments.iter().zip(terms).zip(claims).zip(checks) {
             let (Some(claims), Some(own)) = (claims, terms.identity) else { continue };
             if !claims.is_additional() && is_dated_later(row, check) {
@@ -62,10 +75,11 @@ impl Matcher<'_> {
                     (Status::Resembles, Some(Reason::Identity), vec!["due".to_owned()]);
                 check.since_layout = Some(DOUBTS_SINCE);
             }
-            if check.status != Status::New || check.reason == Some(Reason::Decision) || by_parties.is_empty() {
+            if check.status != Status::New || check.reason == Some(Reason::Decision) {
                 continue;
             }
-            let plain = Row::new(terms);
+            let (plain, numbers) =
+                (Row::new(terms), row.invoice.as_deref().map(contained_invoices).unwrap_or_default());
             let find = |numbers: Option<&Vec<usize>>, accepts: &dyn Fn(&Pair<'_>) -> bool| {
                 let mut pairs = numbers.into_iter().flatten().filter_map(|number| self.pair(&plain, *number));
                 pairs.find(|pair| may_stand_for_row(pair) && accepts(pair))
@@ -104,10 +118,23 @@ impl Matcher<'_> {
                         None => number.len() >= DISTINCT_BYTES_MIN && pair.other.invoices.contains(&number),
                     })
                 };
-                let mut numbers = row.invoice.iter().flat_map(|cell| contained_invoices(cell));
-                numbers.find_map(has_number).map(|pair| (pair, Reason::Reference))
+                let is_within =
+                    |pair: &Pair<'_>| terms.invoices.iter().any(|own| paid_within(row, pair.payment).contains(own));
+                let found = numbers
+                    .iter()
+                    .cloned()
+                    .find_map(has_number)
+                    .or_else(|| find(by_parties.get(&terms.parties), &is_within));
+                found.map(|pair| (pair, Reason::Reference))
             };
-            let Some((pair, reason)) = found else { continue };
+            let Some((pair, reason)) = found else {
+                if let Some(other) = numbers.iter().find_map(|number| invoices.get(&(terms.parties, number))) {
+                    (check.status, check.reason, check.row) =
+                        (Status::Resembles, Some(Reason::RepeatedRow), Some(*other));
+                    (check.payment, check.differs, check.since_layout) = (None, Vec::new(), Some(DOUBTS_SINCE));
+                }
+                continue;
+            };
             let keys = decisions::keys(row, pair.payment).into_iter().flatten().map(IdempotencyKeyText).collect();
             *check = verdict(Status::Resembles, reason, &pair).with(|own| {
                 (own.free_order, own.identity) = (check.free_order.take(), check.identity.take());

@@ -29,6 +29,22 @@ fn containing(day: Date) -> [String; 5] {
     ]
 }
 
+/// The most days that the different periods of one request can have together. Each costs a lookup for each new row.
+pub const DAYS_MAX: usize = 20_000;
+
+/// Whether the periods of some rows stay within that.
+pub fn are_few(rows: &[IntendedPayment]) -> bool {
+    let days = |period: &str| match period.len() {
+        4 => 366,
+        7 if period.contains('Q') => 92,
+        7 => 31,
+        8 => 7,
+        _ => 1,
+    };
+    BTreeSet::from_iter(rows.iter().filter_map(|row| row.period.as_deref())).into_iter().map(days).sum::<usize>()
+        <= DAYS_MAX
+}
+
 /// The other periods that share a day with each period, with their marks. They are worked out once for each request.
 #[derive(Default)]
 pub struct Overlaps(BTreeMap<String, Vec<(String, [u8; 2])>>);

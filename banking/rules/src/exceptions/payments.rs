@@ -21,8 +21,8 @@ use syndic_types::account::AccountId;
 use syndic_types::families::staff::position_account;
 use syndic_types::instruction::{Actor, PaymentId};
 
-const NEW_ORDER: &str =
-    "settle it in your books. If it is still owed, correct the cause and pay it under a new order id";
+const NEW_ORDER: &str = "settle it in your books. If it is still owed, correct the cause and pay it under a new order id, or submit \
+     its row again if the source is declared";
 
 /// The action for a returned payment. `text` writes an amount of its asset.
 fn after_return(amount: u64, returned: Option<u64>, text: impl Fn(u64) -> String) -> String {

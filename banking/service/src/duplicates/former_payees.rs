@@ -11,6 +11,7 @@ use syndic_api_schema::duplicates::{
     PaymentCheckStatus as Status, PaymentChecksAnswer, PaymentChecksRequest,
 };
 use syndic_api_schema::text::AccountText;
+use syndic_rules::duplicates::periods;
 use syndic_storage::StateSnapshot;
 use syndic_types::account::AccountId;
 use syndic_types::families::alias::{Key, State};
@@ -25,6 +26,13 @@ impl Service {
         request: &PaymentChecksRequest,
         stale: Option<Failure>,
     ) -> Result<PaymentChecksAnswer, Failure> {
+        if request.has_doubts() && !periods::are_few(&request.payments) {
+            let reason =
+                format!("payments: their different periods have more than {} days together", periods::DAYS_MAX);
+            return Err(Failure::malformed(reason)
+                .with_field("payments")
+                .with_hint("check the periods, or split the file"));
+        }
         let mut answer = self.check_as_stated(scope, request, stale)?;
         if request.recorded_only || !answer.checks.iter().any(is_new) || other_banks(self)?.is_none() {
             return Ok(answer);

@@ -11,13 +11,14 @@ use crate::statuses::outstanding::Filter;
 use crate::statuses::stored_files;
 use std::collections::BTreeSet;
 use syndic_api_schema::duplicates::{
-    DOUBTS_SINCE, IntendedPayment, PAYMENT_CHECKS_MAX, PaymentCheckReason as Reason, PaymentChecksAnswer,
-    PaymentChecksRequest,
+    DOUBTS_SINCE, IntendedPayment, PAYMENT_CHECKS_MAX, PaymentCheck, PaymentCheckReason as Reason,
+    PaymentCheckStatus as Status, PaymentChecksAnswer, PaymentChecksRequest,
 };
 use syndic_api_schema::file_review::{FileReview, FileReviewQuery, RowState};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::text::{IdentityText, PaymentText};
 use syndic_ledger::outstanding::Stage;
+use syndic_rules::duplicates::have_one_origin;
 use syndic_rules::duplicates::periods::Marks;
 use syndic_rules::file_review::{Line, Reviewer};
 use syndic_storage::StateSnapshot;
@@ -57,6 +58,20 @@ fn replaced_by(snapshot: &StateSnapshot<'_>, id: PayoutId, request: &Reference) 
         }
     }
     Ok((found, siblings))
+}
+
+/// Whether a line is in question only because its clerk has made it an additional payment. It is then new, with that finding.
+fn is_additional(line: &IntendedPayment, check: &PaymentCheck, prepared: Timestamp) -> bool {
+    let other = check.payment.as_ref().filter(|other| other.time.is_some_and(|time| time.0 < prepared.get()));
+    let identities = line.identity.as_ref().zip(other.and_then(|other| other.identity.as_ref()));
+    match check.reason {
+        Some(Reason::MangledId) => check.payment.is_none() && check.additional.is_some(),
+        Some(Reason::Correction | Reason::Reference) => {
+            check.status == Status::Resembles
+                && identities.is_some_and(|(own, other)| own != other && have_one_origin(own.0, other.0))
+        }
+        _ => false,
+    }
 }
 
 impl Service {
@@ -138,8 +153,11 @@ impl Service {
         for ((position, line), mut check) in rest.iter().zip(answer.checks) {
             check.row = check.row.and_then(|index| Some(rest.get(index as usize)?.0));
             // The ledger does not enforce a decision, so it would pay such a line.
-            let state =
-                if check.reason == Some(Reason::Decision) { RowState::InQuestion } else { RowState::of(&check) };
+            let state = match check.reason {
+                Some(Reason::Decision) => RowState::InQuestion,
+                _ if is_additional(&line.0, &check, file.prepared) => RowState::New,
+                _ => RowState::of(&check),
+            };
             reviewer.add(*position, (line, None), state, Some(&check));
         }
         Ok(reviewer.finish(rest.get(PAYMENT_CHECKS_MAX).map(|(position, _)| position.to_string())))

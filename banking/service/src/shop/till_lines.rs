@@ -50,6 +50,7 @@ struct SaleRecord {
     #[serde(default)]
     cancelled_cards: BTreeMap<String, Time>,
     till_name: Option<String>,
+    inherited_at: Option<Time>,
 }
 
 #[derive(Deserialize)]
@@ -200,6 +201,8 @@ impl Close {
 pub(super) struct TillBooks {
     /// By the id of the sale.
     sales: BTreeMap<String, Vec<ShopLine>>,
+    /// By the id of a line: the till whose copy of the sale was the first to have it, behind that copy's rank.
+    makers: BTreeMap<String, ((usize, u64), Option<String>)>,
     /// By their times, which tell a close that a later till has stored again.
     pub(super) closes: BTreeMap<(u64, u64), TillClose>,
     /// By tag.
@@ -213,7 +216,11 @@ impl TillBooks {
     }
 
     pub(super) fn take_lines(&mut self) -> impl Iterator<Item = ShopLine> + use<> {
-        std::mem::take(&mut self.sales).into_values().flatten()
+        let mut makers = std::mem::take(&mut self.makers);
+        std::mem::take(&mut self.sales).into_values().flatten().map(move |mut line| {
+            line.till = makers.remove(&line.id).and_then(|(_, till)| till);
+            line
+        })
     }
 
     fn add(&mut self, service: &Service, record: &TillRecord) -> Option<()> {
@@ -227,6 +234,15 @@ impl TillBooks {
         service.decimals_of(sale.sale.unit.asset.0)?;
         let lines = sale.lines(&record.id, &tag);
         self.names.extend(sale.till_name.map(|name| (tag, name)));
+        // A till that takes a sale over stores the earlier refunds with its own.
+        let rank = (lines.len(), sale.inherited_at.map_or(0, |time| time.whole().0));
+        for line in &lines {
+            let own = (rank, line.till.clone());
+            self.makers
+                .entry(line.id.clone())
+                .and_modify(|first| *first = own.clone().min(first.clone()))
+                .or_insert(own);
+        }
         // A record only grows, so the longest copy is the newest.
         let known = self.sales.entry(record.id.clone()).or_default();
         if lines.len() > known.len() {

@@ -16,7 +16,8 @@ pub struct Paid {
     pub part: u16,
     /// The invoice's own date.
     pub date: Option<Date>,
-    /// From layout version 3: why the row's identity cannot be read. Its subject is then empty.
+    /// From layout version 3: why the row's identity cannot be read. If not even its texts can be found, the subject is empty and
+    /// `party` has the whole cells, which tell the row from other unreadable ones.
     pub unread: Option<Box<str>>,
 }
 
@@ -25,6 +26,11 @@ pub struct Paid {
 pub struct Checks {
     pub invoice: fn(&str) -> Result<(), &'static str>,
     pub party: fn(&str) -> Result<(), &'static str>,
+}
+
+impl Checks {
+    /// Accepts every number.
+    pub const NONE: Self = Self { invoice: |_| Ok(()), party: |_| Ok(()) };
 }
 
 /// `2` or `2/3`; the first if there is none.
@@ -113,11 +119,17 @@ impl Declaration {
     /// Reads a row. `period` is the one that the user names, in its one form.
     pub fn read(&self, columns: &Columns<'_>, row: &Row, period: Option<&str>, checks: Checks) -> Result<Paid, Fault> {
         let date = self.invoice_date(columns, row);
-        let (subject, party, part) = match self.named((columns, row), checks) {
+        let (named, unread) = match self.named((columns, row), checks) {
             Err(fault) if columns.rules.has_doubts() => {
-                return Ok(Paid { subject: "".into(), party: None, part: 1, date, unread: Some(fault.reason.into()) });
+                (self.named((columns, row), Checks::NONE).ok(), Some(fault.reason.into()))
             }
-            named => named?,
+            named => (Some(named?), None),
+        };
+        let Some((subject, party, part)) = named else {
+            let cells =
+                self.fields().filter(|(name, _)| *name != "date").map(|(_, field)| columns.cell(row, &field.column));
+            let cells = Vec::from_iter(period.into_iter().chain(cells)).join("|");
+            return Ok(Paid { subject: "".into(), party: Some(cells.into()), part: 1, date, unread });
         };
         let subject = match (subject, period) {
             (Some(own), Some(named)) if own != named => {
@@ -127,7 +139,7 @@ impl Declaration {
                 own.or(named.map(str::to_owned)).ok_or_else(|| Fault::at(row, "", "the period is missing"))?
             }
         };
-        Ok(Paid { subject: subject.into(), party, part, date, unread: None })
+        Ok(Paid { subject: subject.into(), party, part, date, unread })
     }
 }
 

@@ -131,7 +131,9 @@ fn the_second_half_of_a_month_is_paid_once_after_an_answer_that_no_option_gives(
     office.run(&format!("{PAY}; {AS_VERSION_2}")).done();
     pain(&office, "M-2", 15, &["PAY-0057,@0,30.00,Salary January 2027"]);
     assert_eq!(office.json(&format!("{PAY_OLD} --schedule"))["paid_before"], 1);
-    office.stopped_as_similar(&format!("{schedule} --allow-similar"));
+    for option in ["--allow-similar", "--only-new"] {
+        office.stopped_as_similar(&format!("{schedule} {option}"));
+    }
     assert_eq!(answer(&office, &schedule, "dated later", "pay")["pending"], 1);
     // Another machine, in another time zone, has another export of it.
     pain(&office, "M-3", 15, &["PAY-0060,@0,30.00,Salary January 2027"]);
@@ -245,4 +247,49 @@ fn the_review_names_what_will_be_paid_and_approvers_get_the_clerks_warning() {
     write(&office, &["Invoice no,Account,Amount", "RE-20270815,@1,3.00"]);
     let (moved, warning) = (office.json(&format!("{PAY} --run second --for-approval")), "with another account");
     assert!(moved["warnings"].to_string().contains(warning) && shown(&moved).contains(warning), "{moved}");
+}
+
+#[test]
+fn a_difference_is_approved_as_a_new_row_and_its_correction_names_the_waiting_version() {
+    let (office, headings) = (Office::open(), "Staff no,Account,Amount");
+    write(&office, &[headings, "101,@0,30.00"]);
+    declare(&office, "--payer $EMPLOYER --pays periods");
+    office.run(&format!("{PAY} --period 2027-01")).done();
+    write(&office, &[headings, "101,@0,2.00"]);
+    let submit = format!("{PAY} --period 2027-01 --for-approval");
+    let file = answer(&office, &submit, "another amount", "pay")["stored_files"][0].clone();
+    write(&office, &[headings, "101,@0,3.00"]);
+    assert!(answer(&office, &submit, "is already waiting", "skip")["hint"].to_string().contains("--replace"));
+    let request = format!("$EMPLOYER {}", file["approval_reference"]);
+    assert_eq!(office.json(&format!("syndic approval show {request} --json"))["reviews"][0]["counts"]["new"], 1);
+    office.run(&format!("syndic approval approve {request} $ALICE --yes")).done();
+    office.finish_due_work();
+    assert_eq!(office.received(), [3200, 0]);
+}
+
+#[test]
+fn rows_that_name_little_are_neither_taken_for_each_other_nor_paid_twice() {
+    let (office, headings) = (Office::open(), "Invoice no,Account,Amount");
+    let rows = |rows: &[&str]| write(&office, &[&[headings], rows].concat());
+    rows(&["Rent,@0,5.00", "RE-5005 reminder,@0,1.00"]);
+    declare(&office, "--payer $EMPLOYER --pays invoices");
+    assert_eq!(office.json(PAY)["paid"], 2);
+    rows(&["Rent,@0,5.00"]);
+    assert_eq!(office.json(PAY)["paid_before"], 1);
+    assert_eq!(answer(&office, &format!("{PAY} --run next"), "has no date", "pay")["paid"], 1);
+    for number in ["2.02612E+11", "9.55512E+11"] {
+        rows(&[&format!("{number},@0,7.00")]);
+        assert_eq!(answer(&office, PAY, "without an identity", "pay")["paid"], 1);
+    }
+    rows(&["RE-5005,@0,1.50", "RE-6006,@1,2.00", "RE-6006 reminder,@1,2.00"]);
+    let asked = answer(&office, PAY, "contains the invoice number on line 3", "skip");
+    assert_eq!([&asked["paid"], &asked["refused"]], [1, 2]);
+
+    // Another account makes it another invoice, so the export has dropped the first one.
+    let schedule = format!("{PAY} --schedule --date {}", day(&office, 5));
+    rows(&["AA-1001,@0,1.00", "AA-1002,@0,1.20"]);
+    office.run(&schedule).done();
+    rows(&["AA-1001,@0,1.00", "AA-1002,@1,1.20"]);
+    assert!(office.stopped_as_similar(&format!("{schedule} --run second")).contains("no longer has"));
+    assert_eq!(office.received(), [2500, 200]);
 }

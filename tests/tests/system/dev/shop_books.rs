@@ -173,6 +173,25 @@ fn cash_earns_points_once_and_a_close_shows_its_difference() {
     assert_eq!(figures(&today()["totals"][0], ["gross", "refunds"]), "2500 1000");
     assert_eq!(figures(&today()["closes"][0]["drawers"][0], ["expected", "difference"]), "6500 -3740");
     assert_eq!(today()["gaps"], json!([]));
+
+    // Another till takes the sale over for a second refund. The first stays with the till that paid it out.
+    let refund_tills = || {
+        let report = get(&office, &format!("/v1/shop-report?account={EMPLOYER}&from={}&lines=100", later - 1));
+        let refunds = report["lines"].as_array().unwrap().iter().filter(|line| line["kind"] == "refund");
+        std::collections::BTreeMap::from_iter(refunds.map(|line| (text(line, "amount"), text(line, "till"))))
+    };
+    let (first, till) = (refund_tills()["1000"].clone(), office.read("net/keys/carol.public"));
+    let mut taken = cash_sale("a", time, "9050", &json!([refunds[0], {"tender": "cash", "amount": "1", "at": later}]));
+    taken["inheritedAt"] = json!(later);
+    let copy = json!({
+        "account": EMPLOYER, "till": till.trim(), "kind": "sale", "id": "a", "version": 1, "time": time.to_string(),
+        "body": taken.to_string(),
+    });
+    office
+        .run("syndic restricted-key grant $EMPLOYER net/keys/carol.key --allow refund --daily-limit '1 EUR' $ALICE")
+        .done();
+    assert_eq!(office.ask("/v1/till-records", Some(&copy))["id"], "a");
+    assert!(refund_tills()["1000"] == first && refund_tills()["1"] != first, "{:?}", refund_tills());
     store(&office, ("sale", "d", 1), later, &json!("damaged"));
     assert_eq!((&today()["gaps"], &today()["totals"][0]["gross"]), (&json!(["unreadable-record"]), &json!("2500")));
     assert_eq!(report(&office, "")["gaps"], json!(["till-records"]));

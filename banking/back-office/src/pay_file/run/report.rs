@@ -79,9 +79,11 @@ pub(super) async fn predict(
     shortfalls.append(&mut later.shortfalls);
     let predicted = command.predict(&job.input, &work.orders, &refused);
     judged.outcomes.extend(refused.into_iter().map(|(place, detail)| (place, Outcome::not_sent(detail))));
+    let is_open = |place: &&usize| !judged.decided.rows.contains(place) && !judged.outcomes.contains_key(place);
+    let in_question = judged.decided.questions.keys().filter(is_open).count();
     complete(job, &mut work, &mut judged).await;
     note_opened(&opened, "would be opened first");
-    let summary = Summary { is_dry_run: true, shortfalls, ..sum_up(job, work, judged, opened) };
+    let summary = Summary { is_dry_run: true, in_question, shortfalls, ..sum_up(job, work, judged, opened) };
     let cancelled = Summary { cancelled: summary.cancelled, ..Summary::default() };
     let verdict = allowed.and(stored.map(drop)).and(predicted).and(verdict(&cancelled, &job.written.result));
     Ok(Finished { summary, verdict })

@@ -1,8 +1,8 @@
 //! Asking a node which rows of a file resemble other payments, by the rules of the file's layout version.
 
 use crate::duplicates::rows::Findings;
-use crate::duplicates::{Checker, SIMILAR_ORDER, knows_doubts, knows_identities};
-use crate::failure::Failure;
+use crate::duplicates::{Checker, knows_doubts, knows_identities};
+use crate::failure::{Exit, Failure};
 use crate::feedback;
 use crate::pay_file::input::Input;
 use crate::pay_file::orders::Order;
@@ -50,12 +50,13 @@ impl PayFile {
         }
         let mut newest = match ask(can_doubt.then_some(DOUBTS_SINCE)).await {
             // The newer rules may need more of the history.
-            Err(failure) if can_doubt && !traits.rules.has_doubts() && failure.has_code(SIMILAR_ORDER) => {
+            Err(failure) if can_doubt && !traits.rules.has_doubts() && failure.exit != Exit::Unreachable => {
+                let own = ask(Some(traits.rules.version())).await?;
                 feedback::note(format_args!(
                     "warning: the checks of layout version {DOUBTS_SINCE} were not made: {}",
                     failure.error
                 ));
-                return ask(Some(traits.rules.version())).await;
+                return Ok(own);
             }
             newest => newest?,
         };

@@ -9,7 +9,9 @@ use crate::pay_file::paid::Payments;
 use crate::pay_file::questions::{Answer, Question, Topic};
 use crate::pay_file::run::stored::Timing;
 use std::collections::{BTreeMap, BTreeSet};
-use syndic_client::api::duplicates::{ExistingPayment, ExistingState, IntendedPayment, PaymentCheck};
+use syndic_client::api::duplicates::{
+    ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckStatus,
+};
 use syndic_client::api::families::payout::stored::{StoredFileStatus, StoredLineStatus};
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::PaymentRecordKind;
@@ -74,15 +76,15 @@ pub(super) async fn find(
     findings: &Findings,
     timing: &Timing,
 ) -> Result<Vec<Dropped>, Failure> {
-    let waiting = findings.checks.iter().filter_map(|(place, check)| {
-        let line = check.payment.as_deref().filter(|line| line.is_pending() && line.identity.is_some())?;
-        Some((
-            orders.get(*place).filter(|order| order.identity().is_some())?.payer,
-            (line.file()?, line.order.as_deref()?),
-        ))
-    });
-    // A row may be in question about a line that has another identity.
-    let (payers, named): (BTreeSet<AccountId>, BTreeSet<(&str, &str)>) = waiting.unzip();
+    let (mut payers, mut named) = (BTreeSet::new(), BTreeSet::new());
+    for (place, check) in &findings.checks {
+        let Some(line) = check.payment.as_deref().filter(|line| line.is_pending() && line.identity.is_some()) else {
+            continue;
+        };
+        payers.extend(orders.get(*place).filter(|order| order.identity().is_some()).map(|order| order.payer));
+        // A line with another identity, about which a row is asked, needs no second question.
+        named.extend(line.file().zip(line.order.as_deref()).filter(|_| check.status != PaymentCheckStatus::New));
+    }
     let mut dropped = Vec::new();
     for payer in payers {
         let own = orders.iter().enumerate().filter(|(_, order)| order.payer == payer);

@@ -35,7 +35,9 @@ pub(super) fn add(order: &mut Order, additional: &AdditionalPayment) {
 
 /// Two rows with one identity of which neither is a question. The node compares only the rows of one request.
 pub(super) fn unnoticed_repeat(orders: &[Order], is_question: impl Fn(usize) -> bool) -> Option<[&Order; 2]> {
-    let has_repeats = orders.iter().any(|order| order.declared.as_ref().is_some_and(|own| own.is_repeat));
+    let has_repeats = orders
+        .iter()
+        .any(|order| order.declared.as_ref().is_some_and(|own| own.is_repeat || own.paid.unread.is_some()));
     let mut firsts = BTreeMap::new();
     let mut rows = orders.iter().enumerate().filter(|(place, _)| has_repeats && !is_question(*place));
     rows.find_map(|(_, order)| Some([firsts.insert((order.payer, order.identity()?), order)?, order]))

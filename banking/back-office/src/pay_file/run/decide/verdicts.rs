@@ -86,7 +86,7 @@ impl PayFile {
     /// The answer that the options give. `has_moved` says that the row and its payment have lost their ids to other rows.
     fn answer_by_options(&self, check: &PaymentCheck, has_moved: bool) -> Option<Answer> {
         match check.reason {
-            Some(Reason::Identity) if check.row.is_none() => {
+            Some(Reason::Identity) if check.since_layout != Some(DOUBTS_SINCE) => {
                 (self.accept_changes || self.only_new).then_some(Answer::Same)
             }
             _ if check.additional.is_some() => None,
@@ -195,16 +195,6 @@ impl PayFile {
             asked.iter().filter_map(|each| Some((each.place, each.answer?))).collect();
         decided.questions = asked.iter().map(|question| (question.place, question.text.clone())).collect();
         all.extend(asked);
-        if let Some([first, second]) =
-            identities::unnoticed_repeat(orders, |place| decided.questions.contains_key(&place))
-        {
-            let error =
-                format!("{}: {} is also {}", input.place(second.line), second.name(), input.position(first.line));
-            decided.stop.get_or_insert(refusal(
-                &error,
-                "split the file into parts of at most 5,000 rows, with these two in one part",
-            ));
-        }
         for (&place, check) in &findings.checks {
             let (Some(order), answer) = (orders.get_mut(place), answers.get(&place).copied()) else { continue };
             let is_left_out = match (answer, &check.additional) {
@@ -291,6 +281,16 @@ impl PayFile {
                 decided.claims.entry(order.payer).or_default().push(claim.into());
             }
         }
+        let is_unpaid_question =
+            |place| decided.questions.contains_key(&place) && answers.get(&place) != Some(&Answer::Pay);
+        if let Some([first, second]) = identities::unnoticed_repeat(orders, is_unpaid_question) {
+            let error =
+                format!("{}: {} is also {}", input.place(second.line), second.name(), input.position(first.line));
+            decided.stop.get_or_insert(refusal(
+                &error,
+                "split the file into parts of at most 5,000 rows, with these two in one part",
+            ));
+        }
         Ok(decided)
     }
 
@@ -322,6 +322,13 @@ impl PayFile {
                     false => "correct the row or the layout, or answer `same`",
                 },
             ));
+        }
+        let waits = |check: &PaymentCheck| {
+            identities::is_changed(check) && check.payment.as_ref().is_some_and(|line| line.is_pending())
+        };
+        if let Some(wrong) = asked.iter().find(|each| each.answer == Some(Answer::Skip) && waits(each.check)) {
+            let error = format!("line {}: {}, which `skip` would not stop", wrong.order.line, wrong.text);
+            return Err(refusal(&error, &replacement.unwrap_or("end the waiting payment first".to_owned())));
         }
         let open: Vec<&PaymentCheck> =
             asked.iter().filter(|each| each.answer.is_none()).map(|each| each.check).collect();
@@ -370,7 +377,7 @@ impl PayFile {
             (!can_answer).then(|| "otherwise restore the rows".to_owned()),
             (is_saved && can_answer).then(|| {
                 let words = match are_changed {
-                    _ if can_add => "to decide each row, write `same` (it is that payment), `pay` (pay it in addition) or `skip`",
+                    _ if can_add => "to decide each row, write `same` (it is that payment), `pay` (pay the whole row in addition to it) or `skip`",
                     true => "pay a remainder in a row with the next part number; to leave their payments as they are, write `same`",
                     false => "to decide each row, write `same`, `pay` or `skip`",
                 };
