@@ -207,7 +207,9 @@ fn doubt(name: &str, check: &PaymentCheck, other: &str, assets: &AssetBook) -> O
             format!("{name} is also {other}; compare {text}")
         }
         (Reason::Identity, Some(text)) if is_paid && check.additional.is_some() && check.differs == ["due"] => {
-            format!("{name} was already paid as {text}, but the row is dated later, or has no date")
+            let is_for_period = check.additional.as_ref().is_some_and(|own| is_period(own.identity.0));
+            let or_else = if is_for_period { ", unless the period is wrong" } else { "" };
+            format!("{name} was already paid as {text}, but may be due again{or_else}")
         }
         (Reason::Identity, Some(text)) if check.additional.is_some() && check.differs == ["remittance"] => {
             format!("{name} has the period and the employee or contract of {text}, but another text")

@@ -45,6 +45,7 @@ fn an_invoice_is_paid_once_whatever_its_id_run_spelling_and_date() {
     assert_eq!(office.json("$PAY rows.csv --run other")["paid"], 0);
     assert_eq!(office.received(), [6000, 2000]);
 
+    super::reviewed_files::keep_version_2(&office);
     for changed in ["1,41,INV-1001,@1,30.00", "1,41,INV-1001,@0,31.00"] {
         write(&office, INVOICES, &[changed, "2,43,INV-9,@1,5.00"]);
         office.refused("$PAY rows.csv --run changed", "differ from their earlier payments");

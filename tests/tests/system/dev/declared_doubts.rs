@@ -2,7 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
 use super::office::{Office, STAFF};
-use super::reviewed_files::{COLLECT, IN_FIVE_DAYS, answering_first, declare, write};
+use super::reviewed_files::{COLLECT, IN_FIVE_DAYS, answering_first, declare, keep_version_2, write};
 
 fn paying(kind: &str, rows: &[&str]) -> Office {
     let office = Office::open();
@@ -22,6 +22,7 @@ fn by_hand(amount: &str, text: &str) -> String {
 #[test]
 fn a_date_that_contradicts_the_payment_of_an_identity_stops_the_file() {
     let office = wages();
+    keep_version_2(&office);
     let in_a_month = "--schedule --date $(date -d '+30 days' +%F)";
     office.run("$PAY rows.csv --period 2027-01").done();
     office.refused(&format!("$PAY rows.csv --period 2027-01 {in_a_month}"), "correct the period");
@@ -37,7 +38,7 @@ fn a_file_without_dates_is_due_now_for_its_latest_period() {
     let office = paying("periods", &["Staff no,Period,Account,Amount", "101,2027-01,@0,30.00"]);
     office.run("$PAY rows.csv").done();
     office.advance_days(28);
-    office.refused("$PAY rows.csv", "correct the period");
+    office.refused("$PAY rows.csv", "unless the period is wrong");
     write(&office, &["Staff no,Period,Account,Amount", "101,2027-01,@0,30.00", "101,2027-02,@0,30.00"]);
     let grown = office.json("$PAY rows.csv");
     assert_eq!([&grown["paid_before"], &grown["paid"]], [1, 1]);
@@ -65,6 +66,8 @@ fn an_invoice_number_that_is_due_again_a_year_later_is_a_question() {
     office.run("$PAY rows.csv").done();
     let after = |days| format!("$PAY rows.csv --schedule --date $(date -d '+{days} days' +%F)");
     assert_eq!(office.json(&after(30))["paid_before"], 1);
+    office.refused(&after(330), "may be due again");
+    keep_version_2(&office);
     office.refused(&after(330), "another year's invoice");
 }
 
@@ -238,6 +241,7 @@ fn the_fees_of_two_children_under_one_mandate_are_told_apart() {
     propose("meals");
     office.run(&collect).done();
     fees(&["Ben"]);
+    keep_version_2(&office);
     office.refused(&collect, "[pays.employee]");
 
     fees(&["Cy", "Di"]);

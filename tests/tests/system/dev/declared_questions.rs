@@ -134,7 +134,7 @@ fn the_second_half_of_a_month_is_paid_once_after_an_answer_that_no_option_gives(
     for option in ["--allow-similar", "--only-new"] {
         office.stopped_as_similar(&format!("{schedule} {option}"));
     }
-    assert_eq!(answer(&office, &schedule, "dated later", "pay")["pending"], 1);
+    assert_eq!(answer(&office, &schedule, "may be due again", "pay")["pending"], 1);
     // Another machine, in another time zone, has another export of it.
     pain(&office, "M-3", 15, &["PAY-0060,@0,30.00,Salary January 2027"]);
     let elsewhere = office.json(&format!("{schedule} --timezone Asia/Shanghai"));
@@ -144,7 +144,7 @@ fn the_second_half_of_a_month_is_paid_once_after_an_answer_that_no_option_gives(
     assert_eq!(office.json(&format!("{PAY} --decisions answers.csv"))["paid_before"], 1);
     // An export with a later date is compared with the second half, and an old answer does not apply to it.
     pain(&office, "M-4", 20, &["PAY-0061,@0,30.00,Salary January 2027"]);
-    assert!(office.stopped_as_similar(&format!("{schedule} --decisions answers.csv")).contains("of run \\\"M-2\\\""));
+    assert!(office.stopped_as_similar(&format!("{schedule} --decisions answers.csv")).contains("of run \"M-2\""));
     assert_eq!(office.received(), [6000, 0]);
     office.audit();
 }
@@ -157,7 +157,7 @@ fn an_invoice_that_is_dated_after_its_payment_or_has_another_amount_can_be_paid(
     office.run(PAY).done();
     office.advance_days(20);
     assert_eq!(office.json(PAY)["paid_before"], 1);
-    for (amount, finding) in [("30.00", "dated later"), ("31.00", "another amount")] {
+    for (amount, finding) in [("30.00", "may be due again"), ("31.00", "another amount")] {
         write(&office, &[headings, &format!("4471,1,{},@0,{amount}", day(&office, 15))]);
         assert_eq!(answer(&office, PAY, finding, "pay")["paid"], 1);
         assert_eq!(office.json(&format!("{PAY} --run other"))["paid_before"], 1);
@@ -276,7 +276,7 @@ fn rows_that_name_little_are_neither_taken_for_each_other_nor_paid_twice() {
     assert_eq!(office.json(PAY)["paid"], 2);
     rows(&["Rent,@0,5.00"]);
     assert_eq!(office.json(PAY)["paid_before"], 1);
-    assert_eq!(answer(&office, &format!("{PAY} --run next"), "has no date", "pay")["paid"], 1);
+    assert_eq!(answer(&office, &format!("{PAY} --run next"), "may be due again", "pay")["paid"], 1);
     for number in ["2.02612E+11", "9.55512E+11"] {
         rows(&[&format!("{number},@0,7.00")]);
         assert_eq!(answer(&office, PAY, "without an identity", "pay")["paid"], 1);

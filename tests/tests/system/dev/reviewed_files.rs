@@ -19,6 +19,11 @@ pub(super) fn declare(office: &Office, options: &str) {
         .done();
 }
 
+/// Gives the layout the version of release 0.5.0, which refuses or gives advice where the next one takes an answer.
+pub(super) fn keep_version_2(office: &Office) {
+    office.run("sed -i 's/^version = 3/version = 2/' layout.toml").done();
+}
+
 /// The first member of staff collects from the employer, under mandates M-1 and M-2.
 fn with_debits(first_amount: &str) -> Office {
     let office = Office::open();
@@ -126,7 +131,7 @@ fn the_clerk_and_the_approver_of_a_correction_see_the_same_review() {
     assert_eq!(office.received(), [3300, 2000]);
     let repeated = office.run("$PAY rows.csv --period 2027-01").done();
     assert_eq!(counts(&repeated.json()["review"]), json!({"paid": 3}));
-    assert!(repeated.err.contains("paid at 20"), "{repeated:?}");
+    assert!(repeated.err.contains("review: 3 paid before") && !repeated.err.contains("STATE"), "{repeated:?}");
 }
 
 #[test]
