@@ -201,6 +201,7 @@ fn doubt(name: &str, check: &PaymentCheck, other: &str, assets: &AssetBook) -> O
     let payment = check.payment.as_ref().map(|payment| payment_text(payment, assets));
     let is_doubt = check.since_layout == Some(DOUBTS_SINCE);
     let is_paid = check.payment.as_ref().is_some_and(|payment| payment.was_paid());
+    let is_returned = check.payment.as_ref().is_some_and(|payment| payment.state == ExistingState::Returned);
     Some(match (check.reason?, payment) {
         (Reason::Identity, None) if is_doubt => format!("{name} is also {other}"),
         (Reason::Identity, Some(text)) if is_doubt && check.row.is_some() => {
@@ -217,13 +218,16 @@ fn doubt(name: &str, check: &PaymentCheck, other: &str, assets: &AssetBook) -> O
         (Reason::RepeatedRow, None) if is_doubt => format!("{name} contains the invoice number {other}"),
         (Reason::MangledId, None) if is_doubt => format!("{name} cannot be compared with earlier payments"),
         (Reason::MangledId, Some(text)) if is_doubt => format!("{name} looks like {text}"),
+        (Reason::Correction, Some(text)) if is_doubt && is_returned => {
+            format!("{name} was paid to another account as {text}, which was returned in full")
+        }
         (Reason::Correction, Some(text)) if is_doubt => {
             format!("{name} has the employee, contract or id of {text}, which is for the same or an overlapping period")
         }
         (Reason::Details, Some(text)) if is_doubt => {
             format!("{name} has the account, amount and text of {text}, which was made on or after the row's date")
         }
-        (Reason::Reference, Some(text)) if is_doubt => format!("{name} contains the invoice number of {text}"),
+        (Reason::Reference, Some(text)) if is_doubt => format!("{name} may have the invoice number of {text}"),
         _ => return None,
     })
 }

@@ -31,7 +31,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use syndic_api_schema::duplicates::identities::{is_period, is_unnamed};
 use syndic_api_schema::duplicates::{
-    ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason,
+    DOUBTS_SINCE, ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason,
     PaymentCheckStatus as Status, PaymentChecksRequest,
 };
 use syndic_api_schema::families::idempotency::IdempotencyKeyText;
@@ -517,8 +517,11 @@ impl<'a> Matcher<'a> {
             let free_order = is_taken.then(|| free_order(row.terms)).flatten();
             let found = row.found.and_then(|(number, reason, effect)| Some((self.pair(&row, number)?, reason, effect)));
             let decision = decided.get(&place);
+            // From layout version 3, the order key of another identity does not keep a person from answering.
+            let is_answerable =
+                self.request.has_doubts() && found.is_some_and(|(pair, ..)| pair.has_same_key() && pair.are_declared());
             checks.push(match (found, own) {
-                (Some((pair, _, Effect::Claims | Effect::Shares)), _) if pair.has_same_key() => {
+                (Some((pair, _, Effect::Claims | Effect::Shares)), _) if pair.has_same_key() && !is_answerable => {
                     verdict(Status::KeyConflict, Reason::Key, &pair)
                 }
                 (Some((pair, reason, effect)), _) if effect != Effect::Warns => {
@@ -536,7 +539,7 @@ impl<'a> Matcher<'a> {
                         reason
                     };
                     let decision_keys = keys.into_iter().flatten().map(IdempotencyKeyText).collect();
-                    let since_layout = row.since_layout;
+                    let since_layout = row.since_layout.or(is_answerable.then_some(DOUBTS_SINCE));
                     verdict(Status::Resembles, reason, &pair).with(|own| {
                         own.free_order = free_order;
                         own.decision_keys = decision_keys;

@@ -21,7 +21,7 @@ pub fn stated_day(row: &IntendedPayment) -> Option<u64> {
 
 /// The ids that the source gave a row or a payment, unless they may only count its rows.
 fn own_ids<'a>(terms: &'a Terms<'a>) -> impl Iterator<Item = &'a String> {
-    terms.reference.iter().chain([&terms.id]).filter(|id| id.len() >= DISTINCT_BYTES_MIN)
+    terms.reference.iter().chain(Some(&terms.id).filter(|id| id.len() >= DISTINCT_BYTES_MIN))
 }
 
 /// The first doubt: a row that was "paid before" is dated after the day of that payment. A word such as `Rent` without a date

@@ -90,8 +90,8 @@ fn a_month_that_became_a_date_is_that_month_and_an_overlapping_period_is_a_quest
 
 #[test]
 fn a_new_account_does_not_pay_the_month_again() {
-    // The first id has the staff number. The second is only the source's own.
-    for id in ["SAL-2027-01-101", "PAY-0041"] {
+    // Only the first id is known to have a staff number.
+    for id in ["SAL-2027-01-101", "PAY-0041", "101"] {
         let office = Office::open();
         pain(&office, "M-1", 0, &[&format!("{id},@0,30.00,Salary 01/2027")]);
         declare(&office, "--pays periods");
@@ -172,7 +172,7 @@ fn every_cell_under_an_invoice_heading_can_be_paid_as_it_was_exported() {
     declare(&office, "--payer $EMPLOYER --pays invoices");
     assert_eq!(office.json(PAY)["paid"], 4);
     write(&office, &[headings, "\"RE-7, RE-8\",@0,9.00"]);
-    assert_eq!(answer(&office, PAY, "contains the invoice number", "pay")["paid"], 1);
+    assert_eq!(answer(&office, PAY, "may have the invoice number", "pay")["paid"], 1);
 
     let repeats = ["RE-9,@1,1.00", "RE-9,@1,1.00", "RE-9,@1,2.00", ",@1,5.00", ",@1,5.00"];
     write(&office, &[&[headings], &repeats[..]].concat());
@@ -292,4 +292,17 @@ fn rows_that_name_little_are_neither_taken_for_each_other_nor_paid_twice() {
     rows(&["AA-1001,@0,1.00", "AA-1002,@1,1.20"]);
     assert!(office.stopped_as_similar(&format!("{schedule} --run second")).contains("no longer has"));
     assert_eq!(office.received(), [2500, 200]);
+}
+
+#[test]
+fn a_new_account_beside_split_salaries_can_be_answered() {
+    let (office, headings) = (Office::open(), "Staff no,Account,Amount");
+    write(&office, &[headings, "201,@0,1.00", "201,@1,2.00", "202,@0,5.00"]);
+    declare(&office, "--payer $EMPLOYER --pays periods");
+    let pay = format!("{PAY} --period 2027-01");
+    office.run(&pay).done();
+    write(&office, &[headings, "202,@1,5.00", "203,@1,0.50"]);
+    assert_eq!(answer(&office, &pay, STAFF[0], "skip")["paid"], 1);
+    assert_eq!(answer(&office, &pay, STAFF[0], "pay")["paid"], 1);
+    assert_eq!((&office.json(&pay)["paid_before"], office.received()), (&json!(2), [600, 750]));
 }

@@ -214,7 +214,8 @@ impl Gathering<'_> {
                 row.period_start().map_or(stated, |start| start.saturating_sub(LOOK_BACK).clamp(retained, stated));
             // If the account stands for the employee, only an id connects a row with its payment to another account.
             if request.has_doubts() && row.period.is_some() && row.employee.is_none() {
-                let ids = request.stated_id(row).into_iter().chain([id]).filter(|id| id.len() >= DISTINCT_BYTES_MIN);
+                let ids =
+                    request.stated_id(row).into_iter().chain(Some(id).filter(|id| id.len() >= DISTINCT_BYTES_MIN));
                 ids.for_each(|id| lookups.add(id_term(id), stated, 0));
                 lookups.owners.extend(
                     if row.creditor.is_some() { row.payee.as_ref() } else { Some(&row.payer) }.map(|own| own.0),

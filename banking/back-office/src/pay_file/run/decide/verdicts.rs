@@ -127,6 +127,7 @@ impl PayFile {
         let has_moved = |check: &PaymentCheck| {
             (check.status == Status::Resembles || check.reason == Some(Reason::Decision))
                 && !matches!(check.reason, Some(Reason::Key | Reason::Returned | Reason::Identity))
+                && check.since_layout != Some(DOUBTS_SINCE)
                 && id_in_run(check).is_some_and(|id| check.free_order.is_some() || taken.contains(&id))
         };
         let text_of = |order: &Order, check: &PaymentCheck| {
