@@ -362,7 +362,7 @@ column = "k_symbol"
         check("institution = \"KA\"", "account = \"KA12-1\"", "[payer]");
         check("asset = \"CZK\"", "", "[amount]");
         check("asset = \"CZK\"", "asset = \"CZK\"\nunit = \"0.05\"", "a power of ten");
-        check("delimiter = \";\"", "version = 3\nfuture_key = true", "has version 3");
+        check("delimiter = \";\"", "version = 4\nfuture_key = true", "has version 4");
         check("delimiter = \";\"", "version = 0", "has version 0");
         check("delimiter = \";\"", "date_order = \"ymd\"", "date_order");
         check("[order]\ncolumn = \"order_id\"", "", "each row needs an id");

@@ -5,7 +5,6 @@ use crate::Service;
 use crate::access::caller::Scope;
 use crate::failure::Failure;
 use crate::history::content::BatchReader;
-use crate::objects::payouts;
 use crate::statuses::outstanding::Filter;
 use crate::statuses::stored_files;
 use std::collections::{BTreeMap, BTreeSet};
@@ -100,9 +99,9 @@ impl Unpaid {
 fn stated_by(instructions: &[Instruction], owner: AccountId, key: Option<&Order>) -> Option<Identity> {
     let of_line = || {
         // The lines of a chunk follow its instruction.
-        let (chunk, lines) = instructions.split_first()?;
-        let has_key = |line: &Instruction| matches!(payouts::own(line), Some(payout::Instruction::Line(own)) if Some(&own.order) == key);
-        payouts::own(chunk)?.identities().get(lines.iter().position(has_key)?).copied()
+        let (Instruction::Payout(chunk), lines) = instructions.split_first()? else { return None };
+        let has_key = |line: &Instruction| matches!(line, Instruction::Payout(own) if matches!(&**own, payout::Instruction::Line(own) if Some(&own.order) == key));
+        chunk.identities().get(lines.iter().position(has_key)?).copied()
     };
     Identity::of_transaction(owner, instructions).or_else(of_line)
 }

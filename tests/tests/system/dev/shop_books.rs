@@ -180,16 +180,13 @@ fn cash_earns_points_once_and_a_close_shows_its_difference() {
         let refunds = report["lines"].as_array().unwrap().iter().filter(|line| line["kind"] == "refund");
         std::collections::BTreeMap::from_iter(refunds.map(|line| (text(line, "amount"), text(line, "till"))))
     };
-    let (first, till) = (refund_tills()["1000"].clone(), office.read("net/keys/carol.public"));
+    let (first, till) = (refund_tills()["1000"].clone(), office.read("net/keys/bob.public"));
     let mut taken = cash_sale("a", time, "9050", &json!([refunds[0], {"tender": "cash", "amount": "1", "at": later}]));
     taken["inheritedAt"] = json!(later);
     let copy = json!({
         "account": EMPLOYER, "till": till.trim(), "kind": "sale", "id": "a", "version": 1, "time": time.to_string(),
         "body": taken.to_string(),
     });
-    office
-        .run("syndic restricted-key grant $EMPLOYER net/keys/carol.key --allow refund --daily-limit '1 EUR' $ALICE")
-        .done();
     assert_eq!(office.ask("/v1/till-records", Some(&copy))["id"], "a");
     assert!(refund_tills()["1000"] == first && refund_tills()["1"] != first, "{:?}", refund_tills());
     store(&office, ("sale", "d", 1), later, &json!("damaged"));

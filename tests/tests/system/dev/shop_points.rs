@@ -58,9 +58,14 @@ fn an_award_waits_in_every_channel_and_a_refund_within_the_wait_cancels_it() {
 
 #[test]
 fn a_customer_who_has_only_paid_cash_sees_her_first_points_while_they_wait() {
-    let office = open();
-    record(&office, "next_record", "earn 1 CAFEP per 100 EUR after 86400");
-    let customer = STAFF[1];
+    // A node has only the tills' records of its own bank, so here the employer is the shop.
+    let (office, customer) = (Office::open(), "AB11-1001");
+    let document = text(&office.ask(&format!("/v1/shop-points?account={EMPLOYER}"), None), "next_record");
+    let script = format!(
+        "syndic asset create STARS --issuer AB --name Stars --kind points --decimals 0 $AB
+        syndic notarise --hash blake3:{document} --by $EMPLOYER --topic 'earn 1 STARS per 100 EUR after 86400' $ALICE"
+    );
+    office.run(&script).done();
     let shops = || office.ask(&format!("/v1/customer-points?account={customer}"), None)["shops"].clone();
     assert_eq!(shops(), json!([]));
     let time: u64 = text(&office.ask("/v1/status", None), "node_time").parse().unwrap();
@@ -68,13 +73,13 @@ fn a_customer_who_has_only_paid_cash_sees_her_first_points_while_they_wait() {
         "id": "s1", "number": "0102-9F3A-K7M2QX", "unit": {"asset": "EUR", "decimals": 2}, "step": {"name": "paid"},
         "payments": [{"tender": "cash", "amount": "700"}], "cards": [], "customer": customer,
     });
-    let till = office.read("net/keys/bob.public");
+    let till = office.read("net/keys/alice.public");
     let stored = json!({
-        "account": SHOP, "till": till.trim(), "kind": "sale", "id": "s1", "version": 1, "time": time.to_string(),
+        "account": EMPLOYER, "till": till.trim(), "kind": "sale", "id": "s1", "version": 1, "time": time.to_string(),
         "body": json!({"sale": sale, "at": time, "refunds": []}).to_string(),
     });
     assert_eq!(office.ask("/v1/till-records", Some(&stored))["id"], "s1");
-    assert_eq!([&shops()[0]["shop_name"], &shops()[0]["awards"][0]["pending"]], ["Cafe", "7"]);
+    assert_eq!([&shops()[0]["shop"], &shops()[0]["awards"][0]["pending"]], [EMPLOYER, "7"]);
     assert_eq!(office.ask(&format!("/v1/till-records?account={customer}"), None)["records"], json!([]));
 }
 
