@@ -5,8 +5,7 @@ pub mod proposing;
 
 pub use periods::{Length, period_of};
 
-use crate::message::STRUCTURED;
-use crate::tables::dictionary::{CREDITOR_REFERENCE, INVOICE};
+use crate::tables::dictionary::{CREDITOR_REFERENCE, INVOICE, STRUCTURED};
 use crate::tables::headings::is_among;
 use serde::{Deserialize, Serialize};
 

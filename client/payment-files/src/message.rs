@@ -3,15 +3,13 @@
 //! A message may stand on one line, so the "line" of such a row is the transaction's number, from 1.
 
 use super::layout::{AmountLayout, ColumnLayout, Layout, Party};
+use crate::tables::dictionary::STRUCTURED;
 use crate::tables::rows::Row;
 use crate::tables::source::Xml;
 use crate::tables::{Table, excerpt};
 use std::cell::RefCell;
 use syndic_iso20022::initiation::{self, Details, Initiation, Transaction};
 
-/// The column with the creditor's references, or else the numbers of the documents. `RmtInf` has them too, so only a declaration
-/// reads it.
-pub const STRUCTURED: &str = "Strd";
 const HEADINGS: [&str; 13] = [
     "OrderId",
     "DbtrAcct",

@@ -3,9 +3,9 @@
 
 use super::columns::Fault;
 use super::input::Reading;
-use super::message::STRUCTURED;
 use crate::failure::Failure;
 use crate::tables::decoding::encode;
+use crate::tables::dictionary::STRUCTURED;
 use crate::tables::formulas::guard;
 use crate::tables::headings::SKIPPED_HEADINGS;
 use crate::tables::rows::{Row, join};

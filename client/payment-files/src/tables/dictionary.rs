@@ -81,6 +81,9 @@ pub const ENTRY_ID: &str = "payment entryid bankreference";
 pub const MANDATE: &str = "mandate mandateid mandatereference mandateref mndtid 协议号 协议编号 授权编号";
 pub const CREDITOR_REFERENCE: &str = "creditorreference creditorref structuredreference cdtrrefinf \
      rfreference qrreference";
+/// The heading of a message's column with the creditor's references, or else the numbers of the documents. `RmtInf` has them too,
+/// so only a declaration reads it.
+pub const STRUCTURED: &str = "Strd";
 pub const REMITTANCE: &str = "remittance remittanceinformation ustrd description purpose memo narrative \
      details message text note notes comment ksymbol verwendungszweck 附言 交易附言 用途 客户摘要 商品说明 交易说明 商品名称 商品 摘要 交易摘要 \
      备注 libellé motif communication concepto 交易描述 订单标题";
