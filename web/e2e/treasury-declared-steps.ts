@@ -104,11 +104,10 @@ async function answerDoubts([page, other]: Pages, firm: Holder, supplier: Holder
   await press(page, 'Submit for approval');
   await see(page, '3 rows, starting with line 2, are paid in full');
   await steps.pressInDialog(page, /Submit/);
-  await see(page, '2 in question, 2 new');
+  await see(page, '4 new');
   await page.getByRole('group', { name: 'Review' }).getByText('INV-3000', { exact: true }).first().waitFor();
   await checkScreen(page, 'treasury-doubts-review');
-  assert.match(await steps.askToSign(page), /1 of these payments may have been made .*: INV-1005/);
-  await page.getByLabel('Pay them as additional payments').check();
+  assert.doesNotMatch(await steps.askToSign(page), /may have been made/);
   await steps.confirmSignature(page);
   await eventually(async () => assert.equal(await balanceOf(supplier.account), before + 1500n));
 

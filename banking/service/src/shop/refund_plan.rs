@@ -128,6 +128,15 @@ pub async fn plan_refund(service: Arc<Service>, caller: Caller, query: RefundQue
 }
 
 pub(super) async fn plan(service: Arc<Service>, caller: Caller, query: RefundQuery) -> Result<Planned, Failure> {
+    let planned = read_and_decide(service.clone(), caller.clone(), query.clone()).await?;
+    // A refund that came back after its deliveries were read has a status, but no reason yet.
+    if planned.plan.delivery == Some(RefundDelivery::Returned) && planned.plan.reason_code.is_none() {
+        return read_and_decide(service, caller, query).await;
+    }
+    Ok(planned)
+}
+
+async fn read_and_decide(service: Arc<Service>, caller: Caller, query: RefundQuery) -> Result<Planned, Failure> {
     if query.key_date.is_some() && query.idempotency_key.is_none() {
         return Err(invalid("key_date", "it needs `idempotency_key`"));
     }

@@ -162,7 +162,14 @@ impl Database {
         for (name, text) in [("tls.crt", certificate.as_str()), ("tls.key", key.as_str()), ("token", TOKEN)] {
             std::fs::write(directory.path().join(name), text).unwrap();
         }
-        let port = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
+        // Above the ephemeral ports, which another test's connection could take before the server binds it.
+        static NEXT: std::sync::atomic::AtomicU32 = std::sync::atomic::AtomicU32::new(0);
+        let candidate = |_| {
+            let step = NEXT.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
+            u16::try_from(61_000 + (std::process::id() + step) % 4_500).unwrap()
+        };
+        let port =
+            (0..4_500).map(candidate).find(|port| std::net::TcpListener::bind(("127.0.0.1", *port)).is_ok()).unwrap();
         let mut database = Self { directory, port, url: String::new() };
         database.start();
         database

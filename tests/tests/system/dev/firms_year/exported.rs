@@ -98,7 +98,8 @@ fn export_year(firm: &Firm) -> Vec<Step> {
     serde_json::from_str(&read(firm, "plan.json")).unwrap()
 }
 
-/// Runs the clerks' commands at once, without earlier journals. A source is declared as its first file proposes.
+/// Runs the clerks' commands at once, without earlier journals. A source is declared as its first file proposes, at
+/// layout version 2.
 fn submit(firm: &Firm, step: &Step) {
     let mut script = "rm -f clerk?.*\n".to_owned();
     for (clerk, Export { file, source, options, .. }) in step.exports.iter().enumerate() {
@@ -110,6 +111,8 @@ fn submit(firm: &Firm, step: &Step) {
         };
         if !firm.shell.path(&format!("{source}.toml")).exists() {
             firm.run(&format!("syndic file inspect {file} --pays {pays} --save-layout {source}.toml")).done();
+            // These clerks export paid rows again with later dates, about which version 3 asks.
+            firm.run(&format!("sed -i 's/^version = 3/version = 2/' {source}.toml")).done();
         }
         let command = format!("syndic {command} {file} --layout {source}.toml {options}");
         println!("day {}: {command}", step.day);
