@@ -20,7 +20,7 @@ mod tests;
 mod unlinked;
 
 pub use additional::have_one_origin;
-pub use doubts::stated_day;
+pub use doubts::{doubt_sealed, stated_day};
 pub use pairs::invoice_texts;
 pub use unlinked::LOOK_BACK;
 

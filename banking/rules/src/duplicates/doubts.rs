@@ -7,10 +7,10 @@ use super::additional::{Claims, is_only_words};
 use super::pairs::{Pair, Terms};
 use super::periods::Overlaps;
 use super::unlinked::may_stand_for_row;
-use super::{Matcher, PaymentCheck, Reason, Row, Status, With, decisions, verdict};
+use super::{Matcher, PaymentCheck, Reason, Row, Status, With, bare, decisions, verdict};
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_api_schema::duplicates::identities::{DISTINCT_BYTES_MIN, contained_invoices, is_period, source_and_period};
-use syndic_api_schema::duplicates::{DOUBTS_SINCE, ExistingPayment, IntendedPayment};
+use syndic_api_schema::duplicates::{DOUBTS_SINCE, ExistingPayment, ExistingState, IntendedPayment};
 use syndic_api_schema::families::idempotency::IdempotencyKeyText;
 
 /// When a row's day begins. A period's payday may have been moved forward from the date in its file.
@@ -52,6 +52,27 @@ fn paid_within(row: &IntendedPayment, payment: &ExistingPayment) -> Vec<String> 
     let is_invoice = |id: &&str| payment.identity.as_ref().is_some_and(|own| own.0.subject == row.subject_of(id));
     let cells = order.chain(payment.end_to_end_id.as_deref()).filter(|id| id.contains([' ', ',', ';', '+', '&']));
     cells.filter(is_invoice).flat_map(contained_invoices).collect()
+}
+
+/// Replaces the check of a new row by a question about a payment.
+fn ask(row: &IntendedPayment, check: &mut PaymentCheck, question: PaymentCheck) {
+    let keys = question.payment.as_deref().and_then(|payment| decisions::keys(row, payment));
+    *check = question.with(|own| {
+        (own.free_order, own.identity) = (check.free_order.take(), check.identity.take());
+        own.decision_keys = keys.into_iter().flatten().map(IdempotencyKeyText).collect();
+        own.since_layout = Some(DOUBTS_SINCE);
+    });
+}
+
+/// The second doubt for a sealed payee, whose periods only the client can derive. `found` is the check of the row under the
+/// identity of an overlapping period.
+pub fn doubt_sealed(row: &IntendedPayment, check: &mut PaymentCheck, found: PaymentCheck) {
+    let is_live = |payment: &ExistingPayment| payment.state == ExistingState::Paid || payment.is_pending();
+    let is_new = check.status == Status::New && check.reason != Some(Reason::Decision);
+    if is_new && found.payment.as_deref().is_some_and(is_live) {
+        let question = bare(Status::Resembles, Reason::Correction);
+        ask(row, check, question.with(|own| (own.payment, own.differs) = (found.payment, found.differs)));
+    }
 }
 
 impl Matcher<'_> {
@@ -135,11 +156,7 @@ impl Matcher<'_> {
                 }
                 continue;
             };
-            let keys = decisions::keys(row, pair.payment).into_iter().flatten().map(IdempotencyKeyText).collect();
-            *check = verdict(Status::Resembles, reason, &pair).with(|own| {
-                (own.free_order, own.identity) = (check.free_order.take(), check.identity.take());
-                (own.decision_keys, own.since_layout) = (keys, Some(DOUBTS_SINCE));
-            });
+            ask(row, check, verdict(Status::Resembles, reason, &pair));
         }
     }
 }

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use syndic_api_schema::duplicates::IntendedPayment;
 use syndic_api_schema::duplicates::declared_rows::period_start;
 use syndic_api_schema::duplicates::identities::{Namespace, Party, source_and_period};
+use syndic_types::account::AccountId;
 use syndic_types::calendar::DAY;
 use syndic_types::families::payment_order::OrderKind;
 use syndic_types::identity::Identity;
@@ -67,10 +68,22 @@ impl Overlaps {
             return Vec::new();
         };
         let names = Namespace { kind: row.owner().1, secret: "" };
-        let employee = row.employee.as_deref().map_or(Party::Account(account.0), Party::Number);
-        let (of_period, is_share) = (names.periods(source, employee, own.0.part), !own.0.party.ends_with(&[0; 4]));
-        let all = self.of(period).iter().map(|(period, mark)| of_period(period, *mark));
-        all.map(|whole| if is_share { names.share(whole, account.0) } else { whole }).collect()
+        self.beside(own.0, names, (source, period), (row.employee.as_deref(), account.0))
+    }
+
+    /// The same for an identity that may need a secret. The employee is named by a number, or else by an account.
+    pub fn beside(
+        &mut self,
+        own: Identity,
+        names: Namespace<'_>,
+        (source, period): (&str, &str),
+        (number, account): (Option<&str>, AccountId),
+    ) -> Vec<Identity> {
+        let employee = number.map_or(Party::Account(account), Party::Number);
+        let (of_period, is_share) = (names.periods(source, employee, own.part), !own.party.ends_with(&[0; 4]));
+        let mark = |period: &str, public: [u8; 2]| if names.secret.is_empty() { public } else { names.mark(period) };
+        let all = self.of(period).iter().map(|(period, public)| of_period(period, mark(period, *public)));
+        all.map(|whole| if is_share { names.share(whole, account) } else { whole }).collect()
     }
 }
 

@@ -178,6 +178,50 @@ async fn a_sealed_invoice_is_not_paid_again_under_another_secret() {
 }
 
 #[tokio::test]
+async fn a_sealed_payee_gets_the_doubts_of_any_other() {
+    let bank = Bank::start("6");
+    bank.announce().await;
+    let write = |staff: u64, amount: u8, period: &str| {
+        let row = format!("{staff},{},Erika,{amount}.00,{period},$(date +%F),Wages", account(staff));
+        let headings = "Staff no,Payee account,Payee name,Amount,Period,Execution date,Remittance";
+        bank.run(&format!("echo '{headings}' > w.csv; echo \"{row}\" >> w.csv; rm -f w.csv*questions.csv")).done();
+    };
+    let pay = |options: &str| {
+        bank.run(&format!(
+            "SYNDIC_IDENTITY_SECRET=the-first-long-secret syndic pay-file w.csv --layout w.toml {options} $BOB --timeout 1 --json"
+        ))
+    };
+    let is_asked = |finding: &str| {
+        let said = pay("");
+        assert!(said.json()["code"] == "similar_order" && said.err.contains(finding), "{said:?}");
+    };
+    let answer = |word: &str| {
+        bank.run(&format!("sed '2,$s/^/{word}/' w.csv*questions.csv > answers.csv")).done();
+        pay("--decisions answers.csv").json()
+    };
+    let deposits = || bank.run("syndic payments --account $BUYER --json").done().out.matches("sealed-").count();
+    write(111, 30, "2026-01");
+    bank.run("syndic file inspect w.csv --payer $BUYER --asset DEM --pays periods --save-layout w.toml").done();
+    assert_eq!(pay("").json()["in_transit"], 1);
+    let one = deposits();
+    for period in ["2026-W02", "2026", "2026-01-15", "2026-Q1"] {
+        write(111, 7, period);
+        is_asked("overlapping period");
+    }
+    assert_eq!((&answer("skip")["refused"], deposits()), (&json!(1), one));
+    assert_eq!(answer("pay")["in_transit"], 1);
+    assert_eq!((&pay("").json()["in_transit"], deposits()), (&json!(1), 2 * one));
+
+    // The same export under a period that overlaps neither.
+    write(111, 30, "2026-05");
+    is_asked("made on or after the row's date");
+    answer("same");
+    assert_eq!((pay("").json()["similar"].as_u64(), deposits()), (Some(0), 2 * one));
+    write(112, 30, "2026-W02");
+    assert_eq!((&pay("").json()["in_transit"], deposits()), (&json!(1), 3 * one));
+}
+
+#[tokio::test]
 async fn commands_that_race_for_the_first_use_of_a_secret_continue_only_if_it_is_the_same() {
     let network = TestNetwork::start_with(programs().join("syndic-node"), &[]).unwrap();
     let (client, bob) = (network.client(), network.account("bob").unwrap());

@@ -7,7 +7,7 @@
 
 use crate::duplicates::Checker;
 use crate::duplicates::blinded::has_blinded_ids;
-use crate::duplicates::rows::Findings;
+use crate::duplicates::rows::{Findings, Rows};
 use crate::duplicates::secret::unsealed_row;
 use crate::failure::Failure;
 use crate::feedback;
@@ -17,13 +17,24 @@ use crate::pay_file::paid::{Found, Payments};
 use crate::sending::instructions_of;
 use crate::statuses::Unreceived;
 use std::collections::BTreeMap;
+use syndic_client::api::duplicates::identities::Namespace;
 use syndic_client::api::duplicates::{
-    IntendedPayment, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status,
+    IntendedPayment, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status, PaymentChecksRequest,
 };
 use syndic_client::api::payment_details::SEALED_TEXT;
 use syndic_client::routing::{PayerSecret, Route};
+use syndic_rules::duplicates::doubt_sealed;
+use syndic_rules::duplicates::periods::Overlaps;
+use syndic_types::families::payment_order::OrderKind;
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Timestamp;
+
+/// Bounds the memory of [`add_overlapping_payments`]: a month overlaps 38 periods, and a year 434.
+const OVERLAPPING_ROWS_AT_ONCE: usize = 1_000;
+
+fn is_new(findings: &Findings, place: &usize) -> bool {
+    !findings.used.contains(place) && findings.checks.get(place).is_none_or(|own| own.status == Status::New)
+}
 
 /// Blinds the ids of the deposits that claim identities. Nothing else would find their payments in another run.
 pub(super) fn blind(orders: &mut [Order], secret: &str, run: &str) {
@@ -76,10 +87,7 @@ pub(super) async fn add_unsealed_payments(
     orders: &[Order],
     findings: &mut Findings,
 ) -> Result<(), Failure> {
-    let is_new = |place: &usize| {
-        !findings.used.contains(place) && findings.checks.get(place).is_none_or(|own| own.status == Status::New)
-    };
-    let rows = orders.iter().enumerate().filter(|(place, _)| is_new(place)).filter_map(|(place, order)| {
+    let rows = orders.iter().enumerate().filter(|(place, _)| is_new(findings, place)).filter_map(|(place, order)| {
         let identity = order.identity().and(order.declared.as_ref()?.unsealed_identity)?;
         Some((place, unsealed_row(order.payer, order.payee, (order.asset, order.amount.get()), identity)))
     });
@@ -90,14 +98,58 @@ pub(super) async fn add_unsealed_payments(
     Ok(())
 }
 
+/// Asks about the new deposits whose employee has a payment for an overlapping period, sealed or from before a move from the
+/// shared ledger. The node cannot derive those identities, so each is looked up.
+pub(super) async fn add_overlapping_payments(
+    checker: Checker<'_>,
+    (orders, rows): (&[Order], Rows<'_>),
+    (source, secret): (&str, &str),
+    findings: &mut Findings,
+) -> Result<(), Failure> {
+    let new = Vec::from_iter(
+        orders.iter().enumerate().filter(|(place, order)| order.is_deposit() && is_new(findings, place)),
+    );
+    let (mut overlaps, mut from_state) = (Overlaps::default(), PaymentChecksRequest::default());
+    from_state.recorded_only = true;
+    for some in new.chunks(OVERLAPPING_ROWS_AT_ONCE) {
+        let mut probes = Vec::new();
+        for &(place, order) in some {
+            let Some((own, row)) = order.declared.as_deref().zip(rows(place)) else { continue };
+            let (Some(period), Some(bank)) = (own.period(), &row.payee) else { continue };
+            for (identity, secret, payee) in [(own.identity, secret, bank.0), (own.unsealed_identity, "", order.payee)]
+            {
+                let Some(identity) = identity else { continue };
+                let (names, employee) =
+                    (Namespace { kind: OrderKind::Payment, secret }, (own.paid.party.as_deref(), order.payee));
+                let others = overlaps.beside(identity, names, (source, period), employee).into_iter();
+                probes.extend(others.map(|other| (place, order, payee, other)));
+            }
+        }
+        let probe = |index: usize| {
+            let &(_, order, payee, identity) = probes.get(index)?;
+            Some(unsealed_row(order.payer, payee, (order.asset, order.amount.get()), identity))
+        };
+        let checks = checker.check(&from_state, &probe).await?.checks.into_iter();
+        let used =
+            Vec::from_iter(checks.filter(|(_, check)| check.reason == Some(Reason::Identity)).map(|(index, _)| index));
+        // Only the history shows whether a payment was returned.
+        for (number, found) in checker.paid_unsealed(&Vec::from_iter(used.iter().copied().filter_map(probe))).await? {
+            let Some(&(place, ..)) = used.get(number).and_then(|index| probes.get(*index)) else { continue };
+            rows(place)
+                .into_iter()
+                .for_each(|row| doubt_sealed(&row, findings.checks.entry(place).or_default(), found.clone()));
+        }
+    }
+    Ok(())
+}
+
 /// Adds what a check of the deposits in another form has found about those that seem new.
 fn add_questions(orders: &[Order], findings: &mut Findings, other_form: Findings) {
     for (place, mut check) in other_form.checks {
         let own = findings.checks.get(&place);
-        let is_new = !findings.used.contains(&place) && own.is_none_or(|own| own.status == Status::New);
         let is_question = check.status == Status::Resembles && check.payment.is_some();
         let is_decided = check.reason == Some(Reason::Decision);
-        if is_new && orders.get(place).is_some_and(Order::is_deposit) && (is_question || is_decided) {
+        if is_new(findings, &place) && orders.get(place).is_some_and(Order::is_deposit) && (is_question || is_decided) {
             if !is_decided {
                 check.reason = Some(Reason::Amount);
             }

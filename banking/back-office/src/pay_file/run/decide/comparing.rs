@@ -96,7 +96,7 @@ impl PayFile {
         payments: &Payments<'_>,
         orders: &[Order],
         (input, timing): (&Input<'_>, &Timing),
-        &Traits { may_have_generated_ids, has_unread_invoices, ref source, .. }: &Traits,
+        &Traits { may_have_generated_ids, has_unread_invoices, ref source, ref secret, .. }: &Traits,
         revives: bool,
         layout_version: Option<u32>,
     ) -> Result<Findings, Failure> {
@@ -137,6 +137,9 @@ impl PayFile {
         let mut findings = checker.check_reviving(options.clone(), &row, revives).await?;
         if orders.iter().any(Order::is_deposit) {
             sealed::add_unsealed_payments(checker, orders, &mut findings).await?;
+            if let (Some(source), Some(secret), true) = (source, secret, layout_version >= Some(DOUBTS_SINCE)) {
+                sealed::add_overlapping_payments(checker, (orders, &row), (source, secret), &mut findings).await?;
+            }
             let untagged = |place: usize| {
                 let mut row = row(place)?;
                 if let Some(order) = orders.get(place).filter(|order| order.is_deposit()) {

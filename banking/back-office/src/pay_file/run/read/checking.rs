@@ -61,6 +61,8 @@ pub(super) struct Checked {
 pub(crate) struct Traits {
     /// The name of a source that pays periods.
     pub(crate) source: Option<String>,
+    /// What keeps the identities of its sealed payees from being guessed.
+    pub(crate) secret: Option<String>,
     pub(crate) may_have_generated_ids: bool,
     pub(crate) has_unread_invoices: bool,
     pub(crate) rules: Rules,
@@ -233,6 +235,7 @@ impl PayFile {
         check_protocol(protocol, &run, &orders, input)?;
         let traits = Traits {
             source: declaration.and_then(|own| own.source.clone()),
+            secret: declaration.and_then(|own| own.secret.clone()),
             may_have_generated_ids: reading.may_have_generated_ids(),
             has_unread_invoices: reading.has_unread_invoices(&unused_columns),
             rules: reading.rules(),
