@@ -6,7 +6,7 @@
 mod authorised;
 mod declarations;
 
-pub use authorised::release_of;
+pub use authorised::{release_of, release_request};
 
 use crate::state::{StateRead, Unreadable};
 use syndic_types::account::AccountId;

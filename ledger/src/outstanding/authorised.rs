@@ -154,8 +154,30 @@ fn released(instruction: &Instruction) -> Option<(PayoutId, &Header)> {
     Some((*payout, header))
 }
 
-/// Gives the lines of a file that was never released the stage of the request for its release: a live one, or else the latest.
-/// `candidates` are the entries that are listed under the file's payer and run.
+/// The request for the release of a file, with its stage: a live one, or else the latest. `candidates` are the entries that are
+/// listed under the file's payer and run.
+///
+/// # Errors
+/// The state could not be read.
+pub fn release_request(
+    state: &impl StateRead,
+    now: Timestamp,
+    candidates: &[StateKey],
+    id: PayoutId,
+) -> Result<Option<(Stage, approvals::State)>, Unreadable> {
+    let (read, mut requests) = (|key: StateKey| state.get(&key), Vec::new());
+    for &key in candidates.iter().filter(|key| matches!(key, StateKey::Approvals(_))) {
+        if let Some(value @ StateValue::Approvals(request)) = &state.get(&key)?
+            && request.terms.decoded().unwrap_or_default().iter().filter_map(released).any(|(own, _)| own == id)
+        {
+            let stage = Entry { key, value, state: Some(&read), now }.request_stage(request)?;
+            requests.extend(stage.map(|stage| (stage, approvals::State::clone(request))));
+        }
+    }
+    Ok(requests.into_iter().max_by_key(|(stage, request)| (stage.is_live(), request.submitted)))
+}
+
+/// Gives the lines of a file that was never released the stage of its [`release_request`].
 ///
 /// # Errors
 /// The state could not be read.
@@ -168,17 +190,7 @@ pub fn release_of(
     let Some(key @ StateKey::Payout(Key::File(id))) = lines.first().map(|line| line.entry) else { return Ok(()) };
     let Some(value) = state.get(&key)? else { return Ok(()) };
     let Some(file) = as_file(&value).filter(|file| file.next == 0) else { return Ok(()) };
-    let read = |key: StateKey| state.get(&key);
-    let (entry, mut requests) = (Entry { key, value: &value, state: Some(&read), now }, Vec::new());
-    for candidate in candidates.iter().filter(|key| matches!(key, StateKey::Approvals(_))) {
-        if let Some(StateValue::Approvals(request)) = state.get(candidate)?
-            && request.terms.decoded().unwrap_or_default().iter().filter_map(released).any(|(own, _)| own == id)
-        {
-            requests.extend(entry.request_stage(&request)?.map(|stage| (stage, request)));
-        }
-    }
-    let latest = requests.into_iter().max_by_key(|(stage, request)| (stage.is_live(), request.submitted));
-    let Some((stage, request)) = latest else { return Ok(()) };
+    let Some((stage, request)) = release_request(state, now, candidates, id)? else { return Ok(()) };
     for line in lines {
         line.approval = Some(request.terms.reference.to_string());
         if stage == Stage::Rejected {

@@ -74,6 +74,9 @@ pub struct Summary {
     /// For a dry run: the rows without an outcome whose question has no answer.
     #[serde(skip)]
     pub in_question: usize,
+    /// By asset: their part of `to pay`.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub in_question_totals: BTreeMap<String, String>,
     /// Warnings that did not stop the run.
     pub warnings: Vec<String>,
     /// The files that were stored for approval or for their date.
@@ -232,6 +235,9 @@ impl Summary {
         let came_back =
             |(asset, sum)| format!("  {sum} {asset} of that was returned in full, and is not with its payees");
         lines.extend(self.returned_totals.iter().map(came_back));
+        let is_asked =
+            |(asset, sum)| format!("  {sum} {asset} of `to pay` is in question, and is paid only if you answer `pay`");
+        lines.extend(self.in_question_totals.iter().map(is_asked));
         lines.extend((!self.totals.is_empty()).then(|| "by payee's institution:".to_owned()));
         lines.extend(self.totals.iter().map(|(name, amount)| format!("  {name:<14} {amount:>20}")));
         lines.extend(self.shortfalls.iter().cloned());

@@ -97,8 +97,13 @@ impl FileSummary {
         }
     }
 
+    /// Whether its approval request has expired or was rejected.
+    fn is_unapproved(&self) -> bool {
+        self.status == StoredFileStatus::AwaitingApproval && self.blocked.is_some()
+    }
+
     pub fn status(&self) -> String {
-        word(&self.status).replace('-', " ")
+        if self.is_unapproved() { "not approved".to_owned() } else { word(&self.status).replace('-', " ") }
     }
 
     /// Its row in a [`list`].
@@ -115,8 +120,15 @@ impl FileSummary {
         ]
     }
 
-    /// Its description, with the command that approves it.
+    /// Its description, with the command that approves or removes it.
     pub fn text(&self) -> String {
+        if self.is_unapproved() {
+            let cancel = cancel_command(PayoutId { payer: self.payer.0, opened: self.file.0 });
+            return format!(
+                "{}\n  it pays nothing and replaces nothing; remove it with: {cancel} --key FILE",
+                self.description()
+            );
+        }
         let Some(reference) = &self.approval_reference else { return self.description() };
         let approve = approval_command("approve", Actor::Account(self.payer.0), reference);
         format!("{}\n  each approver runs: {approve} --key FILE", self.description())
@@ -137,7 +149,8 @@ impl FileSummary {
         if self.paid > 0 || self.refused > 0 {
             lines.push(format!("  {} paid, {} refused", self.paid, self.refused));
         }
-        lines.extend(self.blocked.iter().map(|reason| format!("  it cannot run now: {reason}")));
+        let cause = if self.is_unapproved() { "" } else { "it cannot run now: " };
+        lines.extend(self.blocked.iter().map(|reason| format!("  {cause}{reason}")));
         lines.join("\n")
     }
 }

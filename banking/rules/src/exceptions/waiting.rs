@@ -239,7 +239,15 @@ impl Inquiry<'_> {
                 "not all of its lines are stored".to_owned(),
                 "unless it is still running, repeat the command that stored it, or cancel the file".to_owned(),
             ),
-            (StoredFileStatus::AwaitingApproval, _) => (
+            (StoredFileStatus::AwaitingApproval, Some(ended)) => (
+                if ended.code == "approval_rejected" { "file-rejected" } else { "file-expired" },
+                format!("it was not approved, and pays nothing: {}", ended.message),
+                format!(
+                    "a file that it was to replace was not cancelled. {show} shows its lines; cancel it, and pay what is still \
+                     owed from a new export"
+                ),
+            ),
+            (StoredFileStatus::AwaitingApproval, None) => (
                 "file-awaiting-approval",
                 "it is not released".to_owned(),
                 format!("check it with {show}, and approve its request, submit it again if it has none, or cancel it"),

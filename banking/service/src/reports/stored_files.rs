@@ -2,20 +2,27 @@
 
 use crate::Service;
 use crate::access::caller::{Caller, Scope};
-use crate::failure::{Failure, parsed};
+use crate::failure::{Failure, parsed, unreadable};
 use crate::state::due_work::obstacle;
 use crate::state::ledger_view::LedgerView;
 use crate::state::pagination::{PageLimit, scan_page};
+use crate::statuses::outstanding::Filter;
 use crate::statuses::stored_files::{self, as_file, files_of, status_of};
 use std::sync::Arc;
+use syndic_api_schema::families::approvals::Obstacle;
 use syndic_api_schema::families::payout::stored::{
     DirectedFilePage, IdentifiedLinePage, StoredFile, StoredFilePage, StoredFileStatus, StoredFilesQuery, StoredLine,
     StoredLinePage, StoredLineStatus, StoredLinesQuery,
 };
+use syndic_api_schema::instruction::explain;
+use syndic_api_schema::lookup::Lookup;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::text::{IdText, IdentityText, PaymentText, PublicKeyText};
+use syndic_ledger::outstanding::{Stage, release_request};
+use syndic_types::families::approvals;
 use syndic_types::families::payout::{CHUNK_LINES, File, Key, Line, Mode, PayoutId, Progress, Stored};
 use syndic_types::instruction::PaymentId;
+use syndic_types::receipt::RefusalReason;
 use syndic_types::state::StateKey;
 
 /// A running file costs a dry run.
@@ -67,6 +74,7 @@ fn file_json(
         Some(index) if status == StoredFileStatus::Running => {
             obstacle(service, view, scope, StateKey::Payout(Key::Stored(id.opened, *index)))?
         }
+        _ if status == StoredFileStatus::AwaitingApproval => ended_request(service, view, id, file)?,
         _ => None,
     };
     Ok(StoredFile {
@@ -80,6 +88,26 @@ fn file_json(
         refused: file.refused,
         blocked,
     })
+}
+
+/// Why the request for a file's release takes no more approvals. The request for a correction expires before its file does.
+fn ended_request(
+    service: &Service,
+    view: &LedgerView<'_>,
+    id: PayoutId,
+    file: &File,
+) -> Result<Option<Obstacle>, Failure> {
+    let runs = [file.header.run.as_str()];
+    let related = Vec::from_iter(service.outstanding_entries(&view.snapshot, id.payer, Filter::sent(&runs))?);
+    let found = release_request(view, view.snapshot.head().timestamp, &related, id).map_err(unreadable)?;
+    let Some((stage, request)) = found else { return Ok(None) };
+    let reason = RefusalReason::Approvals(match (stage, request.status) {
+        (_, approvals::Status::Rejected(key)) => approvals::Refusal::Rejected(key),
+        (Stage::Expired, _) => approvals::Refusal::Expired(request.terms.expires),
+        _ => return Ok(None),
+    });
+    let message = explain(&reason, None, Lookup(&|_| None));
+    Ok(Some(Obstacle { code: reason.code().to_owned(), instruction: 0, message }))
 }
 
 /// Lists the lines of a stored file, each with its status.

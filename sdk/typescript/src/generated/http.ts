@@ -15077,7 +15077,7 @@ export interface components {
         };
         /** @description A stored file. */
         StoredFile: {
-            /** @description Why the next chunk of a running file cannot run now. */
+            /** @description Why the next chunk of a running file cannot run now, or why the request to approve a file has ended. */
             blocked?: components["schemas"]["Obstacle"];
             /**
              * Format: int32

@@ -84,6 +84,8 @@ fn a_month_that_became_a_date_is_that_month_and_an_overlapping_period_is_a_quest
         write(&office, &[headings, &format!("101,@1,7.00,{period}")]);
         assert_eq!(answer(&office, PAY, "overlapping period", "skip")["refused"], 1);
     }
+    let predicted = office.run(&format!("{PAY} --dry-run")).json();
+    assert_eq!(predicted["in_question_totals"], json!({"EUR": "7.00"}), "{predicted}");
     assert_eq!(answer(&office, PAY, "overlapping period", "pay")["paid"], 1);
     assert_eq!((&office.json(PAY)["paid_before"], office.received()), (&json!(1), [3000, 1200]));
 }
@@ -265,6 +267,27 @@ fn a_difference_is_approved_as_a_new_row_and_its_correction_names_the_waiting_ve
     office.run(&format!("syndic approval approve {request} $ALICE --yes")).done();
     office.finish_due_work();
     assert_eq!(office.received(), [3200, 0]);
+}
+
+#[test]
+fn a_correction_whose_request_has_expired_no_longer_awaits_approval() {
+    let office = Office::open();
+    pain(&office, "M-1", 2, &["SAL-0127-101,@0,30.00,Salary 01/2027"]);
+    declare(&office, "--pays periods");
+    let first = office.json(&format!("{PAY} --schedule"))["stored_files"][0]["file"].clone();
+    pain(&office, "M-2", 2, &["SAL-0127-101,@0,32.00,Salary 01/2027"]);
+    let second = office.json(&format!("{PAY} --for-approval --replace {first}"))["stored_files"][0]["file"].clone();
+    let show = || office.run(&format!("syndic scheduled show {second} --payer $EMPLOYER")).done().out;
+    assert!(show().contains("syndic approval approve"));
+    office.advance_days(3);
+    office.finish_due_work();
+    let (shown, listed) = (show(), office.run("syndic exceptions $EMPLOYER --json").out);
+    assert!(shown.contains("not approved\n") && !shown.contains("approval approve"), "{shown}");
+    assert!(listed.contains("file-expired") && !listed.contains("awaiting-approval"), "{listed}");
+    let cancel = shown.split_once("remove it with: ").unwrap().1.replace("--key FILE", "$ALICE");
+    office.run(&cancel).done();
+    assert!(!office.run("syndic exceptions $EMPLOYER --json").out.contains("file-expired"));
+    assert_eq!(office.received(), [3000, 0]);
 }
 
 #[test]

@@ -152,7 +152,7 @@ pub struct StoredFile {
     pub paid: u32,
     /// How many of its lines were refused.
     pub refused: u32,
-    /// Why the next chunk of a running file cannot run now.
+    /// Why the next chunk of a running file cannot run now, or why the request to approve a file has ended.
     pub blocked: Option<Obstacle>,
 }
 

@@ -80,10 +80,14 @@ pub(super) async fn predict(
     let predicted = command.predict(&job.input, &work.orders, &refused);
     judged.outcomes.extend(refused.into_iter().map(|(place, detail)| (place, Outcome::not_sent(detail))));
     let is_open = |place: &&usize| !judged.decided.rows.contains(place) && !judged.outcomes.contains_key(place);
-    let in_question = judged.decided.questions.keys().filter(is_open).count();
+    let asked =
+        Vec::from_iter(judged.decided.questions.keys().filter(is_open).filter_map(|place| work.orders.get(*place)));
+    let decimals_of = |asset: AssetCode| job.book.known_decimals(asset.as_str()).unwrap_or_default();
+    let (in_question, in_question_totals) = (asked.len(), report::totals(asked.into_iter(), &decimals_of));
     complete(job, &mut work, &mut judged).await;
     note_opened(&opened, "would be opened first");
-    let summary = Summary { is_dry_run: true, in_question, shortfalls, ..sum_up(job, work, judged, opened) };
+    let summary =
+        Summary { is_dry_run: true, in_question, in_question_totals, shortfalls, ..sum_up(job, work, judged, opened) };
     let cancelled = Summary { cancelled: summary.cancelled, ..Summary::default() };
     let verdict = allowed.and(stored.map(drop)).and(predicted).and(verdict(&cancelled, &job.written.result));
     Ok(Finished { summary, verdict })
