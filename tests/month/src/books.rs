@@ -101,7 +101,14 @@ impl Books {
         let Payment { payer, payee, cents, ref reference } = *payment;
         let between = |payer, payee, cents| Payment { payer, payee, cents, reference: reference.clone() };
         match kind {
-            Use::Wages | Use::Invoice | Use::DeclaredInvoice | Use::Sale | Use::Collection => {
+            Use::Wages
+            | Use::DeclaredWages
+            | Use::AdditionalWages
+            | Use::Invoice
+            | Use::DeclaredInvoice
+            | Use::DatedInvoice
+            | Use::Sale
+            | Use::Collection => {
                 self.pay(payment);
                 self.takings_of(payee).gross += cents;
                 self.bill(payee, fee(cents));
@@ -115,7 +122,11 @@ impl Books {
                 let items = self.unfinished.entry(payer).or_default();
                 items.remove(items.iter().position(|item| *item == ("returned".to_owned(), cents)).unwrap());
             }
-            Use::Mandate | Use::ExportedInvoice | Use::ExportedBlindedInvoice => {}
+            Use::Mandate
+            | Use::ExportedInvoice
+            | Use::ExportedBlindedInvoice
+            | Use::DatedInvoiceAgain
+            | Use::WagesUnderAnotherPeriod => {}
             Use::BlindedInvoice => self.record_one(Use::Invoice, payment),
             Use::SaleWithPoints => {
                 self.record_one(Use::Sale, payment);
@@ -143,8 +154,8 @@ impl Books {
                 }
                 self.list(payer, "pending", cents);
             }
-            Use::Refund | Use::RecallGranted => {
-                self.give_back(payment, if kind == Use::Refund { payment.refund_cents() } else { cents });
+            Use::Refund | Use::OrderRefund | Use::RecallGranted => {
+                self.give_back(payment, if kind == Use::RecallGranted { cents } else { payment.refund_cents() });
                 self.list(payer, "returned", cents);
             }
             Use::RecallIgnored => [payer, payee].into_iter().for_each(|party| self.list(party, "recalled", cents)),

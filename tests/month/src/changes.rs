@@ -1,5 +1,6 @@
 //! Keys, staff and the protocol change in the evening, as the runbooks say.
 
+use crate::checks::routine_audits;
 use crate::consortium::{
     Consortium, EF_NODE, PRIVATE_CODES, await_status, enrol_teller, join_clearing, publish_sealing_key,
 };
@@ -39,6 +40,12 @@ impl Consortium {
             }
             Change::Protocol5 => self.vote_for("protocol=5"),
             Change::Protocol6 => self.vote_for("protocol=6"),
+            Change::Protocol7 => self.vote_for("protocol=7"),
+            Change::IncrementalBackup => {
+                self.back_up();
+                Ok(())
+            }
+            Change::RoutineAudit => block_on(routine_audits(world)),
             Change::BankStoreRestored => self.restore_bank_store(),
         }
     }

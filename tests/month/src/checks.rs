@@ -149,7 +149,16 @@ pub(crate) async fn closing(world: &World, books: &Books) {
     join_all(LEDGER_BANKS.map(async |bank| note(Check::WorkList, &bank, bank_list(world, books, bank).await))).await;
 }
 
+/// Audits each ledger since its checkpoint, and renews that.
+pub(crate) async fn routine_audits(world: &World) -> Outcome {
+    for party in [Role::Settlement.at(EF), Role::Position.at(CD)] {
+        world.run(party, &format!("audit --checkpoint audited-{party}.txt")).await?;
+    }
+    Ok(())
+}
+
 pub(crate) async fn audits(world: &World) {
+    routine_audits(world).await.unwrap_or_else(|error| world.report.fail(Check::Audit, &error));
     let (shared, private) = (Role::Settlement.at(EF), &world.private_urls[0]);
     let audits = [
         (shared, "audit".to_owned()),

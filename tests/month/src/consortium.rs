@@ -6,7 +6,7 @@ use crate::parties::{AB, BANKS, CD, EF, GH, Home, LEDGER_BANKS, Party, Role, dec
 use crate::plan::{POINTS, VOUCHER_CENTS, VOUCHERS};
 use crate::programs::{Programs, Running, until};
 use crate::report::{Outcome, Report};
-use crate::uses::{INVOICE_LAYOUT, LAYOUT};
+use crate::uses::{INVOICE_LAYOUT, LAYOUT, WAGES_LAYOUT};
 use crate::world::{World, get, get_json};
 use futures::future::try_join_all;
 use std::fmt::Write;
@@ -166,6 +166,7 @@ impl Consortium {
         programs.write("token", TOKEN);
         programs.write("layout.toml", LAYOUT);
         programs.write("invoices.toml", INVOICE_LAYOUT);
+        programs.write("wages.toml", WAGES_LAYOUT);
         let database = Database { directory: tempfile::tempdir().unwrap(), port: ports::lease() };
         let connection = database.start();
         shared.nodes.iter().for_each(|node| node.configure(&format!("advertise = '127.0.0.1:{}'", node.listen)));

@@ -26,10 +26,13 @@ fn live(consortium: &mut Consortium, plan: &[Day], keeps_going: bool) -> Outcome
         if number == 0 {
             block_on(consortium.open_for_business())?;
             consortium.back_up();
+            block_on(checks::routine_audits(world))?;
         } else if plan[number - 1].changes.contains(&Change::Protocol5) {
             block_on(consortium.adopt_protocol_5())?;
         } else if plan[number - 1].changes.contains(&Change::Protocol6) {
             block_on(consortium.await_protocol(6))?;
+        } else if plan[number - 1].changes.contains(&Change::Protocol7) {
+            block_on(consortium.await_protocol(7))?;
         }
         block_on(consortium.await_settlement())?;
         books.begin(number as u64);

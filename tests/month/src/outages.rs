@@ -14,9 +14,10 @@ use syndic_tests::network::time;
 const DOWNTIME: Duration = Duration::from_secs(1);
 
 impl Consortium {
-    /// Makes the backup from which lost chains are restored.
+    /// Adds a backup to the repository from which lost chains are restored.
     pub(crate) fn back_up(&self) {
-        self.shared.nodes[REPLICAS[1]].maintain(&["backup", &self.shared.argument("backup"), "--chain-only"]).done();
+        let repository = self.shared.argument("backup");
+        self.shared.nodes[REPLICAS[1]].maintain(&["backup", "--incremental", &repository, "--chain-only"]).done();
     }
 
     /// `work` lets the day's work go on for a while, or with `None` until it is done.

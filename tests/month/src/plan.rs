@@ -32,6 +32,16 @@ kinds! { Use:
     /// The same two for a supplier at a bank with its own books, so that the ids are blinded.
     BlindedInvoice,
     ExportedBlindedInvoice,
+    /// An invoice is paid under a key with that day's date.
+    DatedInvoice,
+    /// Somebody sends that payment again, within its key's window or after it.
+    DatedInvoiceAgain,
+    /// A shop pays a day's wages from a file that declares its period and staff numbers.
+    DeclaredWages,
+    /// That file is sent again under its month, which must be a question for each row.
+    WagesUnderAnotherPeriod,
+    /// An employee gets more for that day, once the clerk has answered the question with `pay`.
+    AdditionalWages,
     /// An invoice is paid to an account that does not exist.
     Mistyped,
     /// An invoice is paid to a bank whose gateway stays down until the end.
@@ -39,6 +49,8 @@ kinds! { Use:
     Sale,
     /// The shop returns a third of a sale.
     Refund,
+    /// The same by the order's link, so that the node plans the refund.
+    OrderRefund,
     Voucher,
     /// A checkout is paid with a voucher, and the rest with money.
     VoucherAndMoney,
@@ -90,6 +102,11 @@ kinds! { Change:
     Teller,
     Protocol5,
     Protocol6,
+    Protocol7,
+    /// A backup is added to the repository from which lost chains are restored.
+    IncrementalBackup,
+    /// The auditor checks the blocks since the last checkpoint.
+    RoutineAudit,
     /// The administrator restores a dump of the bank store that lacks a change.
     BankStoreRestored,
 }
@@ -128,6 +145,8 @@ pub(crate) struct Deed {
     pub(crate) kind: Use,
     /// Only wages have several. For a refund, a dispute or a recall, this is the original.
     pub(crate) payments: Vec<Payment>,
+    /// The day of the original.
+    pub(crate) day: u64,
     pub(crate) mishap: Option<Mishap>,
     /// How long a command runs before it is killed.
     pub(crate) lifetime: Duration,
@@ -152,6 +171,8 @@ struct Planner {
     upgraded: u64,
     /// The first day of protocol 6.
     declared: u64,
+    /// The first day of protocol 7.
+    dated: u64,
     new_officer: u64,
     new_teller: u64,
     payments: u64,
@@ -164,7 +185,8 @@ pub(crate) fn draw(seed: u64, last: u64) -> Vec<Day> {
     let (new_officer, new_teller) = (random.between(1, last), random.between(1, last - 1));
     let days = (0..last + 2).map(|_| Day::default()).collect();
     let declared = random.between(upgraded + 1, (upgraded + 6).min(last - 1));
-    let mut planner = Planner { random, days, last, upgraded, declared, new_officer, new_teller, payments: 0 };
+    let dated = random.between(declared + 1, (declared + 4).min(last));
+    let mut planner = Planner { random, days, last, upgraded, declared, dated, new_officer, new_teller, payments: 0 };
     planner.disruptions();
     planner.agreements();
     planner.second_thoughts();
@@ -172,6 +194,7 @@ pub(crate) fn draw(seed: u64, last: u64) -> Vec<Day> {
         planner.wages(day);
         planner.trade(day);
         planner.declared_trade(day);
+        planner.dated_trade(day);
     }
     planner.loose_ends();
     planner.days
@@ -188,6 +211,7 @@ impl Planner {
             let day = match change {
                 Change::Protocol5 => self.upgraded - 1,
                 Change::Protocol6 => self.declared - 1,
+                Change::Protocol7 => self.dated - 1,
                 Change::Teller => self.new_teller,
                 _ => self.random.between(1, self.last - 1),
             };
@@ -220,11 +244,11 @@ impl Planner {
             payments.push(Payment { payer, payee: *payee, cents, reference: format!("INV-{}", 1000 + self.payments) });
         }
         let mishap = [Mishap::Killed, Mishap::AnswerLost].get(self.random.below(6)).copied();
-        Deed { kind, payments, mishap, lifetime: Duration::from_millis(self.random.between(20, 300)) }
+        Deed { kind, payments, day: 0, mishap, lifetime: Duration::from_millis(self.random.between(20, 300)) }
     }
 
     fn add(&mut self, day: u64, kind: Use, payer: Party, payees: &[Party]) -> Deed {
-        let deed = self.deed(kind, payer, payees);
+        let deed = Deed { day, ..self.deed(kind, payer, payees) };
         self.days[day as usize].deeds.push(deed.clone());
         deed
     }
@@ -234,6 +258,11 @@ impl Planner {
         if day < self.last {
             self.days[self.random.between(day + 1, self.last.min(day + 10)) as usize].deeds.push(deed);
         }
+    }
+
+    /// The same for a deed that leaves nothing for the next day, and so may fall on the day on which the books are closed.
+    fn afterwards(&mut self, day: u64, deed: Deed) {
+        self.days[self.random.between(day + 1, (self.last + 1).min(day + 10)) as usize].deeds.push(deed);
     }
 
     /// Standing orders, and subscriptions with a weekly collection.
@@ -362,6 +391,35 @@ impl Planner {
         }
         if self.happens(day) {
             self.add(day, Use::Auction, Bob.at(GH), &[Alice.at(AB)]);
+        }
+    }
+
+    /// Dated keys, which need protocol 7, and what came with them: layout version 3 and the refund plan.
+    fn dated_trade(&mut self, day: u64) {
+        if day < self.dated {
+            return;
+        }
+        let is_first = day == self.dated;
+        for (from, to) in [(AB, GH), (CD, CD), (CD, EF), (GH, CD)] {
+            if is_first || self.happens(day) {
+                let payee = if from == to { Shop.at(to) } else { Firm.at(to) };
+                let invoice = self.add(day, Use::DatedInvoice, Firm.at(from), &[payee]);
+                self.afterwards(day, Deed { kind: Use::DatedInvoiceAgain, ..invoice });
+            }
+        }
+        for (bank, customer) in [(GH, CD), (CD, AB)] {
+            if is_first || self.happens(day) {
+                let wages = self.add(day, Use::DeclaredWages, Shop.at(bank), &[AB, CD, EF].map(|own| Bob.at(own)));
+                let employee = wages.payments[self.random.below(3)].clone();
+                let mut more = Deed { day, ..self.deed(Use::AdditionalWages, employee.payer, &[employee.payee]) };
+                more.payments[0].cents = employee.cents / 2;
+                self.afterwards(day, more);
+                self.afterwards(day, Deed { kind: Use::WagesUnderAnotherPeriod, ..wages });
+            }
+            if is_first || self.happens(day) {
+                let sale = self.add(day, Use::Sale, Alice.at(customer), &[Shop.at(bank)]);
+                self.afterwards(day, Deed { kind: Use::OrderRefund, ..sale });
+            }
         }
     }
 

@@ -25,6 +25,20 @@ order = { column = "id" }
 pays = { kind = "invoices", invoice = { column = "invoice" } }
 "#;
 
+pub(crate) const WAGES_LAYOUT: &str = r#"
+version = 3
+payer = { account_column = "payer" }
+payee = { account_column = "payee" }
+amount = { column = "amount", asset_column = "currency" }
+end_to_end_id = { column = "reference" }
+pays = { kind = "periods", source = "wages", employee = { column = "staff" } }
+"#;
+
+/// How many days before today a key can be dated.
+const KEY_WINDOW: u64 = 7;
+/// The exit status for a key with an earlier date.
+const OUTSIDE_WINDOW: i32 = 6;
+
 /// Only sealed payees need it, and it outlasts every change of keys.
 const SECRET: &str = "--identity-secret the-secret-of-the-month";
 
@@ -85,6 +99,24 @@ impl Actor<'_> {
                 )
                 .await
             }
+            Use::DatedInvoice | Use::DatedInvoiceAgain => {
+                let key = format!("{once} --key-date {} {}", world.date(self.deed.day), payer.keys());
+                let command =
+                    format!("transfer {amount} EUR --from {payer} --to {payee} --end-to-end-id {reference} {key}");
+                let said = self.attempt(payer, &command).await?;
+                let status = if day > self.deed.day + KEY_WINDOW { OUTSIDE_WINDOW } else { 0 };
+                if said.status == status { Ok(()) } else { Err(unexpected(&command, &said)) }
+            }
+            Use::DeclaredWages => self.sign(payer, &self.export_wages(&world.date(self.deed.day))).await,
+            Use::WagesUnderAnotherPeriod => {
+                self.questions(&self.export_wages(&world.date(self.deed.day)[..7])).await.map(drop)
+            }
+            Use::AdditionalWages => {
+                let command = self.export_wages(&world.date(self.deed.day));
+                let questions = self.questions(&command).await?;
+                world.programs.write(&format!("{reference}.answers.csv"), &questions.replacen('\n', "\npay", 1));
+                self.sign(payer, &format!("{command} --decisions {reference}.answers.csv")).await
+            }
             Use::Mistyped => {
                 let said = self.attempt(payer, &format!("{transfer} {}", payer.keys())).await?;
                 if said.status == 1 && said.err.contains("AC01") { Ok(()) } else { Err(unexpected(&transfer, &said)) }
@@ -113,6 +145,11 @@ impl Actor<'_> {
             Use::Refund => {
                 let (sale, part) = (self.find(payee).await?, decimal(self.payment.refund_cents()));
                 self.sign(payee, &format!("return {sale} {part} --code MD06")).await
+            }
+            Use::OrderRefund => {
+                let (link, part) =
+                    (world.programs.read(&format!("{reference}.link")), decimal(self.payment.refund_cents()));
+                self.sign(payee, &format!("request refund {link} {part} --name {reference}")).await
             }
             Use::Voucher => {
                 let sale = format!("--from {payer} --by {payee} --spend {amount} --sale {reference}");
@@ -187,7 +224,9 @@ impl Actor<'_> {
         );
         let said = self.world.succeed(&self.world.line(payee, &command)).await?;
         let link = said.err.split_whitespace().find(|word| word.starts_with("http") && word.contains('#'));
-        link.map(str::to_owned).ok_or_else(|| unexpected(&command, &said))
+        let link = link.ok_or_else(|| unexpected(&command, &said))?;
+        self.world.programs.write(&format!("{reference}.link"), link);
+        Ok(link.to_owned())
     }
 
     /// Transfers what the node says is due for this sale, as a till does.
@@ -232,6 +271,29 @@ impl Actor<'_> {
         let rows = rows.collect::<Vec<_>>().concat();
         self.world.programs.write(&format!("{run}.csv"), &format!("id,payer,payee,amount,currency,reference\n{rows}"));
         format!("pay-file {run}.csv --layout layout.toml --run {run}")
+    }
+
+    /// The same for a payroll with staff numbers.
+    fn export_wages(&self, period: &str) -> String {
+        let file = format!("{}-{period}.csv", self.payment.reference);
+        let rows = self.deed.payments.iter().map(|Payment { payer, payee, cents, reference }| {
+            format!("{}{},{payer},{payee},{},EUR,{reference}\n", payee.bank, payee.role as u64, decimal(*cents))
+        });
+        self.world
+            .programs
+            .write(&file, &format!("staff,payer,payee,amount,currency,reference\n{}", String::from_iter(rows)));
+        format!("pay-file {file} --layout wages.toml --period {period} {SECRET}")
+    }
+
+    /// Expects a file to stop with a question about each row, and returns the file of questions.
+    async fn questions(&self, command: &str) -> Outcome<String> {
+        let payer = self.payment.payer;
+        let said = self.world.conclude(&self.world.line(payer, &format!("{command} {} --json", payer.keys()))).await?;
+        let path = said.out.split([' ', '"', '`']).find(|word| word.contains(".questions.csv"));
+        let questions = path.map(|path| self.world.programs.read(path.trim_end_matches([',', ';', ':', '.'])));
+        questions
+            .filter(|own| own.lines().count() == 1 + self.deed.payments.len())
+            .ok_or_else(|| unexpected(command, &said))
     }
 
     async fn schedule_wages(&self, officers: usize) -> Outcome {
