@@ -9,6 +9,7 @@ pub mod bulk;
 pub mod cases;
 pub mod ceiling;
 pub mod contracts;
+pub mod curve;
 pub mod distance;
 pub mod file;
 pub mod goals;

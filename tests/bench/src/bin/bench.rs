@@ -24,6 +24,8 @@ enum Case {
     Headline,
     /// Rate, latency at half of it, lone payments
     Plain,
+    /// Latency at seven steady rates, for single payments and for full requests
+    Curve,
     /// Without indexes, beside the default configuration
     Lean,
     /// Over TLS with tokens, beside the plain rate
@@ -167,7 +169,7 @@ fn main() -> ExitCode {
     let mut report = Report::default();
     for case in Case::value_variants() {
         // A short chain is not worth a snapshot, long links take long whatever the extent, and short files compare nothing.
-        let is_slow = matches!(case, Case::Join | Case::Distance | Case::Declared | Case::Market);
+        let is_slow = matches!(case, Case::Curve | Case::Join | Case::Distance | Case::Declared | Case::Market);
         let must_be_named = matches!(case, Case::Scale | Case::Private);
         let is_left_out = arguments.only.is_empty() && (must_be_named || arguments.quick && is_slow);
         if is_left_out || !arguments.only.is_empty() && !arguments.only.contains(case) {
@@ -179,6 +181,7 @@ fn main() -> ExitCode {
         match case {
             Case::Headline => syndic_bench::headline::headline(&extent, &mut report),
             Case::Plain => cases::plain(&extent, &mut report),
+            Case::Curve => syndic_bench::curve::curve(&extent, &mut report),
             Case::Lean => lean::lean(&extent, &mut report),
             Case::Tls => syndic_bench::tls::tls(&extent, &mut report),
             Case::Grpc => grpc::grpc(&extent, &mut report),
