@@ -4,6 +4,7 @@
 //! Only a node has the facts for [`checks`], so [`list`] leaves those out.
 
 pub mod checks;
+mod corrections;
 mod keys;
 mod outstanding;
 mod payments;
@@ -12,6 +13,7 @@ mod returns;
 mod settling;
 mod waiting;
 
+pub use corrections::is_unapproved;
 pub use waiting::{approval_command, is_abandoned};
 
 use crate::assets::Decimals;

@@ -193,7 +193,7 @@ pub fn release_of(
     let Some((stage, request)) = release_request(state, now, candidates, id)? else { return Ok(()) };
     for line in lines {
         line.approval = Some(request.terms.reference.to_string());
-        if stage == Stage::Rejected {
+        if stage == Stage::Rejected || (stage == Stage::Expired && line.state == Stage::Draft) {
             line.state = stage;
         } else if stage.is_live() && line.state == Stage::Draft && file.stored == file.header.chunks() {
             line.state = stage;

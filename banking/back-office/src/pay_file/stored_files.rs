@@ -27,7 +27,7 @@ use syndic_client::api::text::{AccountText, PaymentText};
 use syndic_client::client::Client;
 use syndic_client::outbound::Delivery;
 use syndic_client::tasks::chunk_roots;
-use syndic_rules::exceptions::approval_command;
+use syndic_rules::exceptions::{approval_command, is_unapproved};
 use syndic_types::families::approvals::{self, Reference};
 use syndic_types::families::payout::{CHUNK_LINES, Header, Line, MandateReference, PayoutId, chunk_leaf, debits_root};
 use syndic_types::hash::Digest;
@@ -64,6 +64,8 @@ pub struct FileSummary {
     #[serde(skip_serializing_if = "Option::is_none")]
     blocked: Option<String>,
     #[serde(skip)]
+    is_unapproved: bool,
+    #[serde(skip)]
     totals_text: String,
     #[serde(skip)]
     due_text: String,
@@ -92,18 +94,14 @@ impl FileSummary {
             approval_reference: (file.status == StoredFileStatus::AwaitingApproval)
                 .then(|| approval_reference(run, file.id())),
             blocked: file.blocked.as_ref().map(|refusal| refusal.message.clone()),
+            is_unapproved: is_unapproved(file),
             totals_text: totals.join(" and "),
             due_text: due.map_or_else(|| "on approval".to_owned(), |due| local_text(Timestamp::new(due.0), zone)),
         }
     }
 
-    /// Whether its approval request has expired or was rejected.
-    fn is_unapproved(&self) -> bool {
-        self.status == StoredFileStatus::AwaitingApproval && self.blocked.is_some()
-    }
-
     pub fn status(&self) -> String {
-        if self.is_unapproved() { "not approved".to_owned() } else { word(&self.status).replace('-', " ") }
+        if self.is_unapproved { "not approved".to_owned() } else { word(&self.status).replace('-', " ") }
     }
 
     /// Its row in a [`list`].
@@ -122,7 +120,7 @@ impl FileSummary {
 
     /// Its description, with the command that approves or removes it.
     pub fn text(&self) -> String {
-        if self.is_unapproved() {
+        if self.is_unapproved {
             let cancel = cancel_command(PayoutId { payer: self.payer.0, opened: self.file.0 });
             return format!(
                 "{}\n  it pays nothing and replaces nothing; remove it with: {cancel} --key FILE",
@@ -149,10 +147,15 @@ impl FileSummary {
         if self.paid > 0 || self.refused > 0 {
             lines.push(format!("  {} paid, {} refused", self.paid, self.refused));
         }
-        let cause = if self.is_unapproved() { "" } else { "it cannot run now: " };
+        let cause = if self.is_unapproved { "" } else { "it cannot run now: " };
         lines.extend(self.blocked.iter().map(|reason| format!("  {cause}{reason}")));
         lines.join("\n")
     }
+}
+
+/// Whether a file is live, and no request to approve it has ended.
+pub(crate) fn may_pay(file: &StoredFile) -> bool {
+    file.status.is_live() && !is_unapproved(file)
 }
 
 /// A table of files.

@@ -1,5 +1,6 @@
 //! The exceptions of outstanding payments: those that are blocked, ended unpaid, or will lack funds.
 
+use super::corrections::{self, Replaced};
 use super::{Exception, Findings, Inquiry};
 use crate::outstanding::{Group, demand, groups, is_authorised, sender, tracked};
 use crate::source::Result;
@@ -157,6 +158,18 @@ impl Inquiry<'_> {
             _ => file.or(request),
         };
         let Some(mut exception) = found else { return Ok(()) };
+        if let Some(reference) =
+            first.approval.as_ref().filter(|_| is_file && ["rejected", "expired"].contains(&&*first.state))
+        {
+            match self.replaced_by(owner, reference).await? {
+                Some(Replaced::Cancelled) => return Ok(()),
+                Some(Replaced::Stands(old)) => {
+                    findings.exceptions.push(Exception { action: corrections::action(&old), ..exception });
+                    return Ok(());
+                }
+                None => {}
+            }
+        }
         // A request that is done before says so itself, and an approver is asked about duplicates when approving.
         if (first.is_live && first.state != "blocked") || super::waiting::is_done_before(&exception.reason_code) {
             findings.exceptions.push(exception);
@@ -184,7 +197,11 @@ impl Inquiry<'_> {
             let rest = if names.is_empty() {
                 String::new()
             } else {
-                format!(". Pay only the other {}, including {}", unpaid.len(), names.join(", "))
+                format!(
+                    ". Of the other {}, including {}, pay only those that are still owed",
+                    unpaid.len(),
+                    names.join(", ")
+                )
             };
             exception.action =
                 format!("{settled} of its payments were made or set up in another way since: {end}{rest}");

@@ -242,10 +242,7 @@ impl Inquiry<'_> {
             (StoredFileStatus::AwaitingApproval, Some(ended)) => (
                 if ended.code == "approval_rejected" { "file-rejected" } else { "file-expired" },
                 format!("it was not approved, and pays nothing: {}", ended.message),
-                format!(
-                    "a file that it was to replace was not cancelled. {show} shows its lines; cancel it, and pay what is still \
-                     owed from a new export"
-                ),
+                again(),
             ),
             (StoredFileStatus::AwaitingApproval, None) => (
                 "file-awaiting-approval",

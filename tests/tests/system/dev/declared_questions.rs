@@ -270,24 +270,44 @@ fn a_difference_is_approved_as_a_new_row_and_its_correction_names_the_waiting_ve
 }
 
 #[test]
-fn a_correction_whose_request_has_expired_no_longer_awaits_approval() {
+fn a_correction_that_is_rejected_or_expires_is_an_exception_and_waits_no_longer() {
     let office = Office::open();
-    pain(&office, "M-1", 2, &["SAL-0127-101,@0,30.00,Salary 01/2027"]);
+    let submit = |message: &str, rows: &[&str], options: &str| {
+        pain(&office, message, 2, rows);
+        office.json(&format!("{PAY} {options}"))
+    };
+    let file = |submitted: &Value| submitted["stored_files"][0]["file"].clone();
+    let exceptions = || office.run("syndic exceptions $EMPLOYER --json").out;
+    let [old, new, other] = [(101, 0, 30), (101, 0, 32), (102, 1, 5)]
+        .map(|(staff, account, amount)| format!("SAL-0127-{staff},@{account},{amount}.00,Salary 01/2027"));
+    pain(&office, "M-1", 2, &[&old]);
     declare(&office, "--pays periods");
-    let first = office.json(&format!("{PAY} --schedule"))["stored_files"][0]["file"].clone();
-    pain(&office, "M-2", 2, &["SAL-0127-101,@0,32.00,Salary 01/2027"]);
-    let second = office.json(&format!("{PAY} --for-approval --replace {first}"))["stored_files"][0]["file"].clone();
-    let show = || office.run(&format!("syndic scheduled show {second} --payer $EMPLOYER")).done().out;
+    let first = file(&submit("M-1", &[&old], "--schedule"));
+    let rejected = submit("M-2", &[&new], &format!("--for-approval --replace {first}"));
+    let request = &rejected["stored_files"][0]["approval_reference"];
+    office.run(&format!("syndic approval reject $EMPLOYER {request} $ALICE")).done();
+    assert!(exceptions().contains("file-rejected") && exceptions().contains("will pay without this correction"));
+    // The rejected rows would not be paid, so they must not take the approved file's place.
+    office.stopped_as_similar(&format!("{PAY} --schedule --replace {first}"));
+    let second = file(&submit("M-3", &[&old.replace("30.00", "31.00")], &format!("--schedule --replace {first}")));
+    assert!(!exceptions().contains("file-rejected"));
+
+    let new = new.replace("32.00", "33.00");
+    // The clerk's review compares with what is approved, as the approvers' does.
+    let third = file(&submit("M-4", &[&new], &format!("--for-approval --replace {second}")));
+    let late = submit("M-5", &[&new, &other], &format!("--for-approval --replace {second} --replace {third}"));
+    assert_eq!([&late["review"]["counts"]["changed"], &late["review"]["counts"]["new"]], [1, 1]);
+    let show = || office.run(&format!("syndic scheduled show {} --payer $EMPLOYER", file(&late))).done().out;
     assert!(show().contains("syndic approval approve"));
     office.advance_days(3);
     office.finish_due_work();
-    let (shown, listed) = (show(), office.run("syndic exceptions $EMPLOYER --json").out);
+    let (shown, listed) = (show(), exceptions());
     assert!(shown.contains("not approved\n") && !shown.contains("approval approve"), "{shown}");
-    assert!(listed.contains("file-expired") && !listed.contains("awaiting-approval"), "{listed}");
-    let cancel = shown.split_once("remove it with: ").unwrap().1.replace("--key FILE", "$ALICE");
-    office.run(&cancel).done();
-    assert!(!office.run("syndic exceptions $EMPLOYER --json").out.contains("file-expired"));
-    assert_eq!(office.received(), [3000, 0]);
+    assert!(listed.contains("has paid without this correction") && !listed.contains("awaiting-approval"), "{listed}");
+    pain(&office, "M-6", 0, &[&other]);
+    assert_eq!((&office.json(PAY)["paid"], office.received()), (&json!(1), [3100, 500]));
+    office.run(&shown.split_once("remove it with: ").unwrap().1.replace("--key FILE", "$ALICE")).done();
+    assert!(!exceptions().contains("file-expired"));
 }
 
 #[test]

@@ -118,8 +118,9 @@ impl PayFile {
         for (payer, rows) in pending {
             let mut files = client.directed_files(payer, Some(RunText(run.clone()))).await?;
             files.retain(|file| file.collects == (timing.mode == Mode::Collect));
-            for file in files.iter().filter(|file| file.status.is_live() && file.status != StoredFileStatus::Preparing)
-            {
+            for file in files.iter().filter(|file| {
+                crate::pay_file::stored_files::may_pay(file) && file.status != StoredFileStatus::Preparing
+            }) {
                 let lines = client.stored_lines(file.id()).await?;
                 for line in lines.iter().filter(|line| line.status == StoredLineStatus::Pending) {
                     if let Some(row) = rows.get(line.line.order.0.as_str()) {

@@ -77,7 +77,7 @@ impl Storer<'_> {
     /// A file that has ended may have been replaced already. Fails unless the command repeats that replacement, or none can exist.
     async fn check_no_successor(&self, old: &StoredFile) -> Result<(), Failure> {
         let mut later = self.client.stored_files(old.header.payer.0, None).await?;
-        later.retain(|file| file.prepared.0 > old.prepared.0 && (file.status.is_live() || file.paid > 0));
+        later.retain(|file| file.prepared.0 > old.prepared.0 && (super::may_pay(file) || file.paid > 0));
         let is_repeat =
             later.iter().any(|file| file.header.run.0 == *self.wanted.run || self.replaced.contains(&file.payout.0));
         let Some(next) = later.iter().min_by_key(|file| file.prepared.0).filter(|_| !is_repeat) else { return Ok(()) };

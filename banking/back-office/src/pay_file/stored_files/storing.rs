@@ -163,7 +163,7 @@ impl Storer<'_> {
         let files: Vec<StoredFile> = all.filter(|own| own.collects == self.collects()).map(|own| own.file).collect();
         let mut live = Vec::new();
         let is_wanted = |file: &&StoredFile| {
-            file.status.is_live()
+            super::may_pay(file)
                 && !self.replaced.contains(&file.payout.0)
                 && !syndic_rules::exceptions::is_abandoned(file, &files)
         };

@@ -1,17 +1,20 @@
 //! The questions about cancelled and edited rows. Their answers do for one row what `--revive` and `--accept-changes` do for all.
 
-use crate::duplicates::finding;
 use crate::duplicates::rows::Findings;
+use crate::duplicates::{finding, refusal};
 use crate::failure::Failure;
 use crate::pay_file::orders::Order;
 use crate::pay_file::paid::Payments;
 use crate::pay_file::questions::{self, Answer, Question, Topic};
 use crate::pay_file::run::PayFile;
+use crate::pay_file::run::stored::Timing;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::duplicates::{PaymentCheck, PaymentCheckStatus as Status};
+use syndic_client::api::families::payout::stored::StoredFileStatus;
 use syndic_rules::duplicates::decisions::replacement_key;
 use syndic_types::account::AccountId;
 use syndic_types::families::idempotency::Instruction::Claim;
+use syndic_types::families::payout::PayoutId;
 use syndic_types::instruction::{Actor, Instruction, PaymentId};
 
 /// The checks of the rows that a person has cancelled.
@@ -44,6 +47,26 @@ pub(super) fn claims_of(asked: &[Question<'_>]) -> Vec<(AccountId, Instruction)>
         (owner, Claim { by: Actor::Account(owner), key: replacement_key(file) }.into())
     };
     files(true).intersection(&files(false)).map(claim).collect()
+}
+
+/// Fails if a scheduled file would be cancelled in favour of rows that stay cancelled because nobody has answered for them.
+pub(super) async fn check_replaceable(
+    payments: &Payments<'_>,
+    asked: &[Question<'_>],
+    timing: &Timing,
+) -> Result<(), Failure> {
+    let open = asked.iter().filter(|each| each.topic == Topic::Cancelled && each.answer.is_none());
+    for payer in open.map(|each| each.order.payer).collect::<BTreeSet<_>>() {
+        for &opened in &timing.replaced {
+            let file = payments.client.stored_file(PayoutId { payer, opened }).await?;
+            if file.is_some_and(|file| file.status == StoredFileStatus::Scheduled) {
+                let error =
+                    format!("these rows were cancelled or rejected before, so stored file {opened} was not replaced");
+                return Err(refusal(&error, "answer `pay` for each row that is to be paid, and `skip` for the others"));
+            }
+        }
+    }
+    Ok(())
 }
 
 impl PayFile {

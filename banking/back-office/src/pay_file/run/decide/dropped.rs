@@ -8,6 +8,7 @@ use crate::pay_file::orders::{Debit, Order};
 use crate::pay_file::paid::Payments;
 use crate::pay_file::questions::{Answer, Question, Topic};
 use crate::pay_file::run::stored::Timing;
+use crate::pay_file::stored_files::may_pay;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::duplicates::{
     ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckStatus,
@@ -93,7 +94,7 @@ pub(super) async fn find(
             own.filter_map(|(place, order)| Some(adopted(place).or(order.identity())?.with_attempt(0))).collect();
         for file in payments.client.directed_files(payer, None).await? {
             let (id, name) = (file.payout.0, file.payout.0.to_string());
-            let is_waiting = file.status.is_live() && file.status != StoredFileStatus::Preparing && file.paid == 0;
+            let is_waiting = may_pay(&file) && file.status != StoredFileStatus::Preparing && file.paid == 0;
             if !is_waiting || file.collects != (timing.mode == Mode::Collect) || timing.replaced.contains(&id) {
                 continue;
             }

@@ -15,7 +15,7 @@ use crate::pay_file::run::rows::row_of;
 use crate::pay_file::run::stored::Timing;
 use std::collections::BTreeMap;
 use syndic_client::api::duplicates::IntendedPayment;
-use syndic_client::api::families::payout::stored::{StoredLine, StoredLineStatus};
+use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus, StoredLine, StoredLineStatus};
 use syndic_client::api::file_review::{FileReview, RowState};
 use syndic_client::api::text::IdText;
 use syndic_client::client::Client;
@@ -35,16 +35,22 @@ async fn unpaid_lines(client: &Client, file: PayoutId) -> Result<Vec<Line>, Fail
     Ok(unpaid.map(line).collect())
 }
 
-/// Begins a review with the lines of the files that the command replaces.
+/// Begins a review with the lines of the files that the command replaces. Beside a scheduled one, the others are left out, as they are
+/// for the approvers.
 async fn reviewer(payments: &Payments<'_>, orders: &[Order], timing: &Timing) -> Result<Reviewer, Failure> {
-    let mut reviewer = Reviewer::default();
+    let (mut reviewer, mut files) = (Reviewer::default(), Vec::new());
     for &opened in &timing.replaced {
         for payer in payers_of(orders) {
             let Some(file) = payments.client.stored_file(PayoutId { payer, opened }).await? else { continue };
-            let lines = unpaid_lines(payments.client, file.id()).await?;
-            reviewer.replace(file.payout.clone(), file.header.from, lines.into_iter());
+            files.push(file);
             break;
         }
+    }
+    let is_scheduled = |file: &StoredFile| file.status == StoredFileStatus::Scheduled;
+    let scheduled = Vec::from_iter(files.iter().filter(|file| is_scheduled(file)).map(|file| &file.header.payer));
+    for file in files.iter().filter(|file| is_scheduled(file) || !scheduled.contains(&&file.header.payer)) {
+        let lines = unpaid_lines(payments.client, file.id()).await?;
+        reviewer.replace(file.payout.clone(), file.header.from, lines.into_iter());
     }
     Ok(reviewer)
 }
