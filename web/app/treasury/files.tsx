@@ -45,8 +45,10 @@ export const hasExceptions = ({ refused, blocked, status }: File): boolean =>
 export const fileTitle = (file: File, labels: Labels): string =>
   titleOf({ kind: 'file', payout: file.payout, header: headerOf(file) }, labels);
 
-const statusText = ({ status, collects }: File): string =>
-  collects && status === 'running' ? debitWords.running : words.fileStatuses[status];
+function statusText({ status, collects, blocked }: File): string {
+  if (status === 'awaiting-approval' && blocked) return words.notApproved;
+  return collects && status === 'running' ? debitWords.running : words.fileStatuses[status];
+}
 
 export const fileStatusOf = (file: File): string =>
   statusText(file) + (file.refused > 0 ? ` · ${t.refused(file.refused)}` : '');

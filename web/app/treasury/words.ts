@@ -36,6 +36,7 @@ export const words = defineMessages(
     signOut: 'Sign out',
     signOutRule: 'The key is deleted from this browser. You need its key file to sign in again.',
     signOutBorrowed: 'The key stays in the wallet or the merchant desk.',
+    notApproved: 'Not approved',
     fileStatuses: {
       preparing: 'Upload interrupted',
       'awaiting-approval': 'Awaits approval',
@@ -82,6 +83,7 @@ export const words = defineMessages(
     signOut: '退出登录',
     signOutRule: '密钥将从本浏览器删除，再次登录需要密钥文件。',
     signOutBorrowed: '密钥仍保留在卡包或商户后台中。',
+    notApproved: '未获批准',
     fileStatuses: {
       preparing: '上传中断',
       'awaiting-approval': '待审批',

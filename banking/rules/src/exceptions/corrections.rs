@@ -40,7 +40,7 @@ impl Inquiry<'_> {
             let query = StoredFilesQuery { payer: AccountText(owner), run: None, payout: Some(payout), after: None };
             files.extend(source.stored_files(query).await?.files);
         }
-        if !files.is_empty() && files.iter().all(|file| file.status == StoredFileStatus::Cancelled) {
+        if !files.is_empty() && files.iter().all(|file| file.status == StoredFileStatus::Cancelled && file.paid == 0) {
             return Ok(Some(Replaced::Cancelled));
         }
         let standing = files.into_iter().find(|file| file.status.is_live() || file.paid > 0);

@@ -99,7 +99,7 @@ impl Service {
     }
 
     /// The part of them that the routes for keys and recent payments report as pending. That includes a file whose request was
-    /// rejected, until it is cancelled.
+    /// rejected or has expired, because the payer's keys can still release it until it is cancelled.
     pub fn pending(
         &self,
         snapshot: &StateSnapshot<'_>,

@@ -288,7 +288,8 @@ fn a_correction_that_is_rejected_or_expires_is_an_exception_and_waits_no_longer(
     office.run(&format!("syndic approval reject $EMPLOYER {request} $ALICE")).done();
     assert!(exceptions().contains("file-rejected") && exceptions().contains("will pay without this correction"));
     // The rejected rows would not be paid, so they must not take the approved file's place.
-    office.stopped_as_similar(&format!("{PAY} --schedule --replace {first}"));
+    let again = format!("{PAY} --schedule --replace {first}");
+    assert!(answer(&office, &again, "was not replaced", "skip")["error"].to_string().contains("was not replaced"));
     let second = file(&submit("M-3", &[&old.replace("30.00", "31.00")], &format!("--schedule --replace {first}")));
     assert!(!exceptions().contains("file-rejected"));
 

@@ -155,7 +155,7 @@ impl PayFile {
         note_warnings(&decided.warnings);
         let review = self.review((payments, timing), (orders, &outcomes), &findings, &asked).await?;
         let mut verdict = gap.or(decided.stop.take()).map_or(Ok(()), Err);
-        let replacing = answering::check_replaceable(payments, &asked, timing).await;
+        let replacing = answering::check_replaceable(payments, (orders, &asked), timing).await;
         if verdict.is_ok() {
             let undecided = edited.iter().filter(|(place, _)| !decided.rows.contains(place));
             asked.extend(self.ask_about_edited(payments, orders, undecided, &no_finding)?);

@@ -104,13 +104,14 @@ pub(super) async fn add_overlapping_payments(
     checker: Checker<'_>,
     (orders, rows): (&[Order], Rows<'_>),
     (source, secret): (&str, &str),
+    replaced: &[String],
     findings: &mut Findings,
 ) -> Result<(), Failure> {
     let new = Vec::from_iter(
         orders.iter().enumerate().filter(|(place, order)| order.is_deposit() && is_new(findings, place)),
     );
     let (mut overlaps, mut from_state) = (Overlaps::default(), PaymentChecksRequest::default());
-    from_state.recorded_only = true;
+    (from_state.recorded_only, from_state.ignore) = (true, replaced.to_vec());
     for some in new.chunks(OVERLAPPING_ROWS_AT_ONCE) {
         let mut probes = Vec::new();
         for &(place, order) in some {

@@ -49,20 +49,28 @@ pub(super) fn claims_of(asked: &[Question<'_>]) -> Vec<(AccountId, Instruction)>
     files(true).intersection(&files(false)).map(claim).collect()
 }
 
-/// Fails if a scheduled file would be cancelled in favour of rows that stay cancelled because nobody has answered for them.
+/// Fails if an approved file would be replaced although a cancelled row has no answer, or although all rows stay cancelled.
 pub(super) async fn check_replaceable(
     payments: &Payments<'_>,
-    asked: &[Question<'_>],
+    (orders, asked): (&[Order], &[Question<'_>]),
     timing: &Timing,
 ) -> Result<(), Failure> {
-    let open = asked.iter().filter(|each| each.topic == Topic::Cancelled && each.answer.is_none());
-    for payer in open.map(|each| each.order.payer).collect::<BTreeSet<_>>() {
+    let unpaid = || asked.iter().filter(|each| each.topic == Topic::Cancelled && each.answer != Some(Answer::Pay));
+    for payer in unpaid().map(|each| each.order.payer).collect::<BTreeSet<_>>() {
+        let own = || unpaid().filter(|each| each.order.payer == payer);
+        let has_others = own().count() < orders.iter().filter(|order| order.payer == payer).count();
+        if has_others && own().all(|each| each.answer.is_some()) {
+            continue;
+        }
         for &opened in &timing.replaced {
             let file = payments.client.stored_file(PayoutId { payer, opened }).await?;
-            if file.is_some_and(|file| file.status == StoredFileStatus::Scheduled) {
-                let error =
-                    format!("these rows were cancelled or rejected before, so stored file {opened} was not replaced");
-                return Err(refusal(&error, "answer `pay` for each row that is to be paid, and `skip` for the others"));
+            if file.is_some_and(|file| matches!(file.status, StoredFileStatus::Scheduled | StoredFileStatus::Running)) {
+                let error = format!(
+                    "rows of this export were cancelled or rejected before, so stored file {opened} was not replaced"
+                );
+                let hint = "answer `pay` for each row that is to be paid, also if that file has it: a row that you `skip` is paid by \
+                            neither. To pay no row, use `syndic scheduled cancel`";
+                return Err(refusal(&error, hint));
             }
         }
     }

@@ -138,7 +138,14 @@ impl PayFile {
         if orders.iter().any(Order::is_deposit) {
             sealed::add_unsealed_payments(checker, orders, &mut findings).await?;
             if let (Some(source), Some(secret), true) = (source, secret, layout_version >= Some(DOUBTS_SINCE)) {
-                sealed::add_overlapping_payments(checker, (orders, &row), (source, secret), &mut findings).await?;
+                sealed::add_overlapping_payments(
+                    checker,
+                    (orders, &row),
+                    (source, secret),
+                    &options.ignore,
+                    &mut findings,
+                )
+                .await?;
             }
             let untagged = |place: usize| {
                 let mut row = row(place)?;
