@@ -39,6 +39,7 @@ READS_OF_PROTOCOL_6 = """
     scheduled list {pool}; request outcome {mixed_order}; request outcome {new_plan}; voucher check BOOKSIX;
     mandate list --payer {subscriber}; history {bookshop} --limit 100; payments --account {mill}; exceptions {mill}
 """
+READS_OF_PROTOCOL_7 = "history {grocer} --limit 100; payments --account {grocer}; exceptions {grocer}"
 
 
 def check(context: Context) -> str:
@@ -65,6 +66,8 @@ def check(context: Context) -> str:
         for command in READS_OF_PROTOCOL_5.split(";") if scenario.has_protocol_5 else []:
             session.text(command)
         for command in READS_OF_PROTOCOL_6.split(";") if scenario.has_protocol_6 else []:
+            session.text(command)
+        for command in READS_OF_PROTOCOL_7.split(";") if scenario.has_protocol_7 else []:
             session.text(command)
         transactions = read_everything(session)
     return f"protocol {protocol}: {transactions} transactions made and read, {bookings} bookings delivered and mirrored"

@@ -55,11 +55,16 @@ LASTING_PATHS = """
     /v1/shop-report?account={bookshop}&from={first_date}&to={billing_date}&lines=100
     /v1/shop-points?account={bookshop}&customer={collector} /v1/point-conversions?account={collector}
     /v1/settlement/points?institution=AB
+    /v1/key-window /v1/payments?account={grocer} /v1/customer-points?account={regular}
+    /v1/shop-points?account={grocer}&customer={regular}
+    /v1/shop-report?account={grocer}&from={first_date}&to={billing_date}&lines=100
+    /v1/refund?account={grocer}&payment={points_sale}&amount=500&idempotency_key=credit-note-1
+    /v1/refund?account={grocer}&payment={points_sale}&idempotency_key=credit-note-2
 """
 # `gate.interbank` records these on networks of their own.
 INTERBANK_FAMILIES = ("interbank-", "direct-", "notice-")
 # A transaction's content has its instructions in one of these.
-INSTRUCTION_LISTS = ("instructions_v6", "instructions_v5", "all_instructions", "instructions")
+INSTRUCTION_LISTS = ("instructions_v7", "instructions_v6", "instructions_v5", "all_instructions", "instructions")
 EVENT_QUERIES = ("transactions=true", "details=true")
 
 
@@ -105,6 +110,8 @@ def expected_answers(session: Session, height: int) -> Json:
             checkout.pop("link", None)
         # Only the nodes of a shop's own bank have its tills' records, so the others note a gap in its report.
         answer.pop("gaps", None)
+        # The key window ends tomorrow. Its start stays, because it has just been widened.
+        answer.pop("newest", None)
         # A ceiling's usage starts again with each calendar month.
         for ceiling in answer.get("ceilings", []):
             ceiling["usage"] = {"limit": ceiling["usage"]["limit"]}

@@ -9,7 +9,7 @@ from gate import transactions
 from gate.binaries import Binaries
 from gate.expect import GateError, require
 from gate.network import Network
-from gate.open_objects import accounts, agreements, payments, protocol_4, protocol_6, securities
+from gate.open_objects import accounts, agreements, payments, protocol_4, protocol_6, protocol_7, securities
 from gate.open_objects.case import MONEY, Case
 
 # Long enough for a key recovery. Whatever else should fall due does so after two days.
@@ -19,6 +19,7 @@ STORIES = {
     3: (*payments.STORIES, *agreements.STORIES, *securities.STORIES, *accounts.STORIES),
     4: protocol_4.STORIES,
     6: protocol_6.STORIES,
+    7: protocol_7.STORIES,
 }
 THREADS = 8
 

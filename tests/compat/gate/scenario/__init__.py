@@ -15,7 +15,18 @@ from gate.bridge import Bridge
 from gate.clock import DAY_MILLISECONDS, Clock
 from gate.expect import Json
 from gate.network import POSTGRES_PORT_OFFSET
-from gate.scenario import credentials, endings, files, first_day, last_day, machines, protocol_4, protocol_5, protocol_6
+from gate.scenario import (
+    credentials,
+    endings,
+    files,
+    first_day,
+    last_day,
+    machines,
+    protocol_4,
+    protocol_5,
+    protocol_6,
+    protocol_7,
+)
 from gate.scenario.session import Session
 
 EPOCH_SECONDS = 20
@@ -31,6 +42,7 @@ class Scenario:
         self.has_protocol_4 = protocol >= protocol_4.PROTOCOL
         self.has_protocol_5 = protocol >= protocol_5.PROTOCOL
         self.has_protocol_6 = protocol >= protocol_6.PROTOCOL
+        self.has_protocol_7 = protocol >= protocol_7.PROTOCOL
         self.base_port, self.workdir = base_port, servers.workdir
         self.clock = Clock(self.workdir.parent)
         self.servers = servers.with_variables(self.clock.variables)
@@ -55,6 +67,8 @@ class Scenario:
             machines.create(self.servers, self.network, self.base_port)
         if self.has_protocol_6:
             machines.invite(self.servers, self.network)
+        if self.has_protocol_7:
+            machines.begin_repositories(self.servers)
         cursors, saved = self.workdir / "bridge/data", self.workdir.parent / "cursors"
         with mirror.postgres(self.workdir / "postgres", self.base_port + POSTGRES_PORT_OFFSET) as database:
             with self.network.running(self.servers), self.bridge.running():
@@ -66,9 +80,13 @@ class Scenario:
                     protocol_5.first_day(self.session)
                 if self.has_protocol_6:
                     protocol_6.first_day(self.session)
+                if self.has_protocol_7:
+                    protocol_7.first_day(self.session)
                 self.bridge.wait_for(self.session.height)
             (self.workdir / "bridge/mirror.sql").write_text(database.dump(bridge.SCHEMA), encoding="utf-8")
             shutil.copytree(cursors, saved)
+            if self.has_protocol_7:
+                self.servers.run("syndic-node", *machines.INCREMENTAL_BACKUP.split())
 
             self.clock.set(int(time.time() * 1000))
             with self.network.running(self.servers), self.bridge.running():
@@ -81,6 +99,8 @@ class Scenario:
                     protocol_4.last_day(self.session)
                 if self.has_protocol_6:
                     protocol_6.last_day(self.session)
+                if self.has_protocol_7:
+                    protocol_7.last_day(self.session)
                 files.write(self.session)
                 self.height = self.session.height
                 self.bridge.wait_for(self.height)

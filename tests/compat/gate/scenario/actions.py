@@ -2,9 +2,11 @@
 
 from gate.expect import Json
 from gate.scenario.first_day import MANDATE, PAY
+from gate.scenario.machines import INCREMENTAL_BACKUP
 from gate.scenario.protocol_4 import BILL, OFFICERS, pay_file
 from gate.scenario.protocol_5 import COLLECTION, INVOICES, REFUND
 from gate.scenario.protocol_6 import CREDIT_NOTE, INVOICE, OBLIGATION, PAPER, collect_source, pay_source, tariff
+from gate.scenario.protocol_7 import AUDIT, DATED, PAY_PACKERS
 from gate.scenario.session import with_key_flags
 
 GENESIS = "--genesis genesis.json"
@@ -48,6 +50,11 @@ ACTIONS = {
         "check-config --config invited-replica/node.toml",
         "join files/standby.invitation --dir invited-standby --reveal-links 1024",
         "check-config --config invited-standby/node.toml",
+        "check-backup files/encrypted-repository --identity files/backup.key",
+        "restore files/repository --config invited-replica/node.toml",
+        # The new backup shares parts with the release's.
+        INCREMENTAL_BACKUP,
+        "check-backup files/repository",
     ],
     "transaction_files": [
         refused("transfer 4 DEM --from {employer} --to {tenant} @used_code", "payment_code_used"),
@@ -103,6 +110,9 @@ ACTIONS = {
         action(CREDIT_NOTE),
         refused("request pay {replaced_order} --by {reader} @reader", "request_over"),
         refused("request cancel {mixed_order} @bookshop", "request_paid"),
+        action(f"transfer 1 {DATED} {{key_date}}"),
+        action(f"transfer 2 {DATED} {{forgotten_date}}", status=6, answer={"code": "idempotency_key_too_old"}),
+        repeated_file(f"{PAY_PACKERS} --run again", 1),
     ],
     "reads": [
         action(f"balance {{alice}} {TLS} --token-file files/shop.token", output="DEM"),
@@ -115,6 +125,8 @@ ACTIONS = {
         action("reconcile files/statement.xml --account {bob} --asset DEM"),
         action("kyc open files/dossier.sealed --sealing-key keys/cd_sealing.key --out received"),
         action("kyc share {alice} --to {alice_cd} --dossier files/dossier.json --out shared-again.sealed"),
+        # Only an audit that continues from the checkpoint has this field.
+        action(f"{AUDIT} --json", output='"since":'),
     ],
     "open_objects": [
         action(f"transfer 20 DEM {PAY} {TLS} --token-file files/shop.token @till"),
@@ -163,6 +175,7 @@ ACTIONS = {
         *(action(f"mandate collect PAPER {units} {PAPER} --run late-{day}") for day, units in enumerate((2, 2, 3))),
         action("settlement convert 8 PAGES --into LEAVES --account {collector} @collector"),
         action("settlement convert 4 LEAVES --into PAGES --account {collector} @collector"),
+        action("return {points_sale} --idempotency-key {grocer}/credit-note-2 @grocer"),
     ],
     "afterwards": [
         refused(f"mandate collect PAPER 0.01 {PAPER} --run beyond", "mandate_period_limit"),
@@ -197,5 +210,7 @@ ACTIONS = {
         # One order was refunded in full, and a voucher paid a part of the other.
         "reader": 200_00 - (17_00 - 6_00),
         "subscriber": 100_00 - 2_00 - 2_00 - 2_00 - 3_00,
+        "packer": 1_00 + 2_00 + 40_00 + 44_00,
+        "regular": 100_00,
     },
 }

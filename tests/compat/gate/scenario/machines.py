@@ -1,4 +1,4 @@
-"""The files that an operator keeps beside a validator: a standby, a replica, an encrypted backup, invitations."""
+"""The files that an operator keeps beside a validator: a standby, a replica, backups, invitations."""
 
 import json
 
@@ -8,6 +8,7 @@ from gate.network import API_PORT_OFFSET, Network
 # The age key whose 32 bytes are all 0x42.
 IDENTITY = "AGE-SECRET-KEY-1GFPYYSJZGFPYYSJZGFPYYSJZGFPYYSJZGFPYYSJZGFPYYSJZGFPQ4EGAEX"
 RECIPIENT = "age1zvkyg2lqzraa2lnjvqej32nkuu0ues2s82hzrye869xeexvn73equnujwj"
+INCREMENTAL_BACKUP = "backup --incremental files/repository --config node-3/node.toml"
 
 
 def create(servers: Binaries, network: Network, base_port: int) -> None:
@@ -34,3 +35,10 @@ def invite(servers: Binaries, network: Network) -> None:
     for role in ("standby", "replica"):
         flags = ("--address", f"127.0.0.1:{node.port}", "--out", f"files/{role}.invitation")
         servers.run("syndic-node", "invite", f"--{role}", *flags, "--config", f"{node.name}/node.toml")
+
+
+def begin_repositories(servers: Binaries) -> None:
+    """A plain and an encrypted repository of incremental backups. They need release 0.6.0, and a short chain too."""
+    servers.run("syndic-node", *INCREMENTAL_BACKUP.split())
+    flags = ("--encrypt-to", RECIPIENT, "--config", "node-3/node.toml")
+    servers.run("syndic-node", "backup", "--incremental", "files/encrypted-repository", *flags)

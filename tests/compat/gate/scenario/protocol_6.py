@@ -48,8 +48,8 @@ CREDIT_NOTE = "request refund {mixed_order} 8 --name credit-note-1 @bookshop"
 OBLIGATION = "settlement owe 3 DEM --from CD --to AB --note netting @desk_cd --invoice"
 
 
-def pay_source(source: str, file: str = "") -> str:
-    return f"pay-file files/{file or source}.csv --layout files/{source}.toml --time-zone UTC @mill"
+def pay_source(source: str, file: str = "", payer: str = "mill") -> str:
+    return f"pay-file files/{file or source}.csv --layout files/{source}.toml --time-zone UTC @{payer}"
 
 
 def collect_source(source: str, creditor: str, file: str = "") -> str:
@@ -79,7 +79,7 @@ def accounts(session: Session) -> None:
 
 
 def layouts(session: Session) -> None:
-    """The release saves them: that of `sacks` has version 1, and the others version 2."""
+    """The release saves them: that of `sacks` has version 1, and the others its newest version."""
     for source, (headings, rows, again) in SOURCES.items():
         session.write(f"files/{source}.csv", "\n".join([headings, *rows, ""]))
         if again:
