@@ -15,6 +15,7 @@ CLOSED = f"http://127.0.0.1:{RECORDED_BASE_PORT + 1}"
 RECONCILE = f"--account {CAROL} --asset DEM"
 PAY_INVOICES = "pay-file invoices.csv --layout invoices.toml @alice"
 COLLECT_DUES = "mandate collect-file dues.csv --layout dues.toml @bob"
+DATED = f"--idempotency-key {ALICE}/tip --key-date"
 GATEWAY = f"""bank = "AB"
 other_banks = ["CD"]
 currencies = {{ DEM = 2 }}
@@ -147,6 +148,16 @@ IDENTITIES = [
     *exits(1, "syndic-node join damaged.json --dir joined"),
     *exits(2, "syndic-node invite --out invitation"),
 ]
+# A date inside the window would depend on today, so `gate.jobs` has that case.
+DATED_KEYS = [
+    *exits(6, *(f"transfer 24 DEM {PAY} {DATED} {date} @alice" for date in ("2020-01-01", "2149-01-01"))),
+    *exits(2, f"transfer 24 DEM {PAY} {DATED} tomorrow @alice", f"transfer 24 DEM {PAY} --key-date 2020-01-01 @alice"),
+    *exits(2, "proposal create --by AB --key-window 91 @AB"),
+]
+AUDIT_CHECKPOINTS = [
+    *exits(0, "audit --state-only --checkpoint audited.txt", "audit --checkpoint audited.txt"),
+    *exits(2, "audit --checkpoint damaged.json"),
+]
 SERVERS = [
     file("unknown.toml", "no_such_key = 1\n"),
     file("gateway.toml", GATEWAY),
@@ -171,5 +182,5 @@ UNKNOWN_AND_EXPIRED = [
 ]
 STEPS = [
     *(*SUCCESS, *REFUSED_BY_THE_LEDGER, *REFUSED_BEFORE_SENDING, *UNREACHABLE),
-    *(*PAYMENT_FILES, *VERDICTS, *SHOPS, *IDENTITIES, *SERVERS, *UNKNOWN_AND_EXPIRED),
+    *(*PAYMENT_FILES, *VERDICTS, *SHOPS, *IDENTITIES, *DATED_KEYS, *AUDIT_CHECKPOINTS, *SERVERS, *UNKNOWN_AND_EXPIRED),
 ]

@@ -4,8 +4,10 @@ from datetime import date
 
 from gate.expect import Json
 from gate.jobs.table import (
+    dated_keys,
     declared_sources,
     direct_debits,
+    doubts,
     iso_20022,
     payment_files,
     reconciliations,
@@ -20,7 +22,7 @@ from gate.jobs.table.job import Job
 FIRST_MONDAY = date(2027, 2, 1)
 SUBJECTS = (
     *(payment_files, stopped_files, iso_20022, stored_files, single_payments),
-    *(direct_debits, statements, reconciliations, work_lists, declared_sources),
+    *(direct_debits, statements, reconciliations, work_lists, declared_sources, doubts, dated_keys),
 )
 
 
