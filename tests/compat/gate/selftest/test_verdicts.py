@@ -100,6 +100,12 @@ class RuleTest(unittest.TestCase):
         both = replace(ASKED, rows=("asked", "asked"))
         self.assertEqual(faults([CALLED_PAID, both], both, first_row=REPEATED), ["it stops, but 0.4.0 did not"])
 
+    def test_a_later_guess_needs_the_advice_even_after_a_release_has_given_it(self) -> None:
+        pair = Pair("pair", Label.HONEST, (file(Layout.UNVERSIONED),), (OWED, Row(200, True)))
+        recorded = {"0.4.0": PAID, "0.5.0": CALLED_PAID, "0.6.0": ADVISED}
+        self.assertEqual(rule.faults(pair, recorded, ADVISED), [])
+        self.assertIn("no warning in --json says `version = 1`", rule.faults(pair, recorded, WARNED))
+
     def test_only_an_exempt_stop_becomes_a_warning(self) -> None:
         for each in (ASKED, WARNED):
             self.assertEqual(faults([ASKED], each, Layout.VERSION_1, exemption=Exemption.DISPROVED), [])
@@ -145,7 +151,8 @@ class RecordsTest(unittest.TestCase):
         broken = {
             pair.name: pair.layout
             for pair in all_pairs()
-            if rule.faults(pair, records.of_pair(columns, pair), columns["0.5.0"][pair.name][1])
+            if records.can_play("0.5.0", pair)
+            and rule.faults(pair, records.of_pair(columns, pair), columns["0.5.0"][pair.name][1])
         }
         self.assertEqual(set(broken.values()), {Layout.UNVERSIONED})
         for name in ("column/further-refund", "column/check-in", "title/counts-sales", "other-amounts/", "window/"):

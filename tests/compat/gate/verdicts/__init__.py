@@ -24,7 +24,8 @@ def check(binaries: Binaries, base_port: int, pattern: str | None = None) -> str
     """With a pattern, plays only the pairs whose names match it, and shows them even if they pass."""
     pairs, columns = all_pairs(), records.load()
     records.require_aligned(columns, pairs)
-    pairs = [pair for pair in pairs if fnmatchcase(pair.name, pattern or "*")]
+    # The pairs of a new layout version have no verdicts until its release is recorded.
+    pairs = [pair for pair in pairs if records.of_pair(columns, pair) and fnmatchcase(pair.name, pattern or "*")]
     require(bool(pairs), f"no pair is named {pattern}; the names are in tests/compat/verdicts")
     found = player.play(binaries, base_port, pairs)
     failures: list[str] = []

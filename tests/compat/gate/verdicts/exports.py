@@ -34,6 +34,8 @@ ID_HEADINGS = {
 }
 REFERENCES = ("Reference", "Invoice", "End to end id")
 INVOICES, PERIODS = ("invoice", "invoice-no"), ("staff", "seller")
+# In place of day 0, which is the period of the first file.
+RENAMED_PERIODS = {"next-period": day_text(1), "whole-month": day_text(0)[:7]}
 NAMES = ("Mill Lane Dairy", "Harbour Books", "Ash Joinery", "North Garage", "Lark Florist", "Quay Cycles")
 
 
@@ -52,7 +54,8 @@ class Shape:
     # The number of rows in the first file.
     size: int
     # Empty, `only-new`, `unique` for `unique_references`, `unique-only-new`, `collect`, `stale-period` for a period
-    # that is never updated, or `was-declared` or `was-undeclared` if the first file had another layout.
+    # that is never updated, `next-period` or `whole-month` if the last file renames the period, or `was-declared` or
+    # `was-undeclared` if the first file had another layout.
     extra: str
 
     def name(self, layout: Layout) -> str:
@@ -93,8 +96,8 @@ class _Exporter:
 
     @property
     def has_identities(self) -> bool:
-        """Whether all files declare them."""
-        is_declared = self.layout is Layout.VERSION_2 and self.shape.extra != "was-undeclared"
+        """Whether all files declare them, and give a debt the same one."""
+        is_declared = self.layout.is_declared and self.shape.extra not in ("was-undeclared", *RENAMED_PERIODS)
         return is_declared and self.shape.ids in INVOICES + PERIODS
 
     def key(self, number: int, day: int, place: int, debt: Debt) -> tuple[object, ...]:
@@ -148,8 +151,10 @@ class _Exporter:
         return File(day, f"{number + 1}.csv", text, layout, self.layout_text(layout), ("--run", run, *options), 2)
 
     def cells(self, number: int, place: int, debt: Debt, layout: Layout) -> dict[str, str]:
-        shape, is_declared = self.shape, layout is Layout.VERSION_2
+        shape, is_declared = self.shape, layout.is_declared
         period = day_text(0)[:7] if shape.extra == "stale-period" else day_text(debt.serial)
+        if number == self.last:
+            period = RENAMED_PERIODS.get(shape.extra, period)
         optional = {
             "Text": (shape.texts != "no-text", self.text(debt)),
             "Payment date": (shape.dates == "dated", day_text(debt.day)),

@@ -21,8 +21,14 @@ class Layout(Enum):
     UNVERSIONED = "v0"
     VERSION_1 = "v1"
     VERSION_2 = "v2"
+    VERSION_3 = "v3"
     # An ISO 20022 file needs none.
     NONE = "iso"
+
+    @property
+    def is_declared(self) -> bool:
+        """Whether it has the section `[pays]`."""
+        return self in (Layout.VERSION_2, Layout.VERSION_3)
 
 
 class Label(Enum):

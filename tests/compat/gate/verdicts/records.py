@@ -5,13 +5,18 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from gate.expect import require
-from gate.release import PROJECT
+from gate.release import PROJECT, all_releases
 from gate.verdicts.pair import Layout, Pair
 from gate.verdicts.verdict import Verdict
 
 DIRECTORY = PROJECT / "tests" / "compat" / "verdicts"
 # The oldest release that reads each kind of layout, and whose verdicts it keeps.
-FIRST_RELEASES = {Layout.UNVERSIONED: "0.4.0", Layout.VERSION_1: "0.5.0", Layout.VERSION_2: "0.5.0"}
+FIRST_RELEASES = {
+    Layout.UNVERSIONED: "0.4.0",
+    Layout.VERSION_1: "0.5.0",
+    Layout.VERSION_2: "0.5.0",
+    Layout.VERSION_3: "0.6.0",
+}
 
 # A release's verdicts by the name of the pair, each with the digest of the pair that got it.
 Column = dict[str, tuple[str, Verdict]]
@@ -44,7 +49,8 @@ def save(version: str, column: Column, directory: Path = DIRECTORY) -> None:
 
 def require_aligned(columns: Mapping[str, Column], pairs: Sequence[Pair]) -> None:
     """Each release has recorded exactly the pairs that it can play, with the files that they have now."""
-    missing = set(FIRST_RELEASES.values()) - set(columns)
+    released = {release.version for release in all_releases()}
+    missing = (set(FIRST_RELEASES.values()) & released) - set(columns)
     require(not missing, f"no verdicts are recorded for {', '.join(sorted(missing))}")
     for version, column in columns.items():
         wanted = {(pair.name, pair.digest) for pair in pairs if can_play(version, pair)}

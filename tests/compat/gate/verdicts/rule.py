@@ -10,7 +10,7 @@ from gate.verdicts.pair import Exemption, Layout, Pair, amount_text
 from gate.verdicts.verdict import ASKED, BAD, CALLED_PAID, EARLIER_FILE_UNPAID, PAID, Verdict
 
 # What the advice to upgrade must say for a stop that a release added.
-ADVICE = {"0.5.0": "version = 1"}
+ADVICE = {"0.5.0": "version = 1", "0.6.0": "version = 3"}
 
 
 def faults(pair: Pair, recorded: Mapping[str, Verdict], found: Verdict) -> list[str]:
@@ -53,10 +53,11 @@ def _outcome(pair: Pair, judges: Mapping[str, Verdict], found: Verdict) -> Itera
         yield f"it stops, but {' and '.join(passes)} did not"
         return
     # With --only-new, a later guess takes rows for earlier payments instead of asking. It too needs a later layout.
-    if not stops and (skipped := own.places(PAID) & newest.places(*CALLED_PAID)):
-        yield from _same_payments(pair, [own], found)
-        yield from _advice(pair, list(judges)[-1], skipped, found)
-        return
+    for version, later in judges.items():
+        if not stops and (skipped := own.places(PAID) & later.places(*CALLED_PAID)):
+            yield from _same_payments(pair, [own], found)
+            yield from _advice(pair, version, skipped, found)
+            return
     yield from _same_payments(pair, list(passes.values()), found)
     if not newest.stops and found.rows == newest.rows:
         if lost := set(newest.warned) - set(found.warned):

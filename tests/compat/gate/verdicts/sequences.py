@@ -42,6 +42,7 @@ ISO: dict[str, Any] = {"ids": ["row", "staff", "invoice", "generated"], "dates":
 SAME_DAY: dict[str, Any] = {"day": [0], "runs": OTHER_RUNS, "dates": ["undated"]}
 WINDOW: dict[str, Any] = {"extra": ["only-new"], "day": [2], "runs": ["new-run"], "dates": ["dated"]}
 NEXT_WEEK: dict[str, Any] = {"day": [7], "runs": OTHER_RUNS, "dates": ["dated"], "texts": TEXTS}
+DATED_PERIODS: dict[str, Any] = {"ids": PERIODS, "dates": ["dated"], "runs": OTHER_RUNS}
 REGIONS = (
     # The whole space.
     _region("", 3, size=[1, 3, 4], day=[0, 1, 7, 28]),
@@ -124,6 +125,13 @@ REGIONS = (
         runs=OTHER_RUNS,
     ),
     _region("copy equal-amounts instalments", 1, ids=INVOICES, extra=["was-declared"], day=[28], runs=OTHER_RUNS),
+    # Version 3: the identities, and the doubts about a later date and about a paid file under another period.
+    _region(
+        "copy grown one-corrected equal-amounts instalments", 2, Layout.VERSION_3, ids=INVOICES + PERIODS, day=[1, 28]
+    ),
+    _region("equal-amounts", 2, Layout.VERSION_3, extra=["stale-period"], day=[1], **DATED_PERIODS),
+    _region("copy", 1, Layout.VERSION_3, extra=["next-period"], day=[1], **DATED_PERIODS),
+    _region("copy", 1, Layout.VERSION_3, extra=["whole-month"], day=[28], **DATED_PERIODS),
 )
 
 

@@ -6,7 +6,11 @@ from dataclasses import dataclass
 from gate.jobs.files import row as csv_row
 from gate.verdicts.pair import ASSET, PARTIES, Layout, amount_text, day_text, mandate_of
 
-VERSION_LINES = {Layout.VERSION_1: ["version = 1"], Layout.VERSION_2: ["version = 2"]}
+VERSION_LINES = {
+    Layout.VERSION_1: ["version = 1"],
+    Layout.VERSION_2: ["version = 2"],
+    Layout.VERSION_3: ["version = 3"],
+}
 DECLARES_IDS = ("[pays]", 'kind = "ids"')
 
 
@@ -28,7 +32,7 @@ def layout(
     lines += [f"[{own}]", f'account = "{firm}"', f"[{other}]", 'account_column = "Account"']
     for section, heading in {"amount": "Amount", **columns}.items():
         lines += [f"[{section}]", f'column = "{heading}"', *([f'asset = "{ASSET}"'] if section == "amount" else [])]
-    return "".join(f"{line}\n" for line in [*lines, *(declaration if kind is Layout.VERSION_2 else ())])
+    return "".join(f"{line}\n" for line in [*lines, *(declaration if kind.is_declared else ())])
 
 
 @dataclass(frozen=True)
