@@ -34,6 +34,9 @@ from gate.release import PROJECT, RELEASES, Release
 # The last metrics to appear after a node starts.
 LATE_METRICS = {"syndic_last_vote_view", "syndic_clock_offset_seconds", "syndic_peer_round_trip_seconds"}
 
+# The SDK programs of the next release. Any folder in `releases/` would count as a release.
+NEXT_PROGRAMS = RELEASES.parent / "next-sdk"
+
 # Files by name. Bytes are written as they are, and anything else as JSON.
 Files = Mapping[str, Json]
 
@@ -50,6 +53,9 @@ def main() -> None:
     if not release.has("commit"):
         write(release, {"commit": commit.encode()})
     require(release.commit == commit.strip(), f"release {release.version} is commit {release.commit}")
+    if not release.has("sdk"):
+        require(NEXT_PROGRAMS.is_dir(), f"write the four SDK programs in {NEXT_PROGRAMS} first")
+        NEXT_PROGRAMS.rename(release.directory / "sdk")
     with tempfile.TemporaryDirectory(prefix="syndic-gate-") as name:
         scratch = Path(name).resolve()
         source = options.source.resolve() if options.source else scratch / "source"
