@@ -5,7 +5,7 @@ from pathlib import Path
 from gate import statuses
 from gate.archive import RECORDED_BASE_PORT
 from gate.binaries import Binaries
-from gate.release import all_releases
+from gate.statuses.table import STEPS
 
 
 def faults(*rows: tuple[int, int]) -> list[str]:
@@ -39,10 +39,10 @@ class StatusesTest(unittest.TestCase):
             self.assertFalse(statuses.contains(table, [first, second]))
         self.assertFalse(statuses.contains([first, second], [first, first]))
 
-    def test_the_newest_release_has_every_documented_status(self) -> None:
+    def test_the_table_for_the_next_release_has_every_documented_status(self) -> None:
         found: dict[str, set[int]] = {}
-        for step in all_releases()[-1].load(statuses.FILE):
+        for step in STEPS:
             if "command" in step:
                 found.setdefault(step["command"].split()[0], set()).add(step["status"])
         servers = {f"syndic-{name}": {0, 1, 2} for name in ("node", "bridge", "gateway")}
-        self.assertEqual(found, {"syndic": {0, 1, 2, 3, 4, 5}, **servers})
+        self.assertEqual(found, {"syndic": {0, 1, 2, 3, 4, 5, 6}, **servers})
