@@ -14,6 +14,7 @@ import {
   newAccount,
   newMerchant,
   newVoucher,
+  operator,
   present,
   readQr,
   send,
@@ -254,8 +255,11 @@ browserTest('explains each refusal in Chinese, and keeps marked-up names as text
 });
 
 browserTest("takes a payment in the shop's points, and starts the next sale in its currency", async ({ open }) => {
-  const [shop, customer] = await Promise.all([newMerchant(), newAccount()]);
+  const [shop, customer] = await Promise.all([newMerchant(), newAccount({ funds: 100n })]);
   const asset = `${shop.prefix}P`;
+  // The shop holds no money yet, and this unused currency comes first in the catalogue.
+  const unit = { asset: `AA${shop.prefix}`, issuer: network.institution, decimals: 2, name: 'Unit' };
+  await send([{ type: 'AssetCreate', ...unit, kind: 'Currency', powers: { freeze: 'Never' } }], [await operator()]);
   await send(
     [
       {
