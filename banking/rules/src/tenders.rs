@@ -71,10 +71,15 @@ pub fn refundable(parts: &[RefundPart]) -> u64 {
     parts.iter().filter(|part| part.is_refundable).map(|part| part.left.0).fold(0, u64::saturating_add)
 }
 
-/// Divides a refund among a payment's parts. The default is all that is left, which is too much if the time for refunds has ended
-/// for a part. Gift cards and points come first, so that a refund does not turn them into money. A voucher goes back only whole, after all else.
-pub fn share_refund(parts: &mut [RefundPart], amount: Option<u64>) -> RefundPlanStatus {
+/// Gift cards and points come first, so that a refund does not turn them into money. A voucher comes after all else.
+pub fn sort_for_refund(parts: &mut [RefundPart]) {
     parts.sort_by_key(|part| (part.tender, part.points.is_none()));
+}
+
+/// Divides a refund among a payment's parts. The default is all that is left, which is too much if the time for refunds has ended
+/// for a part. A voucher goes back only whole.
+pub fn share_refund(parts: &mut [RefundPart], amount: Option<u64>) -> RefundPlanStatus {
+    sort_for_refund(parts);
     let most = refundable(parts);
     let mut rest = amount.unwrap_or_else(|| parts.iter().map(|part| part.left.0).fold(0, u64::saturating_add));
     if rest == 0 || rest > most {

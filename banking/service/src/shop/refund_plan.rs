@@ -30,7 +30,7 @@ use syndic_rules::findings;
 use syndic_rules::returns::Deliveries;
 use syndic_rules::review::readers_of_words;
 use syndic_rules::source::Error;
-use syndic_rules::tenders::{refundable, share_refund};
+use syndic_rules::tenders::{refundable, share_refund, sort_for_refund};
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, List};
 use syndic_types::instruction::{Instruction, PaymentId};
@@ -227,6 +227,7 @@ impl Refund {
             let list = List::<Instruction, INSTRUCTIONS_MAX>::try_from(planned.instructions.clone()).ok();
             planned.plan.encoded = list.map(|list| hex::encode(codec::encode(&list)));
         }
+        sort_for_refund(&mut self.parts.all);
         planned.plan.parts = self.parts.all;
         Ok(planned)
     }

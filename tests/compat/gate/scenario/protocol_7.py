@@ -81,6 +81,9 @@ def planned_refund(session: Session) -> None:
     session.submit("grocer", *plan["instructions"])
     session.wait_for_balance("regular", "PAGES", 100)
     session.wait_for_balance("regular", "DEM", 100_00 - 18_00 + 3_00)
+    done = session.api.get("/v1/refund", account=session.accounts["grocer"], **refund)
+    expect("the repeated refund", done, {"status": "done"})
+    expect("which parts are points", ["points" in part for part in done["parts"]], [True, False])
 
 
 def last_day(session: Session) -> None:
