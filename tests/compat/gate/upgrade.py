@@ -58,7 +58,12 @@ def check(context: Context) -> str:
         with load.flowing():
             expect_progress(network, load, "before the upgrade")
             upgrade_nodes(network, load, customer, current)
-            activate(network, load, customer, current, protocol)
+            # Until a rule changes, the newest release has no next protocol.
+            has_next = int(network.nodes[0].status()["protocol"]["known"]) >= protocol
+            if has_next:
+                activate(network, load, customer, current, protocol)
+            else:
+                customer.after_vote()
         if objects:
             objects.use(current)
         payments = load.payments()
@@ -81,9 +86,10 @@ def check(context: Context) -> str:
     for node in network.nodes:
         penalties.expect_none_logged(node)
         expect_verified(node, current, height)
+    activation = f"protocol {protocol} activated" if has_next else "no later protocol to activate"
     return (
         f"{len(network.nodes)} nodes upgraded, {summary}, "
-        f"protocol {protocol} activated, {len(payments)} payments each made exactly once, {height} blocks verified"
+        f"{activation}, {len(payments)} payments each made exactly once, {height} blocks verified"
     )
 
 
