@@ -17,6 +17,8 @@ from gate.stored import StoredNetwork
 
 # The ledger deletes a decided proposal after seven days.
 PROPOSALS_KEPT_DAYS = 6
+# A stored file expires seven days after its date, and the recorded nodes are stopped on that date.
+FILE_WAITS_DAYS = 6
 HISTORY_PAGE_SIZE = 20
 
 
@@ -30,7 +32,9 @@ class RecordedNetwork(StoredNetwork):
         self.actions = context.release.load("actions.json")
         # An hour at least, so that the clock never goes back after `submit_transaction_files`.
         self.start_time = self.expected["made"] + max(int(context.days_ahead * DAY_MILLISECONDS), HOUR_MILLISECONDS)
-        self.has_open_objects = self.start_time < self.expected["lasting_until"]
+        files = [each for each in self.expected.get("scheduled", []) if each["name"].startswith("the stored ")]
+        expiries = [each["due"] + FILE_WAITS_DAYS * DAY_MILLISECONDS for each in files]
+        self.has_open_objects = self.start_time < min([self.expected["lasting_until"], *expiries])
         self.has_bank_store = self.has_open_objects and "bank_store" in self.expected
 
     def check(self) -> str:
