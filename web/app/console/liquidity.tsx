@@ -1,5 +1,6 @@
 // The bank's money in each currency: its cash account, and its position in the clearing.
 import type { Api } from '@syndic/sdk';
+import { byLikelyUse } from '../shared/currency-order.ts';
 import { count, dateTime, money, unitName } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
@@ -46,11 +47,9 @@ export interface Position {
   member?: Api['ClearingMember'];
 }
 
-/** The bank's own currencies come first. */
 export async function loadCurrencies({ client, bank }: Staff): Promise<Api['Asset'][]> {
   const assets = await collect(client.list('/v1/assets', 'assets'));
-  const isOwn = ({ issuer }: Api['Asset']): number => Number(issuer === bank.institution);
-  return assets.filter(({ kind }) => kind === 'currency').sort((left, right) => isOwn(right) - isOwn(left));
+  return assets.filter(({ kind }) => kind === 'currency').sort(byLikelyUse(bank.institution));
 }
 
 export async function loadPositions(staff: Staff): Promise<Position[]> {
