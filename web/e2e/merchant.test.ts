@@ -155,7 +155,7 @@ browserTest('reads a Chinese discount as 折, previews it, and checks the fundin
   assert.equal(await page.getByLabel('Discount', { exact: true }).inputValue(), '20');
   await press(page, '中文');
 
-  await fill(page, '合作门店（选填）', `${partner.account}9`);
+  await fill(page, '合作门店（选填）', partner.account.slice(0, -1) + ((Number(partner.account.slice(-1)) + 1) % 10));
   await shows(page, '不是有效的账号');
   await fill(page, '合作门店（选填）', `${partner.account}，`);
   await press(page, '创建活动');
