@@ -1437,11 +1437,10 @@ pub enum Effect {
     Refused = 4,
     /// It was not executed and never will be.
     Expired = 5,
-    /// Submit the same bytes again.
+    /// Submit the same bytes again, unless the outcome's error has the code `idempotency_key_too_old` or
+    /// `idempotency_key_too_new`. Then the date of its dated key is outside the ledger's window. This transaction did nothing, but
+    /// an earlier one may have used the key: look in the owner's history before you use another key.
     Unknown = 6,
-    /// The date of its dated key is outside the ledger's window. This transaction did nothing, but an earlier one may have used the
-    /// key: look in the owner's history before you use another key. Only a transaction with a dated key gets it.
-    KeyOutsideWindow = 7,
 }
 impl Effect {
     /// String value of the enum field names used in the ProtoBuf definition.
@@ -1457,7 +1456,6 @@ impl Effect {
             Self::Refused => "EFFECT_REFUSED",
             Self::Expired => "EFFECT_EXPIRED",
             Self::Unknown => "EFFECT_UNKNOWN",
-            Self::KeyOutsideWindow => "EFFECT_KEY_OUTSIDE_WINDOW",
         }
     }
     /// Creates an enum from field names used in the ProtoBuf definition.
@@ -1470,7 +1468,6 @@ impl Effect {
             "EFFECT_REFUSED" => Some(Self::Refused),
             "EFFECT_EXPIRED" => Some(Self::Expired),
             "EFFECT_UNKNOWN" => Some(Self::Unknown),
-            "EFFECT_KEY_OUTSIDE_WINDOW" => Some(Self::KeyOutsideWindow),
             _ => None,
         }
     }

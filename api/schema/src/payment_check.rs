@@ -1,7 +1,7 @@
 //! Checks before paying: whether a key was used and for which payment, and the payments that a new one may duplicate.
 
 use crate::account::{Account, Balance};
-use crate::families::idempotency::{ActorText, IdempotencyKeyText, KeyDateText};
+use crate::families::idempotency::{ActorText, IdempotencyKeyText};
 use crate::families::standing_order::StandingOrderTerms;
 use crate::instruction::InstructionFields;
 use crate::number::Whole;
@@ -126,7 +126,7 @@ pub enum CheckedKeyKind {
     StandingOrder,
     /// The reference of a hold. It needs `details`, without an end-to-end id.
     Hold,
-    /// An idempotency key. It needs `instructions`, and takes `key_date`.
+    /// An idempotency key. It needs `instructions`. If they claim the key with a date, the check is about that dated key.
     IdempotencyKey,
 }
 
@@ -152,25 +152,12 @@ pub struct KeyFields {
     pub dates: Option<Vec<Whole>>,
     /// All instructions of the transaction in their order, including the one that claims the key.
     pub instructions: Option<Vec<InstructionFields>>,
-    /// The date of a dated key. If absent, it is the date with which `instructions` claim the key, if any. Needs protocol 7.
-    pub key_date: Option<KeyDateText>,
 }
 
 impl KeyFields {
     /// A key without its optional fields.
     pub const fn new(kind: CheckedKeyKind, owner: ActorText, id: String) -> Self {
-        Self {
-            kind,
-            owner,
-            id,
-            run: None,
-            details: None,
-            payee: None,
-            terms: None,
-            dates: None,
-            instructions: None,
-            key_date: None,
-        }
+        Self { kind, owner, id, run: None, details: None, payee: None, terms: None, dates: None, instructions: None }
     }
 }
 

@@ -56,20 +56,18 @@ pub(super) fn is_about_window(failure: &Failure) -> bool {
 pub(super) fn check_window(result: &mut SubmitResult, checked: Result<(), Failure>) {
     let Err(failure) = checked else { return };
     let outcome = result.outcome.get_or_insert_default();
-    let effect = if is_about_window(&failure) {
+    if is_about_window(&failure) {
         if outcome.state() == State::Expired {
             outcome.set_state(State::Rejected);
         }
         outcome.error = messages::rejection(None, failure).error;
-        Effect::KeyOutsideWindow
     } else if failure.0.refusal.is_none() {
         outcome.set_state(State::Unknown);
-        Effect::Unknown
     } else {
         // No dated key was ever used before protocol 7.
         return;
-    };
-    result.set_effect(effect);
+    }
+    result.set_effect(Effect::Unknown);
 }
 
 fn result(effect: Effect, mut outcome: Outcome, refusal: Option<Refusal>) -> SubmitResult {
@@ -87,7 +85,8 @@ fn result(effect: Effect, mut outcome: Outcome, refusal: Option<Refusal>) -> Sub
         "idempotency_key_repeated" => Effect::AlreadyDone,
         ORDER_REPEATED if differs.is_empty() => Effect::AlreadyDone,
         "idempotency_key_conflict" | ORDER_REPEATED | REFERENCE_REUSED => Effect::KeyConflict,
-        code if is_outside_window(code) => Effect::KeyOutsideWindow,
+        // The ledger cannot tell whether an earlier transaction used the key.
+        code if is_outside_window(code) => Effect::Unknown,
         _ => effect,
     };
     // Clients of `Ledger` get only the outcome, so its message says it too.

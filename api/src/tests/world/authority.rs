@@ -150,14 +150,13 @@ async fn a_key_check_takes_the_date_from_its_field_or_from_the_claim() {
     let both = json!([claim, {"kind": "propose", "by": "AA", "changes": changes}]);
     let fields: Vec<InstructionFields> = serde_json::from_str(&both.to_string()).unwrap();
     execute(&mut world, &[OPERATOR], fields.iter().map(|each| Instruction::try_from(each).unwrap()).collect()).await;
-    let key = |date: &Value, instructions: &Value| json!({"kind": "idempotency-key", "owner": "AA", "id": "k", "key_date": date, "instructions": instructions});
-    let (no_date, nothing, old) = (Value::Null, json!([]), json!("2020-01-01"));
+    let key = |instructions: &Value| json!({"kind": "idempotency-key", "owner": "AA", "id": "k", "instructions": instructions});
+    let old = json!({"kind": "idempotency-dated-key", "by": "AA", "date": "2020-01-01", "key": "k"});
     let check = async |keys: &[Value]| world.post::<Value>(KEY_CHECKS, &json!({ "keys": keys })).await;
-    let (_, answer) =
-        check(&[key(&date, &both), key(&no_date, &both), key(&date, &nothing), key(&no_date, &nothing)]).await;
-    assert_eq!([0, 1, 2, 3].map(|index| &answer["checks"][index]["status"]), ["same", "same", "different", "new"]);
-    assert_eq!(check(&[key(&old, &both)]).await.1["field"], "keys[0].instructions");
-    let (status, problem) = check(&[key(&date, &both), key(&old, &nothing)]).await;
+    let (_, answer) = check(&[key(&both), key(&json!([claim])), key(&json!([]))]).await;
+    assert_eq!([0, 1, 2].map(|index| &answer["checks"][index]["status"]), ["same", "different", "new"]);
+    assert_eq!(check(&[key(&json!([claim, old]))]).await.1["field"], "keys[0].instructions");
+    let (status, problem) = check(&[key(&both), key(&json!([old]))]).await;
     assert!(status == 422 && problem["detail"].as_str().unwrap().starts_with("key 1: "), "{problem}");
 }
 

@@ -234,11 +234,10 @@ fn question_of(mut key: KeyFields, scope: &Scope) -> Result<Question, Failure> {
             let claims = instructions
                 .iter()
                 .filter_map(|each| if let Instruction::Idempotency(own) = each { Some(own) } else { None });
-            let claimed = claims.filter(|own| own.owner() == owner && *own.text() == text).map(|own| own.date());
-            let mut dates = key.key_date.take().map(|date| Some(date.0)).into_iter().chain(claimed);
+            let mut dates = claims.filter(|own| own.owner() == owner && *own.text() == text).map(|own| own.date());
             let date = dates.next().flatten();
             if dates.any(|other| other != date) {
-                return Err(invalid("instructions", "they and `key_date` must give this key one date, or none"));
+                return Err(invalid("instructions", "they must give this key one date, or none"));
             }
             Question::IdempotencyKey { claim: idempotency::Instruction::new(owner, date, text), instructions }
         }
@@ -250,7 +249,6 @@ fn question_of(mut key: KeyFields, scope: &Scope) -> Result<Question, Failure> {
         ("terms", key.terms.is_some()),
         ("dates", key.dates.is_some()),
         ("instructions", key.instructions.is_some()),
-        ("key_date", key.key_date.is_some()),
     ];
     match unused.into_iter().find(|(_, is_given)| *is_given) {
         Some((field, _)) => Err(invalid(field, "this kind of key does not take it")),

@@ -9170,8 +9170,6 @@ export interface components {
             id: string;
             /** @description All instructions of the transaction in their order, including the one that claims the key. */
             instructions?: components["schemas"]["InstructionFields"][];
-            /** @description The date of a dated key. If absent, it is the date with which `instructions` claim the key, if any. Needs protocol 7. */
-            key_date?: components["schemas"]["KeyDateText"];
             /** @description The kind of key. */
             kind: components["schemas"]["CheckedKeyKind"];
             /** @description The payer; for a collection the creditor, and for an idempotency key its account or institution. */

@@ -212,7 +212,10 @@ async fn no_rejection_calls_a_key_outside_the_window_free() {
         let once = || with(&token, futures::stream::iter([request.clone()]));
         let alone = client.submit(with(&token, request.clone())).await.unwrap().into_inner();
         let streamed = client.submit_stream(once()).await.unwrap().into_inner().message().await.unwrap().unwrap();
-        assert_eq!([alone.effect(), streamed.effect()], [Effect::KeyOutsideWindow; 2]);
+        for result in [alone, streamed] {
+            assert_eq!(result.effect(), Effect::Unknown);
+            assert_eq!(result.outcome.unwrap().error.unwrap().code, "idempotency_key_too_old");
+        }
         let outcome = ledger.submit_stream(once()).await.unwrap().into_inner().message().await.unwrap().unwrap();
         assert_eq!(outcome.error.unwrap().code, "idempotency_key_too_old");
     }
