@@ -1,12 +1,14 @@
 //! The suite's share of the month.
 
-use std::process::Command;
+use std::process::{Command, Stdio};
 
 const MONTH: &str = env!("CARGO_BIN_EXE_month");
 
 #[test]
 fn after_six_days_with_every_use_and_disruption_the_books_agree() {
-    assert!(Command::new(MONTH).args(["--days", "6"]).status().unwrap().success());
+    // The report of a failed run shows only the panic's message.
+    let run = Command::new(MONTH).args(["--days", "6", "--json"]).stderr(Stdio::inherit()).output().unwrap();
+    assert!(run.status.success(), "{}", String::from_utf8_lossy(&run.stdout));
 }
 
 #[test]
