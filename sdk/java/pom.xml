@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.syndic</groupId>
   <artifactId>syndic-parent</artifactId>
-  <version>0.6.0-dev</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>Syndic for Java</name>
   <licenses>

@@ -265,7 +265,7 @@ const V6: ProtocolConfig = ProtocolConfig {
     ..V5
 };
 
-/// Not released: every new or corrected rule belongs here.
+/// Released with 0.6.0. A new or corrected rule needs a new version.
 const V7: ProtocolConfig = ProtocolConfig { version: 7, keys_can_be_dated: true, ..V6 };
 
 const NEWEST: ProtocolConfig = V7;

@@ -222,19 +222,6 @@ pub(crate) fn check_reveal(code: InstitutionCode, candidate: Option<Candidate>) 
     }
 }
 
-/// Says so if the network would start with rules that can still change.
-fn note_if_unreleased(genesis: &TypesGenesis) {
-    /// The newest protocol version that a release has frozen.
-    const PROTOCOL_RELEASED: u32 = 6;
-    if genesis.parameters.protocol > PROTOCOL_RELEASED {
-        crate::terminal::output::note(format_args!(
-            "note:  protocol {} is not released, and a later build may not open this network's data; for data that \
-             must last, set `protocol = {PROTOCOL_RELEASED}` under [parameters]",
-            genesis.parameters.protocol
-        ));
-    }
-}
-
 /// Warns of each founder that can pass or block proposals alone.
 pub(super) fn warn_of_stakes(global: &GlobalArguments, genesis: &TypesGenesis) {
     let members = genesis.institutions.iter().map(|member| (member.code, member.stake));
@@ -245,7 +232,6 @@ pub(super) fn warn_of_stakes(global: &GlobalArguments, genesis: &TypesGenesis) {
 }
 
 fn report(global: &GlobalArguments, genesis: &TypesGenesis, validators: usize, file: &Path) {
-    note_if_unreleased(genesis);
     warn_of_stakes(global, genesis);
     let report = Report {
         chain: genesis.chain().to_string(),
@@ -407,7 +393,6 @@ fn account(described: &DescribedAccount, assets: &[DescribedAsset]) -> Result<Ac
 }
 
 pub(super) fn describe(genesis: &TypesGenesis) -> String {
-    note_if_unreleased(genesis);
     // A genesis that elects nobody can still be looked at.
     let validators = ValidatorList::of_genesis(genesis).map(|list| list.validators).unwrap_or_default();
     let weight_of = |code: &str| validators.iter().find(|validator| validator.institution == code);

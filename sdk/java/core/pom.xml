@@ -4,7 +4,7 @@
   <parent>
     <groupId>org.syndic</groupId>
     <artifactId>syndic-parent</artifactId>
-    <version>0.6.0-dev</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>syndic-sdk</artifactId>
   <description>Builds, signs and submits Syndic transactions, reads the ledger, and verifies proofs.</description>

@@ -4,7 +4,7 @@
   <!-- This project has no parent, so that you can copy it. -->
   <groupId>org.syndic</groupId>
   <artifactId>syndic-examples</artifactId>
-  <version>0.6.0-dev</version>
+  <version>0.6.0</version>
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
@@ -15,12 +15,12 @@
     <dependency>
       <groupId>org.syndic</groupId>
       <artifactId>syndic-sdk</artifactId>
-      <version>0.6.0-dev</version>
+      <version>0.6.0</version>
     </dependency>
     <dependency>
       <groupId>org.syndic</groupId>
       <artifactId>syndic-junit</artifactId>
-      <version>0.6.0-dev</version>
+      <version>0.6.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -33,7 +33,7 @@
     <dependency>
       <groupId>org.syndic</groupId>
       <artifactId>syndic-seata</artifactId>
-      <version>0.6.0-dev</version>
+      <version>0.6.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.seata</groupId>

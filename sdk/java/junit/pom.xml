@@ -4,7 +4,7 @@
   <parent>
     <groupId>org.syndic</groupId>
     <artifactId>syndic-parent</artifactId>
-    <version>0.6.0-dev</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>syndic-junit</artifactId>
   <description>A JUnit extension that runs a Syndic test network.</description>
