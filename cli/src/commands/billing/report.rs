@@ -55,6 +55,9 @@ pub(super) struct Bill {
     reason: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     code: Option<String>,
+    /// Whether no node took its payment, which says nothing about the shop.
+    #[serde(skip)]
+    is_unsent: bool,
 }
 
 const UNKNOWN: &str = "outcome_unknown";
@@ -62,10 +65,11 @@ const UNKNOWN: &str = "outcome_unknown";
 impl Bill {
     pub(super) fn new(shop: AccountId, name: &str, asset: AssetCode, day: FeeBill) -> Self {
         let (shop, asset) = (AccountText(shop), AssetText(asset));
-        Self { shop, name: name.to_owned(), asset, day, is_new: false, reason: None, code: None }
+        Self { shop, name: name.to_owned(), asset, day, is_new: false, reason: None, code: None, is_unsent: false }
     }
 
     pub(super) fn fail(&mut self, failure: Failure) {
+        self.is_unsent = failure.exit == Exit::Unreachable;
         self.code = if failure.exit == Exit::Unknown { Some(UNKNOWN.to_owned()) } else { failure.code };
         let hint = match self.code.as_deref() {
             Some("unauthorised" | "key_expired") => {
@@ -105,6 +109,7 @@ impl Bill {
         match self.day.status {
             FeeBillStatus::Open => "day not ended",
             FeeBillStatus::Due if self.is_unknown() => "unknown",
+            FeeBillStatus::Due if self.is_unsent => "not sent",
             FeeBillStatus::Due if self.reason.is_some() || self.day.date != date => "in arrears",
             FeeBillStatus::Due => "due",
             FeeBillStatus::Differs => "differs",
@@ -153,6 +158,9 @@ impl Report {
     pub(super) fn exit(&self, has_collected: bool) -> Option<Exit> {
         if self.bills.iter().any(Bill::is_unknown) {
             return Some(Exit::Unknown);
+        }
+        if self.bills.iter().any(|bill| bill.is_unsent) {
+            return Some(Exit::Unreachable);
         }
         let is_wrong = |bill: &Bill| bill.day.fault.is_some() || bill.day.status == FeeBillStatus::Differs;
         (!self.errors.is_empty() || self.bills.iter().any(is_wrong) || (has_collected && self.is_any_due()))

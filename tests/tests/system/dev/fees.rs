@@ -2,6 +2,10 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
 use super::office::{Office, STAFF};
+use std::io::{Read, Write};
+use std::net::{Shutdown, TcpListener, TcpStream};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use syndic_tests::network::processes::text;
 use syndic_types::account::AccountId;
 use syndic_types::calendar::DAY;
@@ -153,6 +157,50 @@ fn a_restricted_key_bills_a_change_of_tariff_and_credits_refunds_under_the_old_o
     }
     assert!(bank.office.read("fees.csv").contains(",-60.00,-0.67,-59.33,\"1.00% + 0.10 EUR, max 2.00 EUR\","));
     assert_eq!(bank.earned(), 120);
+}
+
+/// Starts a proxy that passes on so many requests, and breaks the connection of each later one. Returns its URL.
+fn failing_after(requests: usize, node_port: u16) -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let (url, seen) = (format!("http://{}", listener.local_addr().unwrap()), Arc::new(AtomicUsize::new(0)));
+    std::thread::spawn(move || {
+        for mut client in listener.incoming().flatten() {
+            let (mut node, seen) = (TcpStream::connect(("127.0.0.1", node_port)).unwrap(), Arc::clone(&seen));
+            let (mut answers, mut back) = (node.try_clone().unwrap(), client.try_clone().unwrap());
+            std::thread::spawn(move || std::io::copy(&mut answers, &mut back));
+            std::thread::spawn(move || {
+                let mut buffer = [0; 8192];
+                while let Ok(length @ 1..) = client.read(&mut buffer) {
+                    let is_request = buffer.starts_with(b"GET ") || buffer.starts_with(b"POST ");
+                    let has_failed = is_request && seen.fetch_add(1, Ordering::Relaxed) >= requests;
+                    if has_failed || node.write_all(&buffer[..length]).is_err() {
+                        break;
+                    }
+                }
+                for stream in [client, node] {
+                    let _ = stream.shutdown(Shutdown::Both);
+                }
+            });
+        }
+    });
+    url
+}
+
+#[test]
+fn a_node_that_fails_during_a_run_puts_no_shop_in_arrears() {
+    let bank = Bank::open();
+    bank.run("sell first 90");
+    bank.office.advance_days(1);
+    let mut unsent = 0;
+    let is_collected = (0..30).any(|requests| {
+        let node = failing_after(requests, bank.office.shell.base_port + 100);
+        let collect = format!("SYNDIC_NODE={node} syndic billing $D0 --bank CD --collect $CD --timeout 1");
+        let said = bank.office.run(&format!("{}\n{collect}", bank.prelude));
+        assert!([0, 3, 4].contains(&said.status) && !said.out.contains("in arrears"), "{said:?}");
+        unsent += usize::from(said.out.contains("not sent"));
+        said.status == 0
+    });
+    assert_eq!((is_collected, unsent, bank.earned()), (true, 1, 100));
 }
 
 #[test]
