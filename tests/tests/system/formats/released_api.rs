@@ -18,3 +18,7 @@ mod release_0_4_0 {
 mod release_0_5_0 {
     include!("../../../compat/releases/0.5.0/rust-api.rs");
 }
+
+mod release_0_6_0 {
+    include!("../../../compat/releases/0.6.0/rust-api.rs");
+}
