@@ -1,5 +1,5 @@
 const PAGES = {"cashier":["cashier","pages/cashier-45MHTXJD.js","pages/cashier-7Q2JBPJW.js","pages/cashier-CEUMF2UX.js","pages/cashier-GJGFJUQ3.js","pages/cashier-SZKSGQJM.js","pages/cashier.css","pages/cashier.js","pages/icon.svg"],"wallet":["wallet","pages/icon.svg","pages/wallet-3PWVZCGG.js","pages/wallet-3WHTZWXU.js","pages/wallet-4R7AAJKV.js","pages/wallet-6VJOLRCK.js","pages/wallet-GUZVV5RE.js","pages/wallet-HEL4DM7V.js","pages/wallet-NYCI72XG.js","pages/wallet-OFW52O4G.js","pages/wallet-PGYIIHCT.js","pages/wallet-QSY5NLZD.js","pages/wallet-TTBCHTJQ.js","pages/wallet.css","pages/wallet.js"]};
-const VERSION = 'bf8c191658ec33f58fc8e975d454fa5dec801c25f62d89487a6739254dc6f161';
+const VERSION = '9ecff87282c39f75194231eef27f59cd9d1aaf2ad38383bd34a8b6a8d3a9e9a3';
 // Lets the wallet and the till open without a connection. The build puts `PAGES` and `VERSION` in front of this text.
 // The network always comes first, and answers of the API are never cached.
 /* global PAGES, VERSION, self, caches, fetch, setTimeout */

@@ -269,6 +269,19 @@ function hidePartner(): void {
   };
 }
 
+startTest('a till that loads late does not scroll the page away from the roles', async (open, start) => {
+  const { page } = await open((await start()).startPage);
+  await unfold(page);
+  const till = await device(page, 'till');
+  const role = link(page, /^Bookshop owner/);
+  await role.scrollIntoViewIfNeeded();
+  await role.focus();
+  const position = await page.evaluate(() => scrollY);
+  await till.goto(till.url());
+  await till.locator('[name=total]:focus').waitFor();
+  assert.equal(await page.evaluate(() => scrollY), position);
+});
+
 startTest('a network without a second bank’s key has no bookshop', async (open, start) => {
   const node = await start('--protocol', '5');
   const { page } = await open(`${node.startPage}#alone`, { initScript: hidePartner });

@@ -94,6 +94,9 @@ interface BillProps extends SaleProps {
 
 type OpenSheet = 'camera' | 'card' | 'void' | 'customer' | 'balance' | { balanceOf: string } | Removal;
 
+/** A till in a frame must not scroll the page around it while somebody uses that page. */
+const focusOptions = (): FocusOptions => ({ preventScroll: parent !== window && !document.hasFocus() });
+
 export function Bill(props: BillProps) {
   const { till, sale, units, rule, advance, edit, code, setCode } = props;
   const root = useRef<HTMLDivElement>(null);
@@ -101,8 +104,9 @@ export function Bill(props: BillProps) {
   const isFixed = isTotalFixed(sale);
   const focus = (name: string): void => {
     const input = root.current?.querySelector<HTMLInputElement>(`[name=${name}]`);
-    input?.focus();
-    input?.select();
+    input?.focus(focusOptions());
+    // Unlike `select`, this never scrolls.
+    input?.setSelectionRange(0, input.value.length);
   };
   const steps = useSteps(props, focus);
   const isKeypad = !isFixed && (!sale.isEntered || steps.fault?.name === 'total');
@@ -112,7 +116,7 @@ export function Bill(props: BillProps) {
     if (isKeypad) focus('total');
     // A phone's keyboard would cover the tenders.
     else if (hasKeyboard.current) focus('code');
-    else root.current?.querySelector('section')?.focus();
+    else root.current?.querySelector('section')?.focus(focusOptions());
   }, [isKeypad, isFixed, sale.payments.length]);
   const { question } = steps;
   useLedgerChanges(props, sheet !== undefined || question !== undefined);
